@@ -18,7 +18,8 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.internal.SimulatedTest;
 import labkit.events.EventLog;
 import labkit.events.TraceLevel;
-import labkit.monitors.MonitorRunner;
+import labkit.monitors.ClusterMonitors;
+import labkit.monitors.Pace;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ public final class EventsBenchmark {
             .sorted()
             .toList();
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.setListenerFactory(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new ClusterMonitors(Pace.STEADY));
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }
 

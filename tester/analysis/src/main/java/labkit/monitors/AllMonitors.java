@@ -7,9 +7,7 @@ import static labkit.events.Assumption.REGULAR_TIMING;
 
 import java.util.ArrayList;
 import java.util.List;
-import labkit.events.Assumption;
 import labkit.events.Event;
-import labkit.events.RuleId;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.clients.ClerkRules;
@@ -20,8 +18,6 @@ import labkit.monitors.clients.LockRules;
 import labkit.monitors.clients.RequestNumbers;
 import labkit.monitors.clients.ServiceAnswers;
 import labkit.monitors.clients.SingleServerPuts;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /** The monitors (checks of invariants and progress) for a server group, with or without Raft. */
@@ -31,48 +27,61 @@ final class AllMonitors {
 
   /**
    * {@link AppliedOperations} comes first, so that it is up to date when other monitors consult it.
-   * Otherwise, the order only breaks ties: list the monitor with the better explanation first. To
-   * add an invariant to a class that has a {@code createMonitors} method, list it there instead. A
-   * monitor needs a {@link RuleId} constant only if other code treats its violations specially.
+   * Otherwise, the order only breaks ties: list the monitor with the better explanation first.
    */
-  static List<Monitor> create(MonitorRunner.Pace pace) {
+  static List<Monitor> create(Pace pace) {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers requestIds = new RequestNumbers(); // the clerks' deduplication IDs
     List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules(), new ModelResults()));
-    all.addAll(assuming(RAFT, VoteRules.createMonitors()));
-    all.addAll(assuming(RAFT, LogRules.createMonitors()));
-    all.addAll(assuming(RAFT, PersistenceRules.createMonitors()));
-    all.addAll(assuming(RAFT, ApplyRules.createMonitors()));
-    all.addAll(assuming(RAFT, SnapshotRules.createMonitors(operations)));
-    all.add(new ContractRules().identifiedAs(RuleId.CONTRACTS));
+    all.addAll(assumingRaft(raftRules(operations)));
+    all.add(new ContractRules());
     all.add(new SingleServerPuts(operations));
-    all.add(new ServiceAnswers(operations).identifiedAs(RuleId.SERVICE_ANSWERS));
+    all.add(new ServiceAnswers(operations));
     all.add(new EarlyAnswers());
     all.add(requestIds);
-    all.addAll(ClerkRules.createMonitors(operations, requestIds));
+    all.add(new ClerkRules.ClerkAnswers(operations, requestIds));
+    all.add(new ClerkRules.CounterAnswers());
     all.add(new LockRules());
     all.add(new JobRules());
     all.add(new ServerSuspicions.RepeatedTasks()); // a periodic task has died
     all.addAll(
-        assuming(
-            RAFT,
+        assumingRaft(
             List.of(
-                new RequestSuspicions.LeaderRefuses()
-                    .assuming(FIXED_MEMBERSHIP)
-                    .assuming(REGULAR_TIMING),
+                new RequestSuspicions.LeaderRefuses().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING),
                 new BacktrackingSuspicions.RefusedAgain(), // a follower keeps rejecting one request
                 new LeaderSuspicions.HeartbeatPace().assuming(REGULAR_TIMING),
                 new ServerSuspicions.FailedLookups(), // an index is outside the log
                 // A server's log or snapshot differs after a restart.
-                new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS))));
+                new ServerSuspicions.KeptOverRestarts())));
     // These monitors depend on timing, and would blame a server that was merely paused.
-    if (pace == MonitorRunner.Pace.STEADY) {
-      all.addAll(assuming(RAFT, timingMonitors()));
+    if (pace == Pace.STEADY) {
+      all.addAll(assumingRaft(timingMonitors()));
     } else {
       // This one can tell a pause from a hang.
-      all.add(new RequestSuspicions.AnswersInTime(pace).assuming(RAFT).assuming(LOGGED_READS));
+      all.add(new RequestSuspicions.AnswersInTime(pace).assuming(RAFT, LOGGED_READS));
     }
     return all;
+  }
+
+  private static List<Monitor> raftRules(AppliedOperations operations) {
+    return List.of(
+        new VoteRules.OneVote(),
+        new VoteRules.LeadersVotes().assuming(FIXED_MEMBERSHIP),
+        new VoteRules.OneLeader(),
+        new VoteRules.SaidToLead().assuming(FIXED_MEMBERSHIP),
+        new VoteRules.TermsGrow(),
+        new VoteRules.UpToDateVotes(),
+        new LogRules.LogMatching(),
+        new LogRules.AcknowledgedEntries(),
+        new LogRules.LeaderAppendOnly(),
+        new LogRules.CommitRule().assuming(FIXED_MEMBERSHIP),
+        new LogRules.LeaderCompleteness(),
+        new PersistenceRules.SavedFirst(),
+        new PersistenceRules.SavedTermAndVote(),
+        new ApplyRules.AppliedInOrder(),
+        new ApplyRules.StateMachineSafety(),
+        new SnapshotRules.SnapshotsKept(operations),
+        new SnapshotRules.EmptySnapshots(operations));
   }
 
   private static List<Monitor> timingMonitors() {
@@ -83,25 +92,23 @@ final class AllMonitors {
         new BacktrackingSuspicions.AcknowledgedSnapshots(),
         new ReplicationSuspicions.DelayedEntries().assuming(FIXED_MEMBERSHIP),
         new BacktrackingSuspicions.OneEntryAHeartbeat(),
-        new ElectionSuspicions.EndlessElections()
-            .assuming(FIXED_MEMBERSHIP)
-            .assuming(REGULAR_TIMING),
-        new LeaderSuspicions.SilentLeader().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
-        new VotingSuspicions.RefusedVotes().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
+        new ElectionSuspicions.EndlessElections().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING),
+        new LeaderSuspicions.SilentLeader().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING),
+        new VotingSuspicions.RefusedVotes().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING),
         new CandidateSuspicions.WonElections().assuming(FIXED_MEMBERSHIP),
         new CandidateSuspicions.VotesInParallel().assuming(FIXED_MEMBERSHIP),
         new CandidateSuspicions.SilentCandidates().assuming(FIXED_MEMBERSHIP),
         new CandidateSuspicions.TermsOfCampaigns(),
         new VotingSuspicions.LeaderCampaigns().assuming(REGULAR_TIMING),
-        new VotingSuspicions.LaterTermIgnored().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
-        new ElectionSuspicions.ElectionDue().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
+        new VotingSuspicions.LaterTermIgnored().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING),
+        new ElectionSuspicions.ElectionDue().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING),
         new ServerSuspicions.PromptHandlers(),
-        new RequestSuspicions.AnswersInTime(MonitorRunner.Pace.STEADY).assuming(LOGGED_READS),
-        new UnluckyElections().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING));
+        new RequestSuspicions.AnswersInTime(Pace.STEADY).assuming(LOGGED_READS),
+        new UnluckyElections().assuming(FIXED_MEMBERSHIP, REGULAR_TIMING));
   }
 
-  private static List<Monitor> assuming(Assumption assumption, List<Monitor> monitors) {
-    return monitors.stream().map(monitor -> monitor.assuming(assumption)).toList();
+  private static List<Monitor> assumingRaft(List<Monitor> monitors) {
+    return monitors.stream().map(monitor -> monitor.assuming(RAFT)).toList();
   }
 
   /** Whether other monitors depend on this monitor's state, and so cannot continue without it. */
@@ -110,12 +117,12 @@ final class AllMonitors {
   }
 
   /** Reports the lab-specific violations that are recorded with {@code TestRun.breaksRule}. */
-  private static final class OwnRules extends Monitor implements Listener.AnyEvent {
+  private static final class OwnRules extends Monitor {
 
     @Override
     public void onEvent(Event event) {
       if (event instanceof Event.RuleBroken(String headline, var servers)) {
-        reportViolation(Evidence.of(ViolationKind.CUSTOM, headline))
+        reportViolation(ViolationKind.CUSTOM, headline)
             .involving(servers.toArray(Integer[]::new))
             .lastsWhile(() -> true); // violations that last until a failure are blamed first
       }

@@ -11,7 +11,6 @@ import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -22,17 +21,13 @@ final class ApplyRules {
 
   private ApplyRules() {}
 
-  static List<Monitor> createMonitors() {
-    return List.of(new AppliedInOrder(), new StateMachineSafety());
-  }
-
   /**
    * A server applies entries in order (§5.3) and only once between restarts, and a snapshot never
    * rolls its service back (§7).
    *
    * <p>Misses entries skipped right after a restart, if a snapshot could have covered them.
    */
-  static final class AppliedInOrder extends Monitor implements Listener.Applied, Listener.AnyEvent {
+  static final class AppliedInOrder extends Monitor {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
@@ -55,8 +50,7 @@ final class ApplyRules {
       if (event instanceof Event.SnapshotApplied(int id, int index) && id >= 0) {
         int applied = facts.server(id).lastApplied();
         if (index < applied) {
-          reportViolation(
-                  Evidence.of(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index))
+          reportViolation(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index)
               .involving(id);
         }
       }
@@ -69,8 +63,7 @@ final class ApplyRules {
    *
    * <p>Commands are compared field by field, so those that the kit cannot decode are skipped.
    */
-  static final class StateMachineSafety extends Monitor
-      implements Listener.Applied, Listener.RequestDelivered {
+  static final class StateMachineSafety extends Monitor {
 
     /** {@code wrongCommit} is present if the server had no right to apply the command. */
     private record Application(

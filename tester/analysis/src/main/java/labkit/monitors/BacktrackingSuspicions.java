@@ -7,7 +7,6 @@ import labkit.events.Event;
 import labkit.events.Plurals;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -26,7 +25,7 @@ final class BacktrackingSuspicions {
    * or sending a snapshot. This also happens if either server has forgotten its snapshot's last
    * included term (§7). {@link OneEntryAHeartbeat} catches backtracking that is merely slow.
    */
-  static final class RefusedAgain extends Monitor implements Listener.ReplyReceived {
+  static final class RefusedAgain extends Monitor {
 
     private static final int REJECTIONS_TO_REPORT = 21;
 
@@ -103,34 +102,30 @@ final class BacktrackingSuspicions {
         return Evidence.of(
             ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.prevLogIndex, rpc.to);
       }
-      Optional<Evidence> leadersFault =
-          new EntryTrace(facts.server(rpc.from), rpc.prevLogIndex)
-              .blameSnapshotTerm(
-                  rpc.prevLogTerm, facts.committed.termAt(Math.max(0, rpc.prevLogIndex)));
+      EntryTrace leadersEntry = new EntryTrace(facts.server(rpc.from), rpc.prevLogIndex);
+      int actualTerm = facts.committed.termAt(Math.max(0, rpc.prevLogIndex));
+      Optional<Evidence> leadersFault = leadersEntry.blameSnapshotTerm(rpc.prevLogTerm, actualTerm);
       if (leadersFault.isPresent()) {
         return leadersFault.get();
       }
-      RaftExchange snapshot = facts.server(rpc.to).lastInstallSnapshot();
+      ServerFacts follower = facts.server(rpc.to);
+      RaftExchange snapshot = follower.lastInstallSnapshot();
+      boolean isAtSnapshotEnd =
+          rpc.prevLogIndex > 0 && rpc.prevLogIndex == follower.savedSnapshotIndex();
       if (snapshot != null && snapshot.lastIndex == rpc.prevLogIndex) {
         if (snapshot.lastTerm != rpc.prevLogTerm && snapshot.from == rpc.from) {
-          return Evidence.of(
-              ViolationKind.WRONG_LAST_INCLUDED_TERM,
-              facts.server(rpc.from),
-              snapshot.lastTerm,
-              rpc.prevLogIndex,
-              rpc.prevLogTerm);
+          return leadersEntry.wrongSnapshotTerm(snapshot.lastTerm, rpc.prevLogTerm);
         }
-        if (snapshot.lastTerm == rpc.prevLogTerm && snapshot.isAccepted()) {
-          return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.prevLogIndex);
-        }
+        isAtSnapshotEnd |= snapshot.lastTerm == rpc.prevLogTerm && snapshot.isAccepted();
       }
-      if (rpc.prevLogIndex > 0 && rpc.prevLogIndex == facts.server(rpc.to).savedSnapshotIndex()) {
+      if (isAtSnapshotEnd) {
         return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.prevLogIndex);
       }
       // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
-      int applied = facts.server(rpc.to).lastApplied();
+      int applied = follower.lastApplied();
+      String proof = applied == 0 ? "every log matches there" : "it has applied entry " + applied;
       return facts.areIndicesOneBased() && rpc.prevLogIndex <= applied
-          ? Evidence.of(ViolationKind.REJECTS_AT_APPLIED_ENTRY, rpc.to, rpc.prevLogIndex, applied)
+          ? Evidence.of(ViolationKind.REJECTS_AT_APPLIED_ENTRY, rpc.to, rpc.prevLogIndex, proof)
           : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.prevLogIndex);
     }
   }
@@ -139,8 +134,7 @@ final class BacktrackingSuspicions {
    * After a rejection, a leader decrements nextIndex by one and waits for its next heartbeat to
    * retry, which takes many seconds after a long partition. Retrying immediately is fine.
    */
-  static final class OneEntryAHeartbeat extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived {
+  static final class OneEntryAHeartbeat extends Monitor {
 
     private static final int SLOW_STEPS_TO_REPORT = 8;
 
@@ -203,8 +197,7 @@ final class BacktrackingSuspicions {
    *
    * <p>Requests sent before the first reply arrived are not counted.
    */
-  static final class AcknowledgedSnapshots extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived, Listener.AnyEvent {
+  static final class AcknowledgedSnapshots extends Monitor {
 
     private static final int RESENDS_TO_REPORT = 5;
     private static final long RESENDING_NANOS_TO_REPORT = 1_000_000_000;

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -32,8 +31,7 @@ final class CandidateSuspicions {
    *
    * <p>Misses a candidate that asks sequentially but quickly.
    */
-  static final class VotesInParallel extends Monitor
-      implements Listener.RequestSent, Listener.CustomRpc, Listener.AnyEvent {
+  static final class VotesInParallel extends Monitor {
 
     private static final int INCOMPLETE_ELECTIONS_TO_REPORT = 2;
 
@@ -120,12 +118,7 @@ final class CandidateSuspicions {
    * A candidate wins a majority, counting its own vote, but starts another election instead of
    * leading (§5.2). Once is tolerated, because the last vote can race with the election timeout.
    */
-  static final class WonElections extends Monitor
-      implements Listener.RequestSent,
-          Listener.CustomRpc,
-          Listener.RequestDelivered,
-          Listener.ReplyReceived,
-          Listener.AnyEvent {
+  static final class WonElections extends Monitor {
 
     private static final int UNUSED_WINS_TO_REPORT = 2;
 
@@ -195,7 +188,7 @@ final class CandidateSuspicions {
   }
 
   /** A server's term keeps rising according to {@code getState()}, but it sends no RPCs (§5.2). */
-  static final class SilentCandidates extends Monitor implements Listener.AnyEvent {
+  static final class SilentCandidates extends Monitor {
 
     private static final int SILENT_ELECTIONS_TO_REPORT = 3;
 
@@ -239,8 +232,7 @@ final class CandidateSuspicions {
    * A candidate asks again for votes that were denied in the same term. Each election needs a new
    * term (§5.2). Retries after a missing reply are not counted.
    */
-  static final class TermsOfCampaigns extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived {
+  static final class TermsOfCampaigns extends Monitor {
 
     private static final int REPEATS_TO_REPORT = 3;
 

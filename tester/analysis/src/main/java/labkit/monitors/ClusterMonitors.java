@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -16,7 +16,9 @@ import labkit.events.ServerId;
 import labkit.events.Violation;
 import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.clients.WaitingCalls;
-import labkit.monitors.facts.ClusterFacts;
+import labkit.monitors.facts.FactsUpdater;
+import labkit.monitors.facts.Monitor;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Runs a separate set of monitors (invariant checks) for each group of servers, since Raft logs and
@@ -26,15 +28,12 @@ public final class ClusterMonitors implements EventListener {
 
   private static final int ALL_GROUPS = -1;
 
-  private final MonitorRunner.Pace pace; // whether servers may be paused for a long time
-  private final MonitorRunner.FailureHandler onFailure;
-  private final MonitorRunner groupZero;
-  private final TreeMap<Integer, MonitorRunner> runnersByGroup = new TreeMap<>();
+  private final Pace pace; // whether servers may be paused for a long time
+  private final BiConsumer<Monitor, Throwable> onFailure;
+  private final FactsUpdater groupZero;
+  private final TreeMap<Integer, FactsUpdater> updatersByGroup = new TreeMap<>();
 
-  /** What the shard monitors know. They see the requests to all groups. */
-  private final ClusterFacts crossGroupFacts = new ClusterFacts();
-
-  private final ShardMonitors shardMonitors = new ShardMonitors(crossGroupFacts);
+  private final ShardMonitors shardMonitors = new ShardMonitors();
   private final WaitingCalls waitingCalls = shardMonitors.newWaitingCalls();
   private final List<Violation> removedGroupViolations = new ArrayList<>();
 
@@ -44,19 +43,19 @@ public final class ClusterMonitors implements EventListener {
   private final List<Assumption> waived = new ArrayList<>();
   private boolean isSingleGroup = true;
 
-  private Collection<MonitorRunner> latestEventRunners;
+  private Collection<FactsUpdater> latestEventUpdaters;
 
   /** Lets monitors' exceptions reach the caller, unlike {@link GuardedMonitors}. */
-  public ClusterMonitors(MonitorRunner.Pace pace) {
-    this(pace, MonitorRunner.FailureHandler.RETHROW);
+  public ClusterMonitors(Pace pace) {
+    this(pace, (_, thrown) -> ExceptionUtils.rethrow(thrown));
   }
 
-  ClusterMonitors(MonitorRunner.Pace pace, MonitorRunner.FailureHandler onFailure) {
+  ClusterMonitors(Pace pace, BiConsumer<Monitor, Throwable> onFailure) {
     this.pace = pace;
     this.onFailure = onFailure;
-    groupZero = new MonitorRunner(pace, onFailure);
-    latestEventRunners = List.of(groupZero);
-    runnersByGroup.put(0, groupZero);
+    groupZero = new FactsUpdater(AllMonitors.create(pace), this::onMonitorFailed);
+    latestEventUpdaters = List.of(groupZero);
+    updatersByGroup.put(0, groupZero);
   }
 
   @Override
@@ -69,35 +68,38 @@ public final class ClusterMonitors implements EventListener {
       default -> {}
     }
     if (isSingleGroup) {
-      groupZero.onEvent(recorded);
+      groupZero.update(recorded);
       return;
     }
     shardMonitors.onEvent(recorded);
     int group = groupOf(recorded.event());
-    MonitorRunner runner = runnersByGroup.get(group);
-    if (group == ALL_GROUPS) {
-      latestEventRunners = runnersByGroup.values();
-    } else {
-      latestEventRunners = runner == null ? List.of() : List.of(runner);
+    FactsUpdater own = updatersByGroup.get(group);
+    List<FactsUpdater> ownGroup = own == null ? List.of() : List.of(own);
+    latestEventUpdaters = group == ALL_GROUPS ? updatersByGroup.values() : ownGroup;
+    latestEventUpdaters.forEach(updater -> updater.update(recorded));
+  }
+
+  private void onMonitorFailed(Monitor monitor, Throwable thrown) {
+    if (AllMonitors.isSharedTracker(monitor)) {
+      ExceptionUtils.rethrow(thrown); // others depend on it, so all must be disabled
     }
-    latestEventRunners.forEach(monitors -> monitors.onEvent(recorded));
+    onFailure.accept(monitor, thrown);
   }
 
   private void addGroup(int group) {
     removeGroup(group);
-    MonitorRunner added = new MonitorRunner(pace, onFailure);
+    FactsUpdater added = new FactsUpdater(AllMonitors.create(pace), this::onMonitorFailed);
     waived.forEach(added::waive);
-    networkModeEvents.forEach(added::onEvent);
-    runnersByGroup.put(group, added);
-    // Some monitors assume that one log holds all operations.
-    runnersByGroup.values().forEach(MonitorRunner::dropSingleGroupMonitors);
+    networkModeEvents.forEach(added::update);
+    updatersByGroup.put(group, added);
+    updatersByGroup.values().forEach(FactsUpdater::dropSingleGroupMonitors);
     isSingleGroup = false;
   }
 
   private void removeGroup(int group) {
-    MonitorRunner leaving = runnersByGroup.remove(group);
+    FactsUpdater leaving = updatersByGroup.remove(group);
     if (leaving != null) {
-      removedGroupViolations.addAll(leaving.violations());
+      removedGroupViolations.addAll(leaving.facts.violations());
     }
   }
 
@@ -118,11 +120,8 @@ public final class ClusterMonitors implements EventListener {
   @Override
   public void waive(Assumption assumption) {
     waived.add(assumption);
-    runnersByGroup.values().forEach(runner -> runner.waive(assumption));
+    updatersByGroup.values().forEach(updater -> updater.waive(assumption));
   }
-
-  @Override
-  public void onEnd() {}
 
   @Override
   public List<RecordedEvent> eventsToRetain() {
@@ -136,23 +135,18 @@ public final class ClusterMonitors implements EventListener {
 
   @Override
   public List<Violation> latestViolations() {
-    return isSingleGroup
-        ? groupZero.latestViolations()
-        : Stream.concat(
-                crossGroupFacts.latestViolations().stream(),
-                latestEventRunners.stream().flatMap(runner -> runner.latestViolations().stream()))
-            .toList();
+    List<Violation> all = new ArrayList<>(shardMonitors.facts().latestViolations());
+    latestEventUpdaters.forEach(updater -> all.addAll(updater.facts.latestViolations()));
+    return all;
   }
 
+  /** Certain violations first, then suspected ones, each in the order of detection. */
   @Override
   public List<Violation> violations() {
-    if (isSingleGroup) {
-      return groupZero.violations();
-    }
-    return Stream.concat(
-            Stream.concat(crossGroupFacts.violations().stream(), removedGroupViolations.stream()),
-            runnersByGroup.values().stream().flatMap(monitors -> monitors.violations().stream()))
-        .sorted(Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos))
-        .toList();
+    List<Violation> all = new ArrayList<>(shardMonitors.facts().violations());
+    all.addAll(removedGroupViolations);
+    updatersByGroup.values().forEach(updater -> all.addAll(updater.facts.violations()));
+    all.sort(Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos));
+    return all;
   }
 }

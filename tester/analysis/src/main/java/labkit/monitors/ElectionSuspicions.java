@@ -2,14 +2,11 @@ package labkit.monitors;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -26,11 +23,7 @@ final class ElectionSuspicions {
    * server's previous election. If a majority is connected by a reliable network, also reports
    * elections that start right after a heartbeat, start simultaneously, or keep failing.
    */
-  static final class EndlessElections extends Monitor
-      implements Listener.RequestSent,
-          Listener.CustomRpc,
-          Listener.RequestDelivered,
-          Listener.AnyEvent {
+  static final class EndlessElections extends Monitor {
 
     private static final int FAILED_ELECTIONS_TO_REPORT = 16;
     private static final int TIES_TO_REPORT = 4;
@@ -48,9 +41,6 @@ final class ElectionSuspicions {
     /** By term and candidate, when a candidate on the majority side first asked for votes. */
     private final Map<Integer, Map<Integer, Long>> startNanosByTerm = new HashMap<>();
 
-    /** The servers on the majority side of the partition, or empty until the first partition. */
-    private Set<Integer> majoritySide = Set.of();
-
     private final Set<Integer> termsWithoutLeader = new HashSet<>();
     private long leaderlessSinceNanos;
 
@@ -62,14 +52,10 @@ final class ElectionSuspicions {
     @Override
     public void onEvent(Event event) {
       switch (event) {
-        case Event.PartitionChanged(List<List<Integer>> sides) -> {
-          majoritySide = new HashSet<>(List.of(-1)); // no such server; keeps the set nonempty
-          sides.stream()
-              .filter(side -> side.size() >= facts.majority())
-              .forEach(majoritySide::addAll);
-          restartLeaderlessPeriod();
-        }
-        case Event.NetworkModeChanged _, Event.Started _, Event.Crashed _ ->
+        case Event.PartitionChanged _,
+            Event.NetworkModeChanged _,
+            Event.Started _,
+            Event.Crashed _ ->
             restartLeaderlessPeriod();
         case Event.ScriptLine line -> isElectionForcedByScript = line.forcesElection();
         default -> {}
@@ -106,8 +92,7 @@ final class ElectionSuspicions {
         checkAfterRestart(from);
         checkBackToBack(from);
       }
-      boolean isInMajority = majoritySide.isEmpty() || majoritySide.contains(from.id);
-      if (!rpc.isRequestVote() || !isInMajority) {
+      if (!rpc.isRequestVote() || facts.isCutOff(from.id)) {
         return;
       }
       Map<Integer, Long> startTimes =
@@ -123,14 +108,16 @@ final class ElectionSuspicions {
       }
       checkAfterHeartbeat(rpc, from);
       if (consecutiveTies >= TIES_TO_REPORT) {
-        reportSuspicion(Evidence.of(ViolationKind.SIMULTANEOUS_ELECTIONS).involving(from.id))
+        reportSuspicion(ViolationKind.SIMULTANEOUS_ELECTIONS)
+            .involving(from.id)
             .because(
                 "%d times in a row, two started within 10 ms of each other; randomize the"
                     + " election timeout to avoid split votes",
                 consecutiveTies);
       } else if (termsWithoutLeader.size() >= FAILED_ELECTIONS_TO_REPORT
           && facts.nowNanos() - leaderlessSinceNanos > MAX_LEADERLESS_NANOS) {
-        reportSuspicion(Evidence.of(ViolationKind.ENDLESS_ELECTIONS).involving(from.id))
+        reportSuspicion(ViolationKind.ENDLESS_ELECTIONS)
+            .involving(from.id)
             .because(
                 "%d elections since %.3f s, although a majority of the servers can communicate",
                 termsWithoutLeader.size(), leaderlessSinceNanos / 1e9)
@@ -185,7 +172,7 @@ final class ElectionSuspicions {
       }
       electionsRightAfterHeartbeat++;
       if (electionsRightAfterHeartbeat >= EARLY_ELECTIONS_TO_REPORT) {
-        reportSuspicion(Evidence.of(ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
+        reportSuspicion(ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT)
             .involving(from.id)
             .because(
                 "S%d started one %d ms after a heartbeat, and this has happened %d times;"
@@ -200,11 +187,7 @@ final class ElectionSuspicions {
    *
    * <p>Misses a server that resets its timer on messages from a stale leader.
    */
-  static final class ElectionDue extends Monitor
-      implements Listener.CustomRpc,
-          Listener.RequestDelivered,
-          Listener.ReplySent,
-          Listener.AnyEvent {
+  static final class ElectionDue extends Monitor {
 
     private static final long MAX_QUIET_NANOS = 3_000_000_000L;
 

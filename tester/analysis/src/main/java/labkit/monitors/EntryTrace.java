@@ -72,17 +72,16 @@ record EntryTrace(ServerFacts server, int index) {
 
   /** Explains why the server no longer has the entry, which it acknowledged. */
   Evidence blameLoss() {
-    return blameDelivery()
-        .or(() ->
-            removalBySnapshot()
-                .or(this::removalByRestart)
-                .or(this::removalByShortAppend)
-                .or(this::removalByOwnSnapshot)
-                .map(this::blame))
-        .or(this::blameConflictingDelivery)
-        .map(Evidence::inferred)
-        .orElseGet(() -> Evidence.of(ViolationKind.ENTRY_LOST, server, index))
-        .involving(server.id);
+    Optional<Removal> removal =
+        removalBySnapshot()
+            .or(this::removalByRestart)
+            .or(this::removalByShortAppend)
+            .or(this::removalByOwnSnapshot);
+    Optional<Evidence> cause =
+        blameDelivery().or(() -> removal.map(this::blame)).or(this::blameConflictingDelivery);
+    return cause.isPresent()
+        ? cause.get().inferred().involving(server.id)
+        : Evidence.of(ViolationKind.ENTRY_LOST, server, index).involving(server.id);
   }
 
   private Evidence blame(Removal removal) {
@@ -95,36 +94,31 @@ record EntryTrace(ServerFacts server, int index) {
    * An InstallSnapshot that changed nothing on disk is less likely than the server's own snapshot.
    */
   Optional<Removal> removalBySnapshot() {
-    RaftExchange install = server.lastInstallSnapshot();
-    boolean wasIgnored = install != null && install.seemsUnstored();
-    return removalByInstall().map(it -> wasIgnored ? removalByOwnSnapshot().orElse(it) : it);
-  }
-
-  private Optional<Removal> removalByInstall() {
-    return Optional.ofNullable(server.lastInstallSnapshot())
-        .filter(rpc -> 0 < rpc.lastIndex && rpc.lastIndex < index)
-        .filter(rpc -> server.log.hadEntryBefore(index, rpc.deliveryEventNumber()))
-        .map(rpc ->
-            new Removal(
-                ViolationKind.ENTRY_LOST_TO_SNAPSHOT,
-                rpc.lastIndex,
-                rpc.lastTerm,
-                "when it installed a snapshot that ends earlier",
-                rpc.delivery()));
+    RaftExchange rpc = server.lastInstallSnapshot();
+    if (rpc == null
+        || rpc.lastIndex <= 0
+        || !couldCutOff(rpc.lastIndex, rpc.deliveryEventNumber())) {
+      return Optional.empty();
+    }
+    Removal install = snapshotRemoval("installed", rpc.lastIndex, rpc.lastTerm, rpc.delivery());
+    return Optional.of(rpc.seemsUnstored() ? removalByOwnSnapshot().orElse(install) : install);
   }
 
   private Optional<Removal> removalByOwnSnapshot() {
     return server
         .latestSnapshot()
-        .filter(it -> !it.isInstalled() && it.index() < index)
-        .filter(it -> server.log.hadEntryBefore(index, it.eventNumber()))
-        .map(it ->
-            new Removal(
-                ViolationKind.ENTRY_LOST_TO_SNAPSHOT,
-                it.index(),
-                server.log.termAt(it.index()),
-                "when it took a snapshot that ends earlier",
-                it.save()));
+        .filter(it -> !it.isInstalled() && couldCutOff(it.index(), it.eventNumber()))
+        .map(it -> snapshotRemoval("took", it.index(), server.log.termAt(it.index()), it.save()));
+  }
+
+  private static Removal snapshotRemoval(String verb, int end, int term, RecordedEvent step) {
+    String circumstance = "when it %s a snapshot that ends earlier".formatted(verb);
+    return new Removal(ViolationKind.ENTRY_LOST_TO_SNAPSHOT, end, term, circumstance, step);
+  }
+
+  /** Whether truncating the log at this event would have removed the entry. */
+  private boolean couldCutOff(int lastKeptIndex, long eventNumber) {
+    return lastKeptIndex < index && server.log.hadEntryBefore(index, eventNumber);
   }
 
   Optional<Removal> removalByRestart() {
@@ -136,7 +130,7 @@ record EntryTrace(ServerFacts server, int index) {
   /** A short append is an AppendEntries that ends before the receiver's log does. */
   Optional<Removal> removalByShortAppend() {
     int end = server.shortAppendLastIndex();
-    return end < index && server.log.hadEntryBefore(index, server.shortAppendEventNumber())
+    return couldCutOff(end, server.shortAppendEventNumber())
         ? Optional.of(
             new Removal(
                 ViolationKind.ENTRY_LOST_TO_TRUNCATION,
@@ -152,12 +146,15 @@ record EntryTrace(ServerFacts server, int index) {
    * is the snapshot's last. All that remains of that entry is lastIncludedTerm (§7).
    */
   Optional<Evidence> blameSnapshotTerm(int sentTerm, int actualTerm) {
-    return describeSnapshot()
-        .filter(_ -> sentTerm >= 0 && actualTerm > 0 && sentTerm != actualTerm)
-        .map(origin ->
-            Evidence.of(ViolationKind.WRONG_LAST_INCLUDED_TERM, server, sentTerm, index, actualTerm)
-                .involving(server.id)
-                .because("%s", origin));
+    if (sentTerm < 0 || actualTerm <= 0 || sentTerm == actualTerm) {
+      return Optional.empty();
+    }
+    return describeSnapshot().map(it -> wrongSnapshotTerm(sentTerm, actualTerm).because("%s", it));
+  }
+
+  Evidence wrongSnapshotTerm(int sentTerm, int actualTerm) {
+    return Evidence.of(ViolationKind.WRONG_LAST_INCLUDED_TERM, server, sentTerm, index, actualTerm)
+        .involving(server.id);
   }
 
   /** Says where the snapshot that ends with the entry came from; empty if there is none. */

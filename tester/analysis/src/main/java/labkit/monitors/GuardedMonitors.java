@@ -33,7 +33,7 @@ public final class GuardedMonitors implements EventListener {
    * @param pace whether servers may pause for a long time, which rules out most timing checks
    * @param noteSink receives a line for the user whenever a monitor is switched off
    */
-  public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> noteSink) {
+  public GuardedMonitors(Pace pace, Consumer<String> noteSink) {
     this.noteSink = noteSink;
     monitors =
         new ClusterMonitors(
@@ -63,11 +63,6 @@ public final class GuardedMonitors implements EventListener {
   @Override
   public void waive(Assumption assumption) {
     monitors.waive(assumption);
-  }
-
-  @Override
-  public void onEnd() {
-    monitors.onEnd();
   }
 
   @Override

@@ -2,7 +2,6 @@ package labkit.monitors;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
@@ -10,7 +9,6 @@ import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.OpenCalls;
 import labkit.monitors.facts.RaftExchange;
@@ -30,8 +28,7 @@ final class LeaderSuspicions {
    *
    * <p>Checks nothing if messages lack leaderCommit or prevLogIndex, or if any RPC is unrecognized.
    */
-  static final class CommitsInTime extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived {
+  static final class CommitsInTime extends Monitor {
 
     private static final long MAX_COMMIT_DELAY_NANOS = 1_000_000_000;
 
@@ -85,8 +82,7 @@ final class LeaderSuspicions {
    * A leader sends nothing for a second, or for long enough that a follower starts an election
    * (Figure 2). Only servers that {@code getState()} reports as leaders are checked.
    */
-  static final class SilentLeader extends Monitor
-      implements Listener.RequestSent, Listener.CustomRpc, Listener.AnyEvent {
+  static final class SilentLeader extends Monitor {
 
     private static final long MAX_SILENCE_NANOS = 1_000_000_000;
 
@@ -103,9 +99,6 @@ final class LeaderSuspicions {
     private final OpenCalls openCalls = new OpenCalls();
     private final Set<Integer> reportedLeaders = new HashSet<>();
 
-    /** Each server's side of the current partition. A missing server can reach everyone. */
-    private final Map<Integer, List<Integer>> sideByServer = new HashMap<>();
-
     private long partitionChangedNanos;
 
     @Override
@@ -120,26 +113,17 @@ final class LeaderSuspicions {
           }
         }
         case Event.Crashed(int server) -> stopTracking(server);
-        case Event.PartitionChanged(List<List<Integer>> sides) -> {
-          partitionChangedNanos = facts.nowNanos();
-          sideByServer.clear();
-          sides.forEach(side -> side.forEach(server -> sideByServer.put(server, side)));
-        }
+        case Event.PartitionChanged _ -> partitionChangedNanos = facts.nowNanos();
         default -> {}
       }
       if (facts.serverCount() > 1) {
         silentSinceNanos.forEach((server, since) -> {
-          if (facts.nowNanos() - since > MAX_SILENCE_NANOS && reachesMajority(server)) {
+          // A leader in a minority cannot make progress anyway.
+          if (facts.nowNanos() - since > MAX_SILENCE_NANOS && !facts.isCutOff(server)) {
             reportSilence(facts.server(server), since, ViolationKind.SILENT_LEADER);
           }
         });
       }
-    }
-
-    /** A leader in a minority cannot make progress anyway. */
-    private boolean reachesMajority(int server) {
-      List<Integer> side = sideByServer.get(server);
-      return side == null || side.size() >= facts.majority();
     }
 
     private void stopTracking(int server) {
@@ -195,8 +179,7 @@ final class LeaderSuspicions {
 
     /** Reports the leader if its silence, rather than a partition, caused this election. */
     private void diagnoseElection(ServerFacts leader, long sinceNanos, ServerFacts follower) {
-      List<Integer> side = sideByServer.get(leader.id);
-      if (partitionChangedNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
+      if (partitionChangedNanos > sinceNanos || facts.areSeparated(leader.id, follower.id)) {
         return;
       }
 
@@ -227,8 +210,7 @@ final class LeaderSuspicions {
    * A leader sends far more than the ten heartbeats per second that Lab 3A allows. A message that
    * carries entries or a new commit index restarts the count.
    */
-  static final class HeartbeatPace extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived {
+  static final class HeartbeatPace extends Monitor {
 
     private static final int MAX_HEARTBEATS_PER_WINDOW = 25;
     private static final long WINDOW_NANOS = 1_000_000_000;

@@ -1,22 +1,17 @@
 package labkit.monitors;
 
-import static labkit.events.Assumption.FIXED_MEMBERSHIP;
-
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.Plurals;
-import labkit.events.RuleId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -27,16 +22,6 @@ final class LogRules {
 
   private LogRules() {}
 
-  static List<Monitor> createMonitors() {
-    // A monitor needs a RuleId constant only if other code treats its violations specially.
-    return List.of(
-        new LogMatching(),
-        new AcknowledgedEntries(),
-        new LeaderAppendOnly().identifiedAs(RuleId.LEADER_APPEND_ONLY),
-        new CommitRule().identifiedAs(RuleId.COMMIT_RULE).assuming(FIXED_MEMBERSHIP),
-        new LeaderCompleteness().identifiedAs(RuleId.LEADER_COMPLETENESS));
-  }
-
   /**
    * A server accepts entries only if its log has prevLogTerm at prevLogIndex (Figure 2), which
    * gives Log Matching (Figure 3). A log is also never longer than what leaders have sent.
@@ -44,8 +29,7 @@ final class LogRules {
    * <p>Misses a wrong acceptance if the receiver's log is unknown, as it is after leading, or if it
    * is handling two requests from leaders at once.
    */
-  static final class LogMatching extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent {
+  static final class LogMatching extends Monitor {
 
     /** Skips a RequestVote for a term that is over or decided, since it describes an older log. */
     @Override
@@ -87,8 +71,7 @@ final class LogRules {
    * An acknowledged entry stays in the log, even across restarts, until a leader sends a
    * conflicting one (§5.3, Figure 2). Misses a lost entry that no later message mentions.
    */
-  static final class AcknowledgedEntries extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent {
+  static final class AcknowledgedEntries extends Monitor {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -195,8 +178,7 @@ final class LogRules {
    * <p>Sees only entries that the leader sends. Commands are compared only if they are in a field
    * named command, or in the entry's only field besides term and index.
    */
-  static final class LeaderAppendOnly extends Monitor
-      implements Listener.RequestSent, Listener.AnyEvent {
+  static final class LeaderAppendOnly extends Monitor {
 
     private final Map<ServerTerm, Set<Integer>> indexesFromStart = new HashMap<>();
 
@@ -230,9 +212,7 @@ final class LogRules {
       if (event instanceof Event.Accepted(int server, int index, int term)) {
         ServerTerm leaderTerm = new ServerTerm(server, term);
         if (!indexesFromStart.computeIfAbsent(leaderTerm, _ -> new HashSet<>()).add(index)) {
-          reportViolation(
-              Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index)
-                  .involving(server));
+          reportViolation(ViolationKind.LEADER_REUSED_INDEX, server, term, index).involving(server);
         }
       }
     }
@@ -248,7 +228,7 @@ final class LogRules {
    * several servers, indices start at 1, messages have prevLogIndex and success, followers
    * acknowledge whole requests, and servers use only the paper's RPCs and PreVote.
    */
-  static final class CommitRule extends Monitor implements Listener.RequestSent, Listener.Applied {
+  static final class CommitRule extends Monitor {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -336,7 +316,7 @@ final class LogRules {
    * Leader Completeness (Figure 3, §5.4.3): every later leader has all committed entries. Misses a
    * lost entry if no message reveals the term at its index.
    */
-  static final class LeaderCompleteness extends Monitor implements Listener.RequestSent {
+  static final class LeaderCompleteness extends Monitor {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -371,14 +351,10 @@ final class LogRules {
           voters.stream()
               .map(facts::server)
               .anyMatch(voter -> voter.log.termAt(index) == facts.committed.termAt(index));
-      return facts
-          .committed
-          .restartedCommitter(index)
-          .filter(committer -> !isHeldByAVoter && voters.contains(committer.id))
-          .map(committer ->
-              evidenceAbout(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
-          .orElseGet(
-              () -> evidenceAbout(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
+      ServerFacts committer = facts.committed.restartedCommitter(index);
+      return committer != null && !isHeldByAVoter && voters.contains(committer.id)
+          ? evidenceAbout(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index)
+          : evidenceAbout(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index);
     }
   }
 }

@@ -4,15 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
  * Reports a result that a lab's own model rejects, dated when the client received it. Operations
  * with a key are left to the key/value monitors, which can name a cause.
  */
-final class ModelResults extends Monitor implements Listener.AnyEvent {
+final class ModelResults extends Monitor {
 
   /** When each operation returned or, until then, when it was called. */
   private final Map<Integer, Long> nanosByOperation = new HashMap<>();
@@ -28,7 +26,7 @@ final class ModelResults extends Monitor implements Listener.AnyEvent {
       case Event.NotLinearizable verdict when !verdict.operations().isEmpty() -> {
         Long nanos = nanosByOperation.get(verdict.operations().getLast());
         if (nanos != null) {
-          reportViolation(Evidence.of(ViolationKind.IMPOSSIBLE_RESULT))
+          reportViolation(ViolationKind.IMPOSSIBLE_RESULT)
               .because("%s", verdict.explanation().getFirst())
               .since(nanos)
               .lastsWhile(() -> true);

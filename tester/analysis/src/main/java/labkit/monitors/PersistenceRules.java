@@ -9,11 +9,9 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.LogLine;
 import labkit.events.Plurals;
-import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.SavedState;
@@ -27,18 +25,11 @@ final class PersistenceRules {
 
   private PersistenceRules() {}
 
-  static List<Monitor> createMonitors() {
-    return List.of(
-        new SavedFirst().identifiedAs(RuleId.SAVED_FIRST),
-        new SavedTermAndVote().identifiedAs(RuleId.SAVED_TERM_AND_VOTE));
-  }
-
   /**
    * A server persists a new term, vote or entry before it sends a message that depends on it
    * (Figure 2). This only counts writes; {@link SavedTermAndVote} checks their contents.
    */
-  static final class SavedFirst extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent {
+  static final class SavedFirst extends Monitor {
 
     /** How long a suspect has to clear itself, by sending a RequestVote for the same term. */
     private static final long GRACE_PERIOD_NANOS = 1_000_000_000;
@@ -173,8 +164,7 @@ final class PersistenceRules {
    * after a candidate has confirmed the fields' meaning by persisting its own term and a vote for
    * itself.
    */
-  static final class SavedTermAndVote extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
+  static final class SavedTermAndVote extends Monitor {
 
     private boolean isTermFieldConfirmed;
     private boolean isVoteFieldConfirmed;
@@ -201,15 +191,9 @@ final class PersistenceRules {
           .lastsWhile(() -> server.savedState().term() < term);
     }
 
-    @Override
-    public void onEvent(Event event) {
-      if (event instanceof Event.Saved save && save.server() >= 0) {
-        onSaved(facts.server(save.server()));
-      }
-    }
-
     /** A persisted vote must stay until the term changes. */
-    private void onSaved(ServerFacts server) {
+    @Override
+    public void onSaved(ServerFacts server, Event.Saved saved) {
       SavedState now = server.savedState();
       SavedState before = server.previousSavedState();
       if (isVoteFieldConfirmed

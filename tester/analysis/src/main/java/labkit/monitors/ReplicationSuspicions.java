@@ -1,6 +1,8 @@
 package labkit.monitors;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import labkit.events.Event;
@@ -8,7 +10,6 @@ import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -22,25 +23,30 @@ final class ReplicationSuspicions {
 
   private ReplicationSuspicions() {}
 
+  /** Blames a server that stopped applying where an AppendEntries may have truncated its log. */
+  private static Evidence blameTruncation(ServerFacts server, Evidence fallback) {
+    int applied = server.lastApplied();
+    return server.shortAppendEventNumber() >= 0
+            && server.shortAppendLastIndex() == applied
+            && server.log.lastIndex() > applied
+        ? Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, applied).involving(server.id)
+        : fallback;
+  }
+
   /**
    * A leader often pauses before it sends a new entry or applies a replicated one. It is probably
    * waiting for its next heartbeat or polling in a loop.
    *
    * <p>Not checked in Lab 5, where a request may be waiting for its shard to move.
    */
-  static final class DelayedEntries extends Monitor
-      implements Listener.RequestSent,
-          Listener.ReplyReceived,
-          Listener.Applied,
-          Listener.AnyEvent,
-          Monitor.SingleGroup {
+  static final class DelayedEntries extends Monitor implements Monitor.SingleGroup {
 
     private static final long MIN_SLOW_NANOS = 8_000_000;
     private static final int SAMPLE_SIZE = 60;
 
     private final Map<Integer, LeaderTimings> leaders = new HashMap<>();
 
-    private static final class LeaderTimings {
+    private final class LeaderTimings {
 
       private int lastSentIndex;
 
@@ -50,33 +56,39 @@ final class ReplicationSuspicions {
       /** By index, when the entry reached a majority. */
       private final TreeMap<Integer, Long> replicatedNanos = new TreeMap<>();
 
-      private final Delays sendDelays = new Delays();
-      private final Delays applyDelays = new Delays();
+      private final Delays sendDelays =
+          new Delays(
+              ViolationKind.SLOW_REPLICATION, "whether the leader waits for the next heartbeat");
+      private final Delays applyDelays =
+          new Delays(ViolationKind.SLOW_APPLIER, "that advancing commitIndex wakes the applier");
     }
 
-    private static final class Delays {
-      private int count;
-      private int slowCount;
-      private long slowSumNanos;
+    private final class Delays {
+      private final ViolationKind kind;
+      private final String whatToCheck;
+      private final List<Long> sample = new ArrayList<>();
 
-      /**
-       * Adds a delay to the sample. If that completes the sample and at least a third of it is
-       * slow, returns the mean of the slow delays in ms. Otherwise returns 0.
-       */
-      private long addAndGetSlowMeanMs(long nanos) {
-        count++;
-        if (nanos >= MIN_SLOW_NANOS) {
-          slowCount++;
-          slowSumNanos += nanos;
+      private Delays(ViolationKind kind, String whatToCheck) {
+        this.kind = kind;
+        this.whatToCheck = whatToCheck;
+      }
+
+      /** Adds a delay that ends now. Reports a full sample if at least a third of it is slow. */
+      private void add(ServerFacts leader, long startNanos) {
+        sample.add(facts.nowNanos() - startNanos);
+        if (sample.size() < SAMPLE_SIZE) {
+          return;
         }
-        if (count < SAMPLE_SIZE) {
-          return 0;
+        sample.removeIf(nanos -> nanos < MIN_SLOW_NANOS);
+        if (sample.size() * 3 >= SAMPLE_SIZE) {
+          long meanNanos = sample.stream().reduce(0L, Long::sum) / sample.size();
+          reportSuspicion(leader, kind, meanNanos / 1_000_000)
+              .because(
+                  "this delay affects at least a third of the last %d operations; check %s",
+                  SAMPLE_SIZE, whatToCheck)
+              .harms(Harm.TIME);
         }
-        long meanMs = slowCount * 3 >= count ? slowSumNanos / slowCount / 1_000_000 : 0;
-        count = 0;
-        slowCount = 0;
-        slowSumNanos = 0;
-        return meanMs;
+        sample.clear();
       }
     }
 
@@ -105,17 +117,8 @@ final class ReplicationSuspicions {
       timings.lastSentIndex = rpc.lastCoveredIndex();
       if (!timings.requestNanos.isEmpty()) {
         // Use the latest request, because an earlier one may be waiting for something else.
-        long meanDelayMs =
-            timings.sendDelays.addAndGetSlowMeanMs(
-                facts.nowNanos() - timings.requestNanos.lastEntry().getValue());
+        timings.sendDelays.add(from, timings.requestNanos.lastEntry().getValue());
         timings.requestNanos.clear();
-        if (meanDelayMs > 0) {
-          reportSuspicion(from, ViolationKind.SLOW_REPLICATION, meanDelayMs)
-              .because(
-                  "this delay affects at least a third of the last %d operations; check whether the leader waits for the next heartbeat",
-                  SAMPLE_SIZE)
-              .harms(Harm.TIME);
-        }
       }
     }
 
@@ -139,18 +142,8 @@ final class ReplicationSuspicions {
       }
       Long replicatedAtNanos = timings.replicatedNanos.get(index);
       timings.replicatedNanos.headMap(index, true).clear();
-      if (replicatedAtNanos == null) {
-        return;
-      }
-      long meanDelayMs =
-          timings.applyDelays.addAndGetSlowMeanMs(facts.nowNanos() - replicatedAtNanos);
-      if (meanDelayMs > 0) {
-        reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
-            .because(
-                "this delay affects at least a third of the last %d operations; check that advancing"
-                    + " commitIndex wakes the applier",
-                SAMPLE_SIZE)
-            .harms(Harm.TIME);
+      if (replicatedAtNanos != null) {
+        timings.applyDelays.add(server, replicatedAtNanos);
       }
     }
   }
@@ -161,8 +154,7 @@ final class ReplicationSuspicions {
    *
    * <p>Does not detect a follower that is catching up slowly.
    */
-  static final class LeftBehind extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived {
+  static final class LeftBehind extends Monitor {
 
     private static final long MAX_LAG_NANOS = 1_000_000_000;
     private static final int MAX_LAGGING_REPLIES = 5;
@@ -196,19 +188,14 @@ final class ReplicationSuspicions {
               rpc.link(), new RequestEnd(rpc.term, rpc.lastCoveredIndex()), facts.nowNanos());
       if (streak.count() > MAX_LAGGING_REPLIES
           && facts.nowNanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
-        reportSuspicion(diagnose(rpc, follower).involving(sender.id))
+        Evidence unsent =
+            Evidence.of(
+                ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.lastCoveredIndex());
+        reportSuspicion(blameTruncation(follower, unsent).involving(sender.id))
             .because("the leader's commitIndex has already reached %d", rpc.leaderCommit)
             .since(streak.sinceNanos());
         laggingReplies.end(rpc.link());
       }
-    }
-
-    /** A "short append" ends before the follower's log does; a buggy follower truncates there. */
-    private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
-      return follower.isStalledAfterShortAppend()
-          ? evidenceAbout(follower, ViolationKind.STALLED_AFTER_TRUNCATION, follower.lastApplied())
-          : Evidence.of(
-              ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.lastCoveredIndex());
     }
   }
 
@@ -216,8 +203,7 @@ final class ReplicationSuspicions {
    * A server learned that an entry is committed, but has not applied it a second later. Does not
    * detect a server that never learns of the commit or stops sending messages.
    */
-  static final class CommittedNotApplied extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
+  static final class CommittedNotApplied extends Monitor {
 
     private static final long MAX_APPLY_DELAY_NANOS = 1_000_000_000;
 
@@ -263,11 +249,8 @@ final class ReplicationSuspicions {
           && server.isUp()
           && facts.nowNanos() - first.getValue() > MAX_APPLY_DELAY_NANOS) {
         Evidence evidence =
-            server.isStalledAfterShortAppend()
-                ? evidenceAbout(
-                    server, ViolationKind.STALLED_AFTER_TRUNCATION, server.lastApplied())
-                : evidenceAbout(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
-        reportSuspicion(evidence)
+            evidenceAbout(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
+        reportSuspicion(blameTruncation(server, evidence))
             .because(
                 "it has known for %.1f s, and its last applied index is still %d",
                 (facts.nowNanos() - first.getValue()) / 1e9, server.lastApplied())

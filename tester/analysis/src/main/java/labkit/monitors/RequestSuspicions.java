@@ -12,7 +12,7 @@ import labkit.events.RecordValue;
 import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.AnnouncedCommits;
-import labkit.monitors.facts.Listener;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -35,41 +35,39 @@ final class RequestSuspicions {
    * handler was not notified or the applier has died. Checked only if the kit can interpret the
    * solution's Raft messages.
    */
-  static final class AnswersInTime extends Monitor implements Listener.AnyEvent {
+  static final class AnswersInTime extends Monitor {
 
     private static final long MAX_IDLE_NANOS = 1_000_000_000;
     private static final long MAX_IDLE_NANOS_WITH_PAUSES = 3_000_000_000L;
 
-    private final MonitorRunner.Pace pace;
+    private final Pace pace;
 
     /** By server, when it last sent a request or a reply, which a paused server cannot do. */
     private final Map<Integer, Long> lastActiveNanos = new HashMap<>();
 
-    /** The keys of the waiting requests whose entries a snapshot may have covered. */
-    private final Set<Long> overtakenBySnapshot = new HashSet<>();
-
     /** Keyed by a submit() call's operation number, or by an RPC's negated number. */
     private final Map<Long, Waiting> waiting = new HashMap<>();
 
-    /**
-     * A request, the server's state when it was sent, and since when the server has been idle. That
-     * time is on a clock that shortens long gaps, in case the real machine was suspended.
-     *
-     * @param leaderTerm the term that the server was leading, or -1
-     */
-    private record Waiting(
-        int server,
-        String description,
-        int leaderTerm,
-        int lastIndex,
-        int lastApplied,
-        long idleSinceNanos) {
-      Waiting withIdleSince(long nanos) {
-        return new Waiting(server, description, leaderTerm, lastIndex, lastApplied, nanos);
+    /** A request, and its server's state when it was sent. */
+    private final class Waiting {
+      final ServerFacts server;
+      final String description;
+      final int leaderTerm; // -1 if the server was not the leader
+      final int lastIndex;
+      final int lastApplied;
+      long idleSinceNanos = facts.unpausedNanos();
+      boolean mayBeInSnapshot;
+
+      Waiting(int serverId, String description) {
+        server = facts.server(serverId);
+        this.description = description;
+        leaderTerm = server.isLeader() ? server.leadership().term : -1;
+        lastIndex = server.log.lastIndex();
+        lastApplied = server.lastApplied();
       }
     }
 
-    AnswersInTime(MonitorRunner.Pace pace) {
+    AnswersInTime(Pace pace) {
       this.pace = pace;
     }
 
@@ -81,60 +79,41 @@ final class RequestSuspicions {
       switch (event) {
         case Event.Called called ->
             submittedTo(called)
-                .ifPresent(server -> onRequest(called.operation(), server, "a submit() call"));
+                .ifPresent(it ->
+                    waiting.put((long) called.operation(), new Waiting(it, "a submit() call")));
         case Event.Returned returned -> waiting.remove((long) returned.operation());
         case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT && sent.to() >= 0 ->
-            onRequest(-sent.rpc(), sent.to(), "a client's request");
+            waiting.put(-sent.rpc(), new Waiting(sent.to(), "a client's request"));
         case Event.Answered answered -> waiting.remove(-answered.rpc());
         case Event.Lost lost -> waiting.remove(-lost.rpc());
         case Event.Crashed(int server) ->
-            waiting.values().removeIf(request -> request.server == server);
+            waiting.values().removeIf(request -> request.server.id == server);
         case Event.SnapshotApplied(int server, int index) -> onSnapshotApplied(server, index);
         default -> {}
       }
       if (facts.isPeriodicCheckDue() && facts.areIndicesOneBased() && facts.canReadSuccess()) {
-        waiting.replaceAll(this::reportIfOverdue);
+        waiting.forEach(this::reportIfOverdue);
       }
     }
 
     private void onSnapshotApplied(int server, int index) {
-      overtakenBySnapshot.retainAll(waiting.keySet());
-      waiting.forEach((key, request) -> {
-        if (request.server == server && request.leaderTerm >= 0 && index > request.lastIndex) {
-          overtakenBySnapshot.add(key);
-        }
-      });
+      for (Waiting request : waiting.values()) {
+        request.mayBeInSnapshot |= request.server.id == server && index > request.lastIndex;
+      }
     }
 
-    private void onRequest(long key, int server, String description) {
-      ServerFacts target = facts.server(server);
-      int leaderTerm = target.isLeader() ? target.leadership().term : -1;
-      waiting.put(
-          key,
-          new Waiting(
-              server,
-              description,
-              leaderTerm,
-              target.log.lastIndex(),
-              target.lastApplied(),
-              facts.unpausedNanos()));
-    }
-
-    /** Returns the request, with its timer restarted if it was reported or the server is busy. */
-    private Waiting reportIfOverdue(long key, Waiting request) {
-      ServerFacts server = facts.server(request.server);
-      boolean isSteady = pace == MonitorRunner.Pace.STEADY;
+    /** Restarts the request's timer if it is reported or the server is busy. */
+    private void reportIfOverdue(long key, Waiting request) {
+      ServerFacts server = request.server;
+      boolean isSteady = pace == Pace.STEADY;
       long maxIdleNanos = isSteady ? MAX_IDLE_NANOS : MAX_IDLE_NANOS_WITH_PAUSES;
       long silentNanos = facts.unpausedNanos() - lastActiveNanos.getOrDefault(server.id, 0L);
       boolean mayBePaused = !isSteady && silentNanos > MAX_IDLE_NANOS;
       if (hasNothingToApply(server, request) && !mayBePaused) {
         if (facts.unpausedNanos() - request.idleSinceNanos <= maxIdleNanos) {
-          return request;
+          return;
         }
-        ViolationKind kind =
-            overtakenBySnapshot.contains(key)
-                ? ViolationKind.NO_REPLY_AFTER_SNAPSHOT
-                : diagnose(server, request);
+        ViolationKind kind = diagnose(server, request);
         String advice =
             kind == ViolationKind.NO_REPLY_AFTER_SNAPSHOT
                 ? "submit() returns even if a snapshot covers its index"
@@ -149,7 +128,7 @@ final class RequestSuspicions {
             .since(facts.unpausedToTestNanos(request.idleSinceNanos))
             .lastsWhile(() -> waiting.containsKey(key));
       }
-      return request.withIdleSince(facts.unpausedNanos());
+      request.idleSinceNanos = facts.unpausedNanos();
     }
 
     /** A deposed leader keeps its uncommitted entries until its successor has some to send. */
@@ -171,6 +150,9 @@ final class RequestSuspicions {
       if (request.leaderTerm < 0) {
         return ViolationKind.NO_REPLY_FROM_FOLLOWER;
       }
+      if (request.mayBeInSnapshot) {
+        return ViolationKind.NO_REPLY_AFTER_SNAPSHOT;
+      }
       if (server.maxTermSent() > request.leaderTerm) {
         return ViolationKind.NO_REPLY_AFTER_STEPPING_DOWN;
       }
@@ -187,31 +169,24 @@ final class RequestSuspicions {
    * A server keeps replying that it is not the leader, although it leads the same term throughout
    * and a majority follows it. Misses a new leader that has not sent anything yet.
    */
-  static final class LeaderRefuses extends Monitor
-      implements Listener.RequestDelivered, Listener.ReplyReceived, Listener.AnyEvent {
+  static final class LeaderRefuses extends Monitor {
 
     private static final int REFUSALS_TO_REPORT = 5;
 
     /** Keyed by a submit() call's operation number, or by an RPC's negated number. */
     private final Map<Long, Request> requests = new HashMap<>();
 
-    private final Map<Integer, Refusals> refusals = new HashMap<>();
+    private final Map<ServerTerm, Refusals> refusals = new HashMap<>();
     private final Map<Integer, Integer> maxTermReceived = new HashMap<>();
 
     private record Request(int server, int term, int lastApplied) {}
 
-    /**
-     * A leader's "wrong leader" replies in one term.
-     *
-     * @param afterApplyCount how many came after the leader applied an entry during the request
-     * @param followers the peers that have accepted its AppendEntries since the first refusal
-     */
-    private record Refusals(
-        int term, int count, int afterApplyCount, long sinceNanos, Set<Integer> followers) {
-      Refusals plusOne(boolean isAfterApply) {
-        return new Refusals(
-            term, count + 1, afterApplyCount + (isAfterApply ? 1 : 0), sinceNanos, followers);
-      }
+    /** A leader's "wrong leader" replies in one term. */
+    private final class Refusals {
+      final long sinceNanos = facts.nowNanos();
+      final Set<Integer> followers = new HashSet<>(); // that have accepted its entries since then
+      int count;
+      int afterApplyCount; // the leader applied an entry while the request was waiting
     }
 
     @Override
@@ -226,16 +201,17 @@ final class RequestSuspicions {
                 "callers of submit()");
         case Event.Delivered(long rpc, int server) when facts.isClientStillWaiting() ->
             onRequest(-rpc, server);
-        case Event.Answered answered ->
-            facts
-                .clientRequest()
-                .ifPresent(it -> onReply(-answered.rpc(), it.isWrongLeader(), "clients"));
         case Event.Crashed(int server) -> {
-          refusals.remove(server);
+          refusals.keySet().removeIf(leader -> leader.server() == server);
           requests.values().removeIf(request -> request.server == server);
         }
         default -> {}
       }
+    }
+
+    @Override
+    public void onClientReplySent(ClientExchange request) {
+      onReply(-request.sent.rpc(), request.isWrongLeader(), "clients");
     }
 
     @Override
@@ -247,8 +223,8 @@ final class RequestSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       maxTermReceived.merge(sender.id, rpc.replyTerm(), Math::max);
-      Refusals known = refusals.get(sender.id);
-      if (known != null && rpc.isAppend() && rpc.isAccepted() && rpc.term == known.term) {
+      Refusals known = refusals.get(new ServerTerm(sender.id, rpc.term));
+      if (known != null && rpc.isAppend() && rpc.isAccepted()) {
         known.followers.add(rpc.to);
       }
     }
@@ -275,20 +251,18 @@ final class RequestSuspicions {
       if (!isCurrentLeader(leader) || leader.leadership().term != request.term) {
         return;
       }
-      Refusals before = refusals.get(leader.id);
-      if (before == null || before.term != request.term) {
-        before = new Refusals(request.term, 0, 0, facts.nowNanos(), new HashSet<>());
-      }
-      Refusals now = before.plusOne(leader.lastApplied() > request.lastApplied);
-      refusals.put(leader.id, now);
+      ServerTerm leaderTerm = new ServerTerm(leader.id, request.term);
+      Refusals now = refusals.computeIfAbsent(leaderTerm, _ -> new Refusals());
+      now.count++;
+      now.afterApplyCount += leader.lastApplied() > request.lastApplied ? 1 : 0;
       if (now.count >= REFUSALS_TO_REPORT && now.followers.size() + 1 >= facts.majority()) {
         reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callerDescription)
             .because(
                 "this happened %1$d times in term %3$d, starting at %2$.3f s; in %4$d of these cases, it applied an entry while the request was waiting",
-                now.count, now.sinceNanos / 1e9, now.term, now.afterApplyCount)
+                now.count, now.sinceNanos / 1e9, request.term, now.afterApplyCount)
             .since(now.sinceNanos)
-            .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership().term == now.term);
-        refusals.remove(leader.id);
+            .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership().term == request.term);
+        refusals.remove(leaderTerm);
       }
     }
   }

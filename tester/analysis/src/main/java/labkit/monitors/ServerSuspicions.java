@@ -10,7 +10,6 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.Plurals;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -33,8 +32,7 @@ final class ServerSuspicions {
    * Raft, or if the indexed list may not be the log. A "position" is an index into that list, which
    * differs from the log index after compaction.
    */
-  static final class FailedLookups extends Monitor
-      implements Listener.RequestDelivered, Listener.AnyEvent {
+  static final class FailedLookups extends Monitor {
 
     private static final Pattern REVERSED_RANGE_MESSAGE =
         Pattern.compile("fromIndex\\(\\d+\\) > toIndex\\(\\d+\\)");
@@ -43,23 +41,10 @@ final class ServerSuspicions {
     private static final Pattern SIZE_IN_MESSAGE = Pattern.compile("(?:length|Size:?) (\\d+)");
     private static final int UNKNOWN = -1;
 
-    /** By server, the last AppendEntries that it received since its start. */
-    private final Map<Integer, RaftExchange> lastAppend = new HashMap<>();
-
-    @Override
-    public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isAppend()) {
-        lastAppend.put(to.id, rpc);
-      }
-    }
-
     @Override
     public void onEvent(Event event) {
-      switch (event) {
-        case Event.Started(int server) -> lastAppend.remove(server);
-        case Event.Threw threw when threw.isInRaft() ->
-            diagnose(facts.server(threw.server()), threw.exception());
-        default -> {}
+      if (event instanceof Event.Threw threw && threw.isInRaft()) {
+        diagnose(facts.server(threw.server()), threw.exception());
       }
     }
 
@@ -127,7 +112,7 @@ final class ServerSuspicions {
 
     private void diagnoseIndexPastEnd(
         ServerFacts server, int position, int length, String exception) {
-      RaftExchange append = lastAppend.get(server.id);
+      RaftExchange append = server.lastAppend();
       int snapshotIndex = server.savedSnapshotIndex();
       if (append == null || snapshotIndex < 0) {
         return;
@@ -153,7 +138,7 @@ final class ServerSuspicions {
     }
 
     private void diagnoseReversedRange(ServerFacts server, String exception) {
-      RaftExchange append = lastAppend.get(server.id);
+      RaftExchange append = server.lastAppend();
       if (append != null
           && Math.min(append.leaderCommit, append.lastCoveredIndex()) < server.lastApplied()) {
         reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied())
@@ -169,12 +154,7 @@ final class ServerSuspicions {
    * that it acknowledged, or it does not resume after its snapshot. A crashed leader's log is not
    * checked, because it may have persisted entries that it never sent.
    */
-  static final class KeptOverRestarts extends Monitor
-      implements Listener.RequestSent,
-          Listener.RequestDelivered,
-          Listener.ReplySent,
-          Listener.Applied,
-          Listener.AnyEvent {
+  static final class KeptOverRestarts extends Monitor {
 
     /**
      * What was known about a server when it crashed.
@@ -282,8 +262,7 @@ final class ServerSuspicions {
    * A server does not reply to a peer's request. A Raft handler has no reason to wait, so it is
    * probably blocked on a lock or another thread.
    */
-  static final class PromptHandlers extends Monitor
-      implements Listener.RequestDelivered, Listener.ReplySent, Listener.AnyEvent {
+  static final class PromptHandlers extends Monitor {
 
     /**
      * Shorter than the limit in {@link LeaderSuspicions.SilentLeader}, so that a blocked handler is
@@ -328,7 +307,7 @@ final class ServerSuspicions {
    * A periodic task, such as sending heartbeats, has thrown, so its executor silently canceled it.
    * Only the JDK's executors are watched.
    */
-  static final class RepeatedTasks extends Monitor implements Listener.AnyEvent {
+  static final class RepeatedTasks extends Monitor {
 
     @Override
     public void onEvent(Event event) {

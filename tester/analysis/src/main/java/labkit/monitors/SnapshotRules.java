@@ -3,7 +3,6 @@ package labkit.monitors;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import labkit.events.ContractEvent;
@@ -11,7 +10,6 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -23,10 +21,6 @@ final class SnapshotRules {
 
   private SnapshotRules() {}
 
-  static List<Monitor> createMonitors(AppliedOperations operations) {
-    return List.of(new SnapshotsKept(operations), new EmptySnapshots(operations));
-  }
-
   /**
    * Once a server has persisted a snapshot, every later save includes a snapshot, because the
    * covered entries are gone (§7). A server that starts without a snapshot begins at entry 1.
@@ -35,8 +29,7 @@ final class SnapshotRules {
    * lastIncludedIndex. These checks need to know what each snapshot covers, so they skip services
    * that take snapshots in the background. They miss an older snapshot replacing a newer one.
    */
-  static final class SnapshotsKept extends Monitor
-      implements Listener.RequestSent, Listener.Applied, Listener.AnyEvent {
+  static final class SnapshotsKept extends Monitor {
 
     private final Map<Integer, SavedLog> lastSavedLogs = new HashMap<>();
 
@@ -60,12 +53,10 @@ final class SnapshotRules {
     public void onEvent(Event event) {
       areIndexesObserved |=
           event instanceof ContractEvent.SnapshotCalled || event instanceof Event.SnapshotTaken;
-      if (event instanceof Event.Saved saved && saved.server() >= 0) {
-        onSaved(facts.server(saved.server()), saved);
-      }
     }
 
-    private void onSaved(ServerFacts server, Event.Saved saved) {
+    @Override
+    public void onSaved(ServerFacts server, Event.Saved saved) {
       int previousSnapshotBytes = server.previousSavedState().snapshotBytes();
       if (previousSnapshotBytes > 0 && saved.snapshotBytes() == 0) {
         reportViolation(server, ViolationKind.SNAPSHOT_ERASED)
@@ -148,8 +139,7 @@ final class SnapshotRules {
    * persists later on another thread. Not checked in Lab 5, where a group that has given away all
    * its shards may really be empty.
    */
-  static final class EmptySnapshots extends Monitor
-      implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
+  static final class EmptySnapshots extends Monitor implements Monitor.SingleGroup {
 
     private final AppliedOperations operations;
     private final Map<Integer, Integer> emptySnapshotIndexes = new HashMap<>(); // by server
@@ -159,13 +149,11 @@ final class SnapshotRules {
     }
 
     @Override
-    public void onEvent(Event event) {
-      if (event instanceof Event.Saved saved) {
-        if (saved.snapshotBytes() > 0) {
-          emptySnapshotIndexes.remove(saved.server());
-        } else if (saved.snapshotIndex() >= 0) {
-          emptySnapshotIndexes.put(saved.server(), saved.snapshotIndex());
-        }
+    public void onSaved(ServerFacts server, Event.Saved saved) {
+      if (saved.snapshotBytes() > 0) {
+        emptySnapshotIndexes.remove(server.id);
+      } else if (saved.snapshotIndex() >= 0) {
+        emptySnapshotIndexes.put(server.id, saved.snapshotIndex());
       }
     }
 

@@ -2,18 +2,14 @@ package labkit.monitors;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -27,11 +23,7 @@ import org.jspecify.annotations.Nullable;
  * message, or a candidate whose log is behind a rival's. It is not blamed for a long series, or if
  * the timeouts do not look random.
  */
-final class UnluckyElections extends Monitor
-    implements Listener.RequestSent,
-        Listener.RequestDelivered,
-        Listener.ReplyReceived,
-        Listener.AnyEvent {
+final class UnluckyElections extends Monitor {
 
   private static final int MIN_ELECTIONS = 3;
 
@@ -70,18 +62,10 @@ final class UnluckyElections extends Monitor
 
   private Period period = new Period(0);
 
-  /** The servers that a partition separates from the majority. Their elections must fail. */
-  private final Set<Integer> cutOff = new HashSet<>();
-
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.PartitionChanged(List<List<Integer>> sides) -> {
-        cutOff.clear();
-        sides.stream().filter(side -> side.size() < facts.majority()).forEach(cutOff::addAll);
-        endPeriod(0);
-      }
-      case Event.Started _, Event.Crashed _ -> endPeriod(0);
+      case Event.PartitionChanged _, Event.Started _, Event.Crashed _ -> endPeriod(0);
       case Event.Lost(long _, Caller from, Event.Loss why)
           when from.kind() == Caller.Kind.SERVER
               && (why == Event.Loss.REQUEST_LOST || why == Event.Loss.REPLY_LOST)
@@ -102,7 +86,7 @@ final class UnluckyElections extends Monitor
   }
 
   private void onLeaderSeen(int leader, int term) {
-    if (!cutOff.contains(leader) && period.electionsByTerm.floorKey(term) != null) {
+    if (!facts.isCutOff(leader) && period.electionsByTerm.floorKey(term) != null) {
       endPeriod(RECOVERY_NANOS);
     }
   }
@@ -132,7 +116,7 @@ final class UnluckyElections extends Monitor
   }
 
   private boolean canTakePart(int server) {
-    return facts.server(server).isUp() && !cutOff.contains(server);
+    return facts.server(server).isUp() && !facts.isCutOff(server);
   }
 
   @Override
@@ -161,7 +145,7 @@ final class UnluckyElections extends Monitor
     }
     if (current.report == null) {
       current.report =
-          reportSuspicion(Evidence.of(ViolationKind.UNLUCKY_ELECTIONS))
+          reportSuspicion(ViolationKind.UNLUCKY_ELECTIONS)
               .since(current.startNanos)
               .lastsWhile(() -> facts.nowNanos() < current.explainsUntilNanos);
     }

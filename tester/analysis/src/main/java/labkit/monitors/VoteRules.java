@@ -1,11 +1,8 @@
 package labkit.monitors;
 
-import static labkit.events.Assumption.FIXED_MEMBERSHIP;
-
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,11 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RuleId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -29,16 +24,6 @@ import labkit.monitors.facts.ServerFacts;
 final class VoteRules {
 
   private VoteRules() {}
-
-  static List<Monitor> createMonitors() {
-    return List.of(
-        new OneVote().identifiedAs(RuleId.ONE_VOTE),
-        new LeadersVotes().identifiedAs(RuleId.LEADERS_VOTES).assuming(FIXED_MEMBERSHIP),
-        new OneLeader().identifiedAs(RuleId.ONE_LEADER),
-        new SaidToLead().assuming(FIXED_MEMBERSHIP),
-        new TermsGrow().identifiedAs(RuleId.TERMS_GROW),
-        new UpToDateVotes().identifiedAs(RuleId.UP_TO_DATE_VOTES));
-  }
 
   static String describeVotes(ServerFacts candidate, int term) {
     Set<Integer> votes = candidate.voters(term);
@@ -53,8 +38,7 @@ final class VoteRules {
    * A server votes for at most one candidate per term (§5.2), even across restarts (Figure 2). A
    * candidate votes for itself. Cannot see a vote if the network reported its RPC as lost.
    */
-  static final class OneVote extends Monitor
-      implements Listener.RequestSent, Listener.RequestDelivered, Listener.ReplySent {
+  static final class OneVote extends Monitor {
 
     private record Vote(int candidate, int incarnation) {}
 
@@ -107,7 +91,7 @@ final class VoteRules {
    * <p>{@link SaidToLead} catches a server that only claims to lead, and {@link OneVote} and {@link
    * UpToDateVotes} check the votes themselves. Checks nothing if replies lack voteGranted.
    */
-  static final class LeadersVotes extends Monitor implements Listener.RequestSent {
+  static final class LeadersVotes extends Monitor {
 
     private final Set<ServerTerm> checkedLeaders = new HashSet<>();
 
@@ -143,7 +127,7 @@ final class VoteRules {
    * {@code getState()} reports leadership only after a majority has voted (§5.2). Misses brief
    * claims, and leaves a server that also acts as leader to {@link LeadersVotes}.
    */
-  static final class SaidToLead extends Monitor implements Listener.AnyEvent {
+  static final class SaidToLead extends Monitor {
 
     /** Longer than a leader needs to send its first heartbeat. */
     private static final long GRACE_NANOS = 250_000_000;
@@ -196,7 +180,7 @@ final class VoteRules {
    * Election Safety (Figure 3, §5.2): each term has at most one leader. A server counts as leader
    * once it sends AppendEntries or InstallSnapshot.
    */
-  static final class OneLeader extends Monitor implements Listener.RequestSent {
+  static final class OneLeader extends Monitor {
 
     private final Map<Integer, Integer> leaderByTerm = new HashMap<>();
 
@@ -207,16 +191,15 @@ final class VoteRules {
       }
       Integer first = leaderByTerm.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
-        reportViolation(Evidence.of(ViolationKind.TWO_LEADERS, rpc.term))
+        reportViolation(ViolationKind.TWO_LEADERS, rpc.term)
             .involving(first, from.id)
             .because(
-                "%s and %s",
-                describeLeader(facts.server(first), rpc.term), describeLeader(from, rpc.term));
+                "S%d (%s) and %s (%s)",
+                first,
+                describeVotes(facts.server(first), rpc.term),
+                from,
+                describeVotes(from, rpc.term));
       }
-    }
-
-    private static String describeLeader(ServerFacts server, int term) {
-      return "S%d (%s)".formatted(server.id, describeVotes(server, term));
     }
   }
 
@@ -228,8 +211,7 @@ final class VoteRules {
    * <p>Misses a term that falls and rises again between messages, unless the persisted state is
    * JSON that starts with the term. Ignores replies whose term is missing or 0.
    */
-  static final class TermsGrow extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
+  static final class TermsGrow extends Monitor {
 
     /**
      * A request's later term, which the server's reply did not adopt. The first such reply is
@@ -249,19 +231,16 @@ final class VoteRules {
 
     @Override
     public void onEvent(Event event) {
-      switch (event) {
-        case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
-        case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
-          ServerFacts observed = facts.server(server);
-          if (observed.isUp() && observed.hasRestarted() && term < observed.termBeforeRestart()) {
-            reportLostTerm(observed, "getState() returns term " + term);
-          }
+      if (event instanceof Event.StateObserved(int id, int term, boolean _) && id >= 0) {
+        ServerFacts server = facts.server(id);
+        if (server.isUp() && server.hasRestarted() && term < server.termBeforeRestart()) {
+          reportLostTerm(server, "getState() returns term " + term);
         }
-        default -> {}
       }
     }
 
-    private void onSaved(ServerFacts server) {
+    @Override
+    public void onSaved(ServerFacts server, Event.Saved saved) {
       int savedTerm = server.savedState().term();
       int previousTerm = server.previousSavedState().term();
       // The persisted term was recognized only by its name, so check that it is really currentTerm.
@@ -319,7 +298,7 @@ final class VoteRules {
    * <p>Misses a bad vote if the voter's last entries are unknown: it created them as leader but
    * never sent them, or they reached it in an unrecognized message format.
    */
-  static final class UpToDateVotes extends Monitor implements Listener.ReplySent {
+  static final class UpToDateVotes extends Monitor {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -25,11 +24,7 @@ final class VotingSuspicions {
    *
    * <p>Skips a server whose log is unknown, or that recently heard from a leader (§6).
    */
-  static final class RefusedVotes extends Monitor
-      implements Listener.RequestSent,
-          Listener.CustomRpc,
-          Listener.RequestDelivered,
-          Listener.ReplySent {
+  static final class RefusedVotes extends Monitor {
 
     private static final int DENIED_TERMS_THRESHOLD = 3;
 
@@ -112,7 +107,7 @@ final class VotingSuspicions {
    * A leader starts an election, although election timeouts apply only to followers and candidates
    * (§5.2). {@link LeaderSuspicions.SilentLeader} explains elections that followers start.
    */
-  static final class LeaderCampaigns extends Monitor implements Listener.RequestSent {
+  static final class LeaderCampaigns extends Monitor {
 
     /** Too short for a server with a typical election timeout to step down and time out. */
     private static final long RECENT_NANOS = 120_000_000;
@@ -136,7 +131,7 @@ final class VotingSuspicions {
    * A leader stays in its term despite replies from a server in a later one. It must step down
    * (§5.1), or that server will never accept a leader again.
    */
-  static final class LaterTermIgnored extends Monitor implements Listener.ReplyReceived {
+  static final class LaterTermIgnored extends Monitor {
 
     private static final int MAX_IGNORED_REPLIES = 10;
     private static final long MAX_STEP_DOWN_NANOS = 1_500_000_000;

@@ -6,7 +6,7 @@
  * <p>Start with {@link labkit.monitors.VoteRules} for an example, and {@link
  * labkit.monitors.AllMonitors} for which monitors run. Events flow from {@link
  * labkit.events.EventLog} through {@link labkit.monitors.GuardedMonitors} and {@link
- * labkit.monitors.ClusterMonitors} to one {@link labkit.monitors.MonitorRunner} per group.
+ * labkit.monitors.ClusterMonitors} to one {@link labkit.monitors.facts.FactsUpdater} per group.
  */
 @NullMarked
 package labkit.monitors;

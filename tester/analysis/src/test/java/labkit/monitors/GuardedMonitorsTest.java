@@ -21,7 +21,7 @@ class GuardedMonitorsTest {
   private final List<String> notes = new ArrayList<>();
 
   private List<String> violationsIn(Event... events) {
-    GuardedMonitors monitors = new GuardedMonitors(MonitorRunner.Pace.STEADY, notes::add);
+    GuardedMonitors monitors = new GuardedMonitors(Pace.STEADY, notes::add);
     feed(monitors, events);
     return monitors.violations().stream().map(Violation::headline).toList();
   }
@@ -59,10 +59,9 @@ class GuardedMonitorsTest {
 
   @Test
   void unguardedMonitorsRethrow() {
-    EventListener unguarded = new ClusterMonitors(MonitorRunner.Pace.STEADY);
+    EventListener unguarded = new ClusterMonitors(Pace.STEADY);
 
     assertThatThrownBy(() -> feed(unguarded, BREAKS_ONE_MONITOR))
-        .hasMessage("FailedLookups threw")
-        .hasCauseInstanceOf(NullPointerException.class);
+        .isInstanceOf(NullPointerException.class);
   }
 }

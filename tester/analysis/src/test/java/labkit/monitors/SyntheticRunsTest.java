@@ -74,7 +74,7 @@ class SyntheticRunsTest {
     for (Run known : runs()) {
       SyntheticRunParser run = new SyntheticRunParser();
       known.text.lines().filter(line -> !line.matches("[ #].*|.*\\?")).forEach(run::step);
-      ClusterMonitors monitors = new ClusterMonitors(MonitorRunner.Pace.STEADY);
+      ClusterMonitors monitors = new ClusterMonitors(Pace.STEADY);
       Stream.of(waived).forEach(monitors::waive);
       found.addAll(run.run().replayTo(monitors).violations());
     }
@@ -128,8 +128,7 @@ class SyntheticRunsTest {
     Timeline timeline = synthetic.timeline();
     return switch (question) {
       case "?" -> violations(monitors(synthetic));
-      case "with pauses?" ->
-          violations(synthetic.replayTo(new ClusterMonitors(MonitorRunner.Pace.MAY_PAUSE)));
+      case "with pauses?" -> violations(synthetic.replayTo(new ClusterMonitors(Pace.MAY_PAUSE)));
       case "the entry's history?" ->
           EntryHistory.of(timeline, monitors(synthetic).violations().getFirst())
               .orElseThrow()
@@ -168,7 +167,7 @@ class SyntheticRunsTest {
   }
 
   private static ClusterMonitors monitors(SyntheticRun synthetic) {
-    return synthetic.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY));
+    return synthetic.replayTo(new ClusterMonitors(Pace.STEADY));
   }
 
   private static List<String> violations(ClusterMonitors monitors) {

@@ -13,7 +13,7 @@ public interface EventListener {
   default void waive(Assumption assumption) {}
 
   /** Called when recording stops, possibly more than once. */
-  void onEnd();
+  default void onEnd() {}
 
   /** The violations that the last event revealed; empty if events are processed asynchronously. */
   default List<Violation> latestViolations() {

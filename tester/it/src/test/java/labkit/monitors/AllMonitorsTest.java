@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AllMonitorsTest {
 
-  private final List<Monitor> monitors = AllMonitors.create(MonitorRunner.Pace.STEADY);
+  private final List<Monitor> monitors = AllMonitors.create(Pace.STEADY);
   private final List<RuleId> ids = monitors.stream().map(Monitor::id).toList();
 
   @Test
@@ -42,7 +42,7 @@ class AllMonitorsTest {
         .extracting(RuleId::name)
         .containsExactlyInAnyOrder(
             "OwnRules", // see GuardedMonitorsTest
-            "ModelResults", // see MonitorRunnerTest
+            "ModelResults", // see ClusterMonitorsTest
             "AppliedOperations"); // reports nothing itself
   }
 

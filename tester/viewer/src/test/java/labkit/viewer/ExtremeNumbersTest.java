@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.monitors.ClusterMonitors;
-import labkit.monitors.MonitorRunner;
+import labkit.monitors.Pace;
 import labkit.report.FailureSummary;
 import labkit.report.TextLog;
 import labkit.timeline.EventFormatter;
@@ -61,7 +61,7 @@ class ExtremeNumbersTest {
     SyntheticRun script =
         run.run().add(new Event.RuleBroken("still watched", List.of(0))).fail("no");
 
-    assertThat(script.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations())
+    assertThat(script.replayTo(new ClusterMonitors(Pace.STEADY)).violations())
         .anyMatch(violation -> violation.headline().equals("still watched"));
     assertThat(new FailureSummary(script.recording()).full()).isNotEmpty();
     assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).toJson())

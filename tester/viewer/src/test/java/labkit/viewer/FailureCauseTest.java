@@ -20,7 +20,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.monitors.ClusterMonitors;
-import labkit.monitors.MonitorRunner;
+import labkit.monitors.Pace;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.LogSegment;
 import labkit.timeline.SyntheticRun;
@@ -50,7 +50,7 @@ class FailureCauseTest {
 
   @BeforeEach
   void installListener() {
-    EventLog.setListenerFactory(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new ClusterMonitors(Pace.STEADY));
     run = SyntheticRun.watched();
   }
 
@@ -76,7 +76,7 @@ class FailureCauseTest {
 
   @Test
   void identifiesTheShardOfAViolationAndOfEachMigrationRequest() {
-    EventLog.setListenerFactory(() -> new ClusterMonitors(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new ClusterMonitors(Pace.STEADY));
     run = SyntheticRun.watched().start(1).add(new Event.GroupAdded(1, 1));
     run.add(new Event.Started(100));
     Caller client = Caller.client(0);

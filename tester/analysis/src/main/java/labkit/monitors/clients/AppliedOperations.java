@@ -8,20 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.Response;
 import labkit.events.Response.Code;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.service.ServiceModel;
 
 /** Replays the log's Gets and Puts on a model, so that other monitors know the correct results. */
-public final class AppliedOperations extends Monitor
-    implements Listener.Applied, Listener.AnyEvent {
+public final class AppliedOperations extends Monitor {
 
   private final ServiceModel store = new ServiceModel();
 
@@ -70,8 +68,8 @@ public final class AppliedOperations extends Monitor
   }
 
   @Override
-  public void onEvent(Event event) {
-    hasCustomRequests |= facts.clientRequest().filter(it -> it.operation.isEmpty()).isPresent();
+  public void onClientRequestSent(ClientExchange request) {
+    hasCustomRequests |= request.operation == null;
   }
 
   /**
@@ -117,6 +115,21 @@ public final class AppliedOperations extends Monitor
       last = i == skippedIndex ? List.of() : log.get(i).stream().map(model::execute).toList();
     }
     return last;
+  }
+
+  /** The given log index, then those of the key's previous Put and last successful Put. */
+  Integer[] relatedEntries(String key, int index) {
+    List<Integer> entries = new ArrayList<>(List.of(index));
+    boolean hasSucceeded = false;
+    for (int i = index - 1; i > 0 && !hasSucceeded; i--) {
+      if (log.get(i).stream().anyMatch(it -> it.isPut() && it.key().equals(key))) {
+        hasSucceeded = resultAt(i).equals(Optional.of(Code.OK));
+        if (hasSucceeded || entries.size() == 1) {
+          entries.add(i);
+        }
+      }
+    }
+    return entries.toArray(Integer[]::new);
   }
 
   /** Whether the store certainly has data after the entry at this index. */

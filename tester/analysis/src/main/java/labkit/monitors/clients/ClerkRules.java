@@ -13,8 +13,8 @@ import labkit.events.RecordValue;
 import labkit.events.Request;
 import labkit.events.Response;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -27,11 +27,6 @@ public final class ClerkRules {
 
   private ClerkRules() {}
 
-  public static List<Monitor> createMonitors(
-      AppliedOperations operations, RequestNumbers requestIds) {
-    return List.of(new ClerkAnswers(operations, requestIds), new CounterAnswers());
-  }
-
   /**
    * A clerk reports the true outcome: OK only if the Put was executed, ErrVersion only if it was
    * not, and ErrMaybe only if it was sent more than once. A Get reflects every Put that returned
@@ -40,8 +35,7 @@ public final class ClerkRules {
    * <p>Results that are wrong only in combination are left to the linearizability checker.
    * ErrVersion is not checked for identical Puts, or if the network duplicates requests.
    */
-  static final class ClerkAnswers extends Monitor
-      implements Listener.AnyEvent, Monitor.SingleGroup {
+  public static final class ClerkAnswers extends Monitor implements Monitor.SingleGroup {
 
     /** A call, when it began, and the version that its key had certainly reached by then. */
     private record Call(
@@ -55,7 +49,7 @@ public final class ClerkRules {
 
     private final Map<KvOperation, Integer> callCounts = new HashMap<>();
 
-    ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
+    public ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
       this.operations = operations;
       this.requestIds = requestIds;
     }
@@ -74,10 +68,6 @@ public final class ClerkRules {
                   facts.eventNumber(),
                   confirmedVersions.getOrDefault(called.key(), 0L)));
         }
-        case Event.Sent _ ->
-            facts
-                .clientRequest()
-                .ifPresent(request -> sendCountByClient.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
           if (call != null && call.operation.isPut()) {
@@ -90,6 +80,11 @@ public final class ClerkRules {
       }
     }
 
+    @Override
+    public void onClientRequestSent(ClientExchange request) {
+      sendCountByClient.merge(request.client, 1, Integer::sum);
+    }
+
     private void checkPut(Call call, Event.Returned returned) {
       KvOperation put = call.operation;
       int sendCount = sendCountByClient.getOrDefault(call.called.client(), 0);
@@ -98,8 +93,7 @@ public final class ClerkRules {
         case DONE -> {
           confirmedVersions.merge(call.called.key(), put.version() + 1, Math::max);
           if (!isExecuted && operations.knowsExecutedPuts()) {
-            reportViolation(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK))
-                .because("%s", describe(call));
+            reportViolation(ViolationKind.UNEXECUTED_PUT_RETURNED_OK).because("%s", describe(call));
           }
         }
         case REFUSED -> {
@@ -109,8 +103,7 @@ public final class ClerkRules {
         }
         case MAYBE -> {
           if (sendCount == 1 && !facts.areRequestsForwarded()) {
-            reportViolation(Evidence.of(ViolationKind.ERR_MAYBE_WITHOUT_RETRY))
-                .because("%s", describe(call));
+            reportViolation(ViolationKind.ERR_MAYBE_WITHOUT_RETRY).because("%s", describe(call));
           }
         }
       }
@@ -153,7 +146,7 @@ public final class ClerkRules {
         if (suspect.isPresent()) {
           reportViolation(suspect.get()).because("%s; %s", suspect.get().details(), observation);
         } else {
-          reportViolation(Evidence.of(kindOfWrongRead(call, returned))).because("%s", observation);
+          reportViolation(kindOfWrongRead(call, returned)).because("%s", observation);
         }
       }
     }
@@ -182,8 +175,7 @@ public final class ClerkRules {
    * <p>Needs the test's Inc, Null and Dec objects in the log, and skips a call during which the
    * server crashed. Misses a result that belongs to a concurrent Inc.
    */
-  static final class CounterAnswers extends Monitor
-      implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
+  public static final class CounterAnswers extends Monitor implements Monitor.SingleGroup {
 
     private static final int MAX_RESULTS_SHOWN = 9;
 
@@ -247,7 +239,7 @@ public final class ClerkRules {
       if (ServiceModel.requestWithResult(result)
           .filter(it -> !it.equals(call.request))
           .isPresent()) {
-        reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
+        reportViolation(ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id)
             .involving(server.id)
             .because("%s", observation);
       } else if (expected.isEmpty()) {
@@ -255,7 +247,7 @@ public final class ClerkRules {
             .because(
                 "%s, but the server has applied no %s since the call", observation, call.request);
       } else if (!expected.contains(result)) {
-        reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
+        reportViolation(ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id)
             .involving(server.id)
             .because(
                 "%s, but the operations applied since the call produce %s",

@@ -15,13 +15,12 @@ import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import org.jspecify.annotations.Nullable;
 
 /** Checks Rsm against its contracts with Raft and the service, where a simulation observes them. */
-public final class ContractRules extends Monitor implements Listener.AnyEvent {
+public final class ContractRules extends Monitor {
 
   /** A WrongLeader for an executed operation, and the last submit() call that preceded it. */
   private record Refusal(int term, int lastCall, Evidence evidence) {}

@@ -4,8 +4,7 @@ import java.util.List;
 import labkit.events.Event;
 import labkit.events.Request;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ final class ControllerRules {
    * first. Lab 5A does not require this, so an omission is reported only once a controller attempts
    * a recovery.
    */
-  static final class StoredBeforeMoves extends Monitor implements Listener.AnyEvent {
+  static final class StoredBeforeMoves extends Monitor {
 
     private final StoredConfigs configs;
     private final CustomShardRequests customRequests;
@@ -41,22 +40,23 @@ final class ControllerRules {
 
     @Override
     public void onEvent(Event event) {
-      switch (event) {
-        case Event.Sent sent ->
-            facts.shardStep().ifPresent(step -> onStepRequested(sent.to(), step));
-        case Event.Called called
-            when unstoredMove != null && called.request() == Request.Simple.INIT_CONTROLLER ->
-            onRecovery(unstoredMove);
-        default -> {}
+      if (unstoredMove != null
+          && event instanceof Event.Called called
+          && called.request() == Request.Simple.INIT_CONTROLLER) {
+        onRecovery(unstoredMove);
       }
     }
 
-    private void onStepRequested(int server, ShardStep step) {
-      if (step.kind() != ShardStep.Kind.DELETE && step.configNum() > newestConfigNum) {
+    @Override
+    public void onClientRequestSent(ClientExchange request) {
+      ShardStep step = request.shardStep;
+      if (step != null
+          && step.kind() != ShardStep.Kind.DELETE
+          && step.configNum() > newestConfigNum) {
         newestConfigNum = step.configNum();
         unstoredMove =
             configs.wasNeverPut(newestConfigNum)
-                ? new Move(newestConfigNum, server, facts.nowNanos())
+                ? new Move(newestConfigNum, request.server, facts.nowNanos())
                 : null;
       }
     }
@@ -66,7 +66,7 @@ final class ControllerRules {
       // solution has custom RPCs with which a new controller might ask the groups about it.
       if (!configs.hasAnyKeyReached(move.configNum) && !customRequests.hasAny()) {
         unstoredMove = null;
-        reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum))
+        reportSuspicion(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum)
             .because(
                 "that controller has stopped, and without the stored configuration no other can finish the change")
             .involving(move.server)
@@ -77,7 +77,7 @@ final class ControllerRules {
   }
 
   /** When controllers compete, only the one whose configuration was stored may move shards. */
-  static final class MovesAsStored extends Monitor implements Listener.AnyEvent {
+  static final class MovesAsStored extends Monitor {
 
     private final StoredConfigs configs;
 
@@ -86,27 +86,23 @@ final class ControllerRules {
     }
 
     @Override
-    public void onEvent(Event event) {
-      if (event instanceof Event.Sent sent) {
-        facts.shardStep().ifPresent(step -> onStepRequested(sent.to(), step));
+    public void onClientRequestSent(ClientExchange request) {
+      ShardStep step = request.shardStep;
+      if (step == null || step.kind() != ShardStep.Kind.INSTALL) {
+        return;
       }
-    }
-
-    private void onStepRequested(int server, ShardStep step) {
       List<Integer> assignedGroups =
           configs.storedWithNum(step.configNum()).stream()
               .map(config -> config.groupOf(step.shard()))
               .filter(group -> group != StoredConfigs.Config.UNKNOWN)
               .toList();
-      if (step.kind() == ShardStep.Kind.INSTALL
-          && !assignedGroups.isEmpty()
-          && !assignedGroups.contains(step.group())) {
-        reportViolation(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.configNum()))
+      if (!assignedGroups.isEmpty() && !assignedGroups.contains(step.group())) {
+        reportViolation(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.configNum())
             .because(
                 "it asks group %d to install shard %d, but the stored configuration assigns"
                     + " that shard to group %d",
                 step.group(), step.shard(), assignedGroups.getFirst())
-            .involving(server);
+            .involving(request.server);
       }
     }
   }

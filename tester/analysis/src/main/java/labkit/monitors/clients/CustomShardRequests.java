@@ -8,7 +8,6 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.ServerId;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
@@ -17,7 +16,7 @@ import labkit.timeline.ShardStep;
  * Tracks requests to Lab 5's groups that use the solution's own format. Any of them might move a
  * shard, so once one has been sent, a missing freeze or install request proves nothing.
  */
-final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
+final class CustomShardRequests extends Monitor {
 
   /** Equal for the duplicates of a request. */
   private record Fingerprint(int group, String method, int hash) {}
@@ -74,7 +73,11 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
         // The reply might deliver shards to the sender's group.
         sent.from().server().ifPresent(it -> notePossibleMove(ServerId.groupOf(it)));
       }
-      case Event.Sent _ -> facts.shardStep().ifPresent(step -> notePossibleMove(step.group()));
+      case Event.Sent _ ->
+          facts
+              .clientRequest()
+              .map(it -> it.shardStep)
+              .ifPresent(it -> notePossibleMove(it.group()));
       case Event.Delivered(long rpc, int _) when inFlight.containsKey(rpc) -> {
         Event.Sent sent = inFlight.remove(rpc);
         int hash = Arrays.hashCode(sent.request().bytes());

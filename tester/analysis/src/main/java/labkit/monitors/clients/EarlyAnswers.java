@@ -7,8 +7,6 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
@@ -17,7 +15,7 @@ import labkit.monitors.facts.Monitor;
  * With several Raft groups, {@link Monitor.SingleGroup} turns off the per-group instances, and
  * {@link ShardMonitors} runs one that sees all groups.
  */
-public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Monitor.SingleGroup {
+public final class EarlyAnswers extends Monitor implements Monitor.SingleGroup {
 
   private static final class Call {
     private final Event.Called called;
@@ -42,8 +40,6 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
         lastCallByClient.put(called.client(), call);
         callByOperation.put(called.operation(), call);
       }
-      case Event.Sent _ -> facts.clientRequest().ifPresent(this::onSent);
-      case Event.Arrived _ -> facts.clientRequest().ifPresent(this::onReplyArrived);
       case Event.Lost _ -> facts.clientRequest().ifPresent(callByRequest::remove);
       case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
           checkReturn(callByOperation.remove(returned.operation()), returned);
@@ -51,17 +47,19 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
     }
   }
 
-  private void onSent(ClientExchange request) {
+  @Override
+  public void onClientRequestSent(ClientExchange request) {
     Call call = lastCallByClient.get(request.client);
     // Skip requests for other keys, because a Lab 5 clerk also reads the configuration.
     if (call != null
-        && request.operation.filter(it -> !it.key().equals(call.called.key())).isEmpty()) {
+        && (request.operation == null || request.operation.key().equals(call.called.key()))) {
       call.sendCount++;
       callByRequest.put(request, call);
     }
   }
 
-  private void onReplyArrived(ClientExchange request) {
+  @Override
+  public void onClientReplyReceived(ClientExchange request) {
     Call call = callByRequest.remove(request);
     if (call != null && !request.isWrongLeader()) {
       if (call.isAnswered || call != lastCallByClient.get(request.client)) {
@@ -90,7 +88,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
         usedLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
     String circumstance =
         call.isAnswered ? "although it was sent only once" : "without receiving its reply";
-    reportViolation(Evidence.of(kind, call.called.request().isPut() ? "Put" : "Get"))
+    reportViolation(kind, call.called.request().isPut() ? "Put" : "Get")
         .because(
             "%s by client %d returned %s %s",
             call.called.text(), client, returned.text(), circumstance);

@@ -8,7 +8,6 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Request;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
@@ -19,7 +18,7 @@ import labkit.monitors.facts.ServerFacts;
  * <p>Solutions define their own RPCs, so a worker's first request after a map task is treated as
  * its report. The coordinator cannot know that the task is done any earlier.
  */
-public final class JobRules extends Monitor implements Listener.AnyEvent {
+public final class JobRules extends Monitor {
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -30,11 +29,11 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   private static final long REASSIGNMENT_GRACE_NANOS = 500_000_000;
 
   /** A call to the application's map function, and the worker's first request after it. */
-  private static final class MapCall {
+  private final class MapCall {
     private final String file;
     private final int worker;
     private final int operation; // links the Called event to its Returned event
-    private final long calledNanos;
+    private final long calledNanos = facts.nowNanos();
     private boolean hasReturned;
     private boolean hasWorkerStopped;
     private long reportRpc = -1;
@@ -42,11 +41,28 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
     private long reportEventNumber = NEVER; // when the report reached the coordinator
     private long reportAnsweredNanos = NEVER;
 
-    private MapCall(String file, int worker, int operation, long calledNanos) {
+    private MapCall(String file, int worker, int operation) {
       this.file = file;
       this.worker = worker;
       this.operation = operation;
-      this.calledNanos = calledNanos;
+    }
+
+    private void update(Event event) {
+      switch (event) {
+        case Event.Returned returned when returned.operation() == operation ->
+            hasReturned |= returned.answer() == Event.Answer.DONE;
+        case Event.Sent sent
+            when hasReturned && reportRpc < 0 && sent.from().equals(Caller.server(worker)) -> {
+          reportRpc = sent.rpc();
+          reportMethod = sent.method();
+        }
+        case Event.Delivered it when it.rpc() == reportRpc ->
+            reportEventNumber = facts.eventNumber();
+        case Event.Answered it when it.rpc() == reportRpc -> reportAnsweredNanos = facts.nowNanos();
+        case Event.Crashed(int server) -> hasWorkerStopped |= server == worker;
+        case Event.Exited(int server) -> hasWorkerStopped |= server == worker;
+        default -> {}
+      }
     }
   }
 
@@ -60,71 +76,41 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   public void onEvent(Event event) {
     if (event instanceof Event.Called called
         && called.request() instanceof Request.MapTask(String file)) {
-      onMapCalled(called.client(), called.operation(), file);
+      onMapCalled(facts.server(called.client()), called.operation(), file);
     }
     if (mapCalls.isEmpty()) {
       return; // not Lab 1
     }
+    mapCalls.forEach(map -> map.update(event));
     switch (event) {
       case Event.Called called when called.request() == Request.Simple.REDUCE_TASK ->
           onReduceCalled(facts.server(called.client()), called.text());
-      case Event.Returned(int operation, Event.Answer answer, String _, _) ->
-          mapCalls.stream()
-              .filter(map -> map.operation == operation && answer == Event.Answer.DONE)
-              .forEach(map -> map.hasReturned = true);
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          mapCalls.stream()
-              .filter(map -> map.worker == sent.from().number())
-              .filter(map -> map.hasReturned && map.reportRpc < 0)
-              .forEach(map -> {
-                map.reportRpc = sent.rpc();
-                map.reportMethod = sent.method();
-              });
-      case Event.Delivered(long rpc, int _) ->
-          mapCalls.stream()
-              .filter(map -> map.reportRpc == rpc)
-              .forEach(map -> map.reportEventNumber = facts.eventNumber());
-      case Event.Answered answered -> {
-        replyEventNumberByRpc.put(answered.rpc(), facts.eventNumber());
-        mapCalls.stream()
-            .filter(map -> map.reportRpc == answered.rpc())
-            .forEach(map -> map.reportAnsweredNanos = facts.nowNanos());
-      }
+      case Event.Answered it -> replyEventNumberByRpc.put(it.rpc(), facts.eventNumber());
       case Event.Arrived(long rpc, Caller worker) -> {
         Long replyEventNumber = replyEventNumberByRpc.remove(rpc);
         if (replyEventNumber != null) {
           lastReplyEventByWorker.put(worker.number(), replyEventNumber);
         }
       }
-      case Event.Crashed(int server) -> onWorkerStopped(server);
-      case Event.Exited(int server) -> onWorkerStopped(server);
       default -> {}
     }
   }
 
-  private void onWorkerStopped(int worker) {
-    mapCalls.stream()
-        .filter(map -> map.worker == worker)
-        .forEach(map -> map.hasWorkerStopped = true);
-  }
-
-  private void onMapCalled(int worker, int operation, String file) {
-    mapCalls.stream()
-        .filter(map -> map.file.equals(file) && !map.hasWorkerStopped)
-        .filter(map -> map.reportAnsweredNanos < map.calledNanos + REPORT_DEADLINE_NANOS)
-        .filter(map -> map.reportAnsweredNanos < facts.nowNanos() - REASSIGNMENT_GRACE_NANOS)
-        .findFirst()
-        .ifPresent(map ->
-            reportViolation(
-                    facts.server(worker),
-                    ViolationKind.COMPLETED_MAP_REASSIGNED,
-                    file,
-                    map.worker == worker ? "it" : "S" + map.worker,
-                    map.reportMethod)
-                .because(
-                    "the coordinator acknowledged that report at %.1f s",
-                    map.reportAnsweredNanos / 1e9));
-    mapCalls.add(new MapCall(file, worker, operation, facts.nowNanos()));
+  private void onMapCalled(ServerFacts worker, int operation, String file) {
+    for (MapCall map : mapCalls) {
+      long reportNanos = map.reportAnsweredNanos;
+      if (map.file.equals(file)
+          && !map.hasWorkerStopped
+          && reportNanos < map.calledNanos + REPORT_DEADLINE_NANOS
+          && reportNanos < facts.nowNanos() - REASSIGNMENT_GRACE_NANOS) {
+        String reporter = map.worker == worker.id ? "it" : "S" + map.worker;
+        reportViolation(
+                worker, ViolationKind.COMPLETED_MAP_REASSIGNED, file, reporter, map.reportMethod)
+            .because("the coordinator acknowledged that report at %.1f s", reportNanos / 1e9);
+        break;
+      }
+    }
+    mapCalls.add(new MapCall(file, worker.id, operation));
   }
 
   /**

@@ -10,7 +10,6 @@ import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the Get or Put that caused a Lab 2 lock to have two holders, or never to be acquired. A
  * lock may be built on any keys and values, so the only certain violation is having two holders.
  */
-public final class LockRules extends Monitor implements Listener.AnyEvent {
+public final class LockRules extends Monitor {
 
   private static final int NOBODY = -1;
 
@@ -26,8 +25,8 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   private static final long ACQUIRE_TIMEOUT_NANOS = 2_000_000_000;
 
   /** A client, with the state of its current or most recent call to acquire() or release(). */
-  static final class Client {
-    private final long firstCallEventNumber;
+  final class Client {
+    private final long firstCallEventNumber = facts.eventNumber();
 
     boolean isAcquiring;
     private boolean isStarvationReported;
@@ -45,10 +44,6 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
 
     /** The client's last Put outside acquire(), which is normally the one in release(). */
     @Nullable Put releasePut;
-
-    private Client(long firstCallEventNumber) {
-      this.firstCallEventNumber = firstCallEventNumber;
-    }
   }
 
   static final class Put {
@@ -101,11 +96,6 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
           onReturn(client(clientId), clientId, returned);
         }
       }
-      case Event.Answered _ ->
-          facts
-              .clientRequest()
-              .filter(this::isExecutedLockPut)
-              .ifPresent(request -> onPutExecuted(request.client, request.operation.orElseThrow()));
       default -> {}
     }
     if (facts.isPeriodicCheckDue()) {
@@ -114,15 +104,19 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   private Client client(int clientId) {
-    return clients.computeIfAbsent(clientId, _ -> new Client(facts.eventNumber()));
+    return clients.computeIfAbsent(clientId, _ -> new Client());
   }
 
-  private boolean isExecutedLockPut(ClientExchange request) {
+  @Override
+  public void onClientReplySent(ClientExchange request) {
     Client client = clients.get(request.client);
-    return client != null
+    if (client != null
         && client.firstCallEventNumber < request.sentEventNumber
-        && request.operation.filter(KvOperation::isPut).isPresent()
-        && request.isOk();
+        && request.operation != null
+        && request.operation.isPut()
+        && request.isOk()) {
+      onPutExecuted(request.client, request.operation);
+    }
   }
 
   private void onCall(Event.Called called) {

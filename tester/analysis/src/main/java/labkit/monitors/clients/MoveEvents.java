@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.monitors.facts.ClientExchange;
 import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Retains the events that show who owned each Lab 5 shard: the requests (steps) that move shards,
@@ -28,12 +28,14 @@ final class MoveEvents {
   private final Map<Outcome, Integer> outcomeCounts = new HashMap<>();
   private final List<RecordedEvent> kept = new ArrayList<>();
 
-  void record(RecordedEvent recorded, Optional<ClientExchange> request) {
+  void record(RecordedEvent recorded, @Nullable ClientExchange request) {
     if (recorded.event() instanceof Event.GroupAdded
         || recorded.event() instanceof Event.GroupRemoved) {
       kept.add(recorded);
     }
-    request.ifPresent(it -> it.shardStep.ifPresent(step -> add(recorded, it, step)));
+    if (request != null && request.shardStep != null) {
+      add(recorded, request, request.shardStep);
+    }
   }
 
   private void add(RecordedEvent recorded, ClientExchange request, ShardStep step) {

@@ -7,8 +7,6 @@ import labkit.events.Harm;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 
@@ -17,7 +15,7 @@ import labkit.timeline.ShardStep;
  * data is up to the solution, so this only explains failures about space or leftover shards. A
  * shard moves in three steps: freeze at the old group, install at the new group, and delete.
  */
-final class MovedData extends Monitor implements Listener.AnyEvent {
+final class MovedData extends Monitor {
 
   /** How long a delete may take to be sent, since the controller may move other shards first. */
   private static final long DELETE_TIMEOUT_NANOS = 1_000_000_000;
@@ -63,12 +61,6 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
       return; // the solution's own RPCs might delete or add data
     }
     switch (event) {
-      case Event.Sent _ -> facts.shardStep().ifPresent(this::onStepRequested);
-      case Event.Answered _ ->
-          facts
-              .clientRequest()
-              .filter(request -> ShardStep.isConfirmed(request.replyFields()))
-              .ifPresent(request -> request.shardStep.ifPresent(step -> onStepDone(step, request)));
       case Event.Applied(int server, int index, Object _) -> lastApplied.put(server, index);
       case Event.Saved saved when saved.hasNewSnapshot() -> checkSnapshot(saved);
       default -> {}
@@ -78,7 +70,12 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  private void onStepRequested(ShardStep step) {
+  @Override
+  public void onClientRequestSent(ClientExchange request) {
+    ShardStep step = request.shardStep;
+    if (step == null || customRequests.hasAny()) {
+      return;
+    }
     GroupShard place = new GroupShard(step.group(), step.shard());
     FrozenShard frozen = frozenShards.get(place);
     if (frozen != null && step.kind() == ShardStep.Kind.DELETE) {
@@ -89,7 +86,12 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  private void onStepDone(ShardStep step, ClientExchange request) {
+  @Override
+  public void onClientReplySent(ClientExchange request) {
+    ShardStep step = request.shardStep;
+    if (step == null || !ShardStep.isConfirmed(request.replyFields())) {
+      return;
+    }
     GroupShard place = new GroupShard(step.group(), step.shard());
     switch (step.kind()) {
       case FREEZE ->
@@ -130,9 +132,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
         && !frozen.isDeleteSentOrReported
         && facts.nowNanos() - frozen.installedNanos > timeoutNanos) {
       frozen.isDeleteSentOrReported = true;
-      reportSuspicion(
-              Evidence.of(
-                  ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, frozen.newGroup))
+      reportSuspicion(ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, frozen.newGroup)
           .because(
               configs.isPublished(frozen.configNum)
                   ? "configuration %d is already published, so no controller will do it later"
@@ -158,7 +158,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     snapshotBytesByServer.put(server, saved.snapshotBytes());
     // Tolerate new data that replaces up to half of what was deleted.
     if (expected != null && saved.snapshotBytes() > (before + expected.bytes) / 2) {
-      reportSuspicion(Evidence.of(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server)))
+      reportSuspicion(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server))
           .because(
               "S%d's snapshot was %d bytes before the delete and is %d bytes now",
               server, before, saved.snapshotBytes())

@@ -6,12 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
@@ -23,8 +21,7 @@ import labkit.timeline.MessageFields;
  * <p>Any field beyond the lab's standard fields counts as an ID. Only retries of a client's latest
  * request are checked, since it no longer waits for earlier ones.
  */
-public final class RequestNumbers extends Monitor
-    implements Listener.AnyEvent, Monitor.SingleGroup {
+public final class RequestNumbers extends Monitor implements Monitor.SingleGroup {
 
   private static final Set<String> STANDARD_FIELDS = Set.of("key", "value", "version");
 
@@ -52,15 +49,7 @@ public final class RequestNumbers extends Monitor
   }
 
   @Override
-  public void onEvent(Event event) {
-    switch (event) {
-      case Event.Sent sent when sent.to() >= 0 -> facts.clientRequest().ifPresent(this::onSent);
-      case Event.Answered _ -> facts.clientRequest().ifPresent(this::checkReply);
-      default -> {}
-    }
-  }
-
-  private void onSent(ClientExchange request) {
+  public void onClientRequestSent(ClientExchange request) {
     MessageFields fields = MessageFields.of(request.sent.request());
     String ids =
         fields
@@ -68,7 +57,7 @@ public final class RequestNumbers extends Monitor
             .filter(name -> !STANDARD_FIELDS.contains(name))
             .map(name -> name + "=" + fields.text(name).orElse("?"))
             .collect(Collectors.joining(", "));
-    if (ids.isEmpty()) {
+    if (ids.isEmpty() || request.server < 0) {
       return;
     }
     int client = request.client;
@@ -93,14 +82,15 @@ public final class RequestNumbers extends Monitor
       Integer other = clientByIds.putIfAbsent(ids, client);
       if (other != null && !isDuplicateReported) {
         isDuplicateReported = true;
-        reportSuspicion(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
+        reportSuspicion(ViolationKind.DUPLICATE_CLIENT_ID, other, client)
             .because("each one's first request contained {%s}", ids)
             .harms(Harm.DATA);
       }
     });
   }
 
-  private void checkReply(ClientExchange request) {
+  @Override
+  public void onClientReplySent(ClientExchange request) {
     Request latest = lastRequestByClient.get(request.client);
     String code = request.replyCode();
     if (latest == null

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Assumption;
@@ -20,7 +19,6 @@ import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -36,41 +34,50 @@ import org.apache.commons.lang3.StringUtils;
  * <p>Checks nothing if the log lacks the lab's GetArgs and PutArgs, or if servers forward requests.
  * Misses a reply that belongs to an equal operation elsewhere in the log.
  */
-public final class ServiceAnswers extends Monitor
-    implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
+public final class ServiceAnswers extends Monitor implements Monitor.SingleGroup {
 
   /** A Get or Put, and the number of the event that delivered it to a server. */
-  private record Delivery(KvOperation operation, int client, int server, long eventNumber) {}
+  private record Delivery(
+      KvOperation operation, int client, ServerFacts server, long eventNumber) {}
 
   private record EarlyReply(Delivery request, Response result, RecordedEvent event) {}
 
   private record Applied(long eventNumber, int index, Response resultWithoutSnapshot) {}
+
+  /** What a server's service has done since it last started. */
+  private static final class Replica {
+    final Map<KvOperation, List<Applied>> applied = new HashMap<>();
+
+    /** The store that it would have if it had ignored all snapshots. */
+    final ServiceModel storeWithoutSnapshot = new ServiceModel();
+
+    final Set<String> keysCorrectSinceSnapshot = new HashSet<>();
+    boolean hasSnapshot;
+    int snapshotIndex;
+    long restoreNanos = -1; // when restore() was called for that snapshot
+
+    void onSnapshot(int index) {
+      restoreNanos = index == snapshotIndex ? restoreNanos : -1;
+      hasSnapshot = true;
+      snapshotIndex = index;
+      keysCorrectSinceSnapshot.clear();
+    }
+
+    /** Whether it has yet to serve this key correctly since it got a snapshot. */
+    boolean isSnapshotSuspect(String key) {
+      return hasSnapshot && !keysCorrectSinceSnapshot.contains(key);
+    }
+  }
 
   private final AppliedOperations operations;
 
   /** For each Put, how many of its requests could have added it to the log. */
   private final Map<KvOperation, Integer> putAttempts = new HashMap<>();
 
-  /** By server, the keys that it has served correctly since it restored a snapshot. */
-  private final Map<Integer, Set<String>> keysCorrectSinceSnapshot = new HashMap<>();
-
-  /** By server, the store that it would have if it had ignored all snapshots since its start. */
-  private final Map<Integer, ServiceModel> storesWithoutSnapshot = new HashMap<>();
-
   /** Replies that Puts got before any entry was applied. Wrong if the service does use a log. */
   private final List<EarlyReply> earlyReplies = new ArrayList<>();
 
-  /** By server, the last index of the snapshot that it restored. */
-  private final Map<Integer, Integer> snapshotIndexes = new HashMap<>();
-
-  /** By server and operation, every application of it since the server last started. */
-  private final Map<Integer, Map<KvOperation, List<Applied>>> applied = new HashMap<>();
-
-  /** By key, the log indexes of its Puts, in order. */
-  private final Map<String, List<Integer>> putIndexes = new HashMap<>();
-
-  /** By server, when restore() was called for its latest snapshot. */
-  private final Map<Integer, Long> restoreNanos = new HashMap<>();
+  private final Map<Integer, Replica> replicas = new HashMap<>();
 
   private boolean areContractsObserved;
 
@@ -80,21 +87,13 @@ public final class ServiceAnswers extends Monitor
 
   @Override
   public void onApplied(ServerFacts server, int index, LogCommand command) {
+    Replica replica = replica(server.id);
     for (KvOperation operation : command.operations()) {
-      Response resultWithoutSnapshot =
-          storesWithoutSnapshot
-              .computeIfAbsent(server.id, _ -> new ServiceModel())
-              .execute(operation);
-      applied
-          .computeIfAbsent(server.id, _ -> new HashMap<>())
+      Response resultWithoutSnapshot = replica.storeWithoutSnapshot.execute(operation);
+      replica
+          .applied
           .computeIfAbsent(operation, _ -> new ArrayList<>(1))
           .add(new Applied(facts.eventNumber(), index, resultWithoutSnapshot));
-      if (operation.isPut()) {
-        List<Integer> puts = putIndexes.computeIfAbsent(operation.key(), _ -> new ArrayList<>());
-        if (puts.isEmpty() || puts.getLast() < index) {
-          puts.add(index);
-        }
-      }
     }
     if (operations.hasPuts || operations.hasGets) {
       earlyReplies.forEach(it -> reportUnapplied(it.request, it.result, it.event));
@@ -105,63 +104,49 @@ public final class ServiceAnswers extends Monitor
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Delivered _ ->
-          facts
-              .clientRequest()
-              .flatMap(ServiceAnswers::toRequest)
-              .map(Delivery::operation)
-              .filter(KvOperation::isPut)
-              .ifPresent(put -> putAttempts.merge(put, 1, Integer::sum));
-      case Event.Answered _ ->
-          facts
-              .clientRequest()
-              .ifPresent(rpc -> toRequest(rpc).ifPresent(request -> checkReply(request, rpc)));
-      case ContractEvent.Restored(int server, int _) -> restoreNanos.put(server, facts.nowNanos());
+      case ContractEvent.Restored(int server, int _) ->
+          replica(server).restoreNanos = facts.nowNanos();
       case ContractEvent.Executed _ -> areContractsObserved = true;
-      case Event.Started(int server) -> {
-        restoreNanos.remove(server);
-        keysCorrectSinceSnapshot.remove(server);
-        storesWithoutSnapshot.remove(server);
-        applied.remove(server);
-      }
-      case Event.StateRestored restored when restored.snapshotBytes() > 0 ->
-          onSnapshotRestored(
-              restored.server(), facts.server(restored.server()).savedSnapshotIndex());
-      case Event.SnapshotApplied(int server, int index) -> onSnapshotRestored(server, index);
+      case Event.Started(int server) -> replicas.remove(server);
+      case Event.StateRestored(int server, _, int snapshotBytes) when snapshotBytes > 0 ->
+          replica(server).onSnapshot(facts.server(server).savedSnapshotIndex());
+      case Event.SnapshotApplied(int server, int index) -> replica(server).onSnapshot(index);
       default -> {}
     }
   }
 
-  private void onSnapshotRestored(int server, int snapshotIndex) {
-    keysCorrectSinceSnapshot.put(server, new HashSet<>());
-    if (!Objects.equals(snapshotIndexes.put(server, snapshotIndex), snapshotIndex)) {
-      restoreNanos.remove(server);
-    }
+  private Replica replica(int server) {
+    return replicas.computeIfAbsent(server, _ -> new Replica());
   }
 
   /** Says whether Rsm did its part, if the key has not been right since a snapshot. */
   private String describeRestore(Delivery request) {
-    Set<String> correctKeys = keysCorrectSinceSnapshot.get(request.server);
-    if (!areContractsObserved
-        || correctKeys == null
-        || correctKeys.contains(request.operation.key())) {
+    Replica replica = replica(request.server.id);
+    if (!areContractsObserved || !replica.isSnapshotSuspect(request.operation.key())) {
       return "";
     }
-    Long nanos = restoreNanos.get(request.server);
-    return nanos == null
+    return replica.restoreNanos < 0
         ? "; Rsm has not called restore() since that snapshot arrived"
-        : "; Rsm did call restore(), at " + LogLine.seconds(nanos);
+        : "; Rsm did call restore(), at " + LogLine.seconds(replica.restoreNanos);
   }
 
-  private static Optional<Delivery> toRequest(ClientExchange rpc) {
-    return rpc.operation
-        .filter(_ -> rpc.isDeliveredWhileAwaited() && rpc.server >= 0)
-        .map(it -> new Delivery(it, rpc.client, rpc.server, rpc.deliveryEventNumber()));
+  @Override
+  public void onClientRequestDelivered(ClientExchange request) {
+    if (request.operation != null
+        && request.operation.isPut()
+        && request.isDeliveredWhileAwaited()) {
+      putAttempts.merge(request.operation, 1, Integer::sum);
+    }
   }
 
-  private void checkReply(Delivery request, ClientExchange rpc) {
-    ServerFacts server = facts.server(request.server);
-    KvOperation operation = request.operation;
+  @Override
+  public void onClientReplySent(ClientExchange rpc) {
+    KvOperation operation = rpc.operation;
+    if (operation == null || !rpc.isDeliveredWhileAwaited() || rpc.server < 0) {
+      return;
+    }
+    ServerFacts server = facts.server(rpc.server);
+    Delivery request = new Delivery(operation, rpc.client, server, rpc.deliveryEventNumber());
     Optional<Response> reply = RequestReader.readReply(rpc.replyFields(), operation);
     if (rpc.isWrongLeader() && server.leadership().term < 0) {
       // The server never led, so it appended nothing.
@@ -206,10 +191,9 @@ public final class ServiceAnswers extends Monitor
       if (isWronglyRejected) {
         operations.markWronglyRejected(operation);
       }
-      ServerFacts server = facts.server(request.server);
       Evidence evidence =
           ignoredSnapshot
-              ? evidenceAbout(server, ViolationKind.SNAPSHOT_NOT_RESTORED, operation.name())
+              ? evidenceAbout(request.server, ViolationKind.SNAPSHOT_NOT_RESTORED, operation.name())
               : diagnose(request, actual, expected.getFirst(), applications);
       // A Get may bypass the log, and ErrVersion may be the right reply to a repeated Put.
       boolean isCertain =
@@ -220,29 +204,15 @@ public final class ServiceAnswers extends Monitor
                   && putAttempts.getOrDefault(operation, 0) == 1);
       evidence
           .blaming(facts.event())
-          .involvingEntries(relatedEntries(operation, applications.getFirst().index))
+          .involvingEntries(
+              operations.relatedEntries(operation.key(), applications.getFirst().index))
           .because(
               "it replied to %s with %s, but replaying the log gives %s%s",
               operation, actual, StringUtils.join(expected, ", or "), describeRestore(request));
       report(request, isCertain, evidence);
     } else if (expected.contains(actual) && !actual.equals(Code.ERR_VERSION)) {
-      keysCorrectSinceSnapshot.getOrDefault(request.server, new HashSet<>()).add(operation.key());
+      replica(request.server.id).keysCorrectSinceSnapshot.add(operation.key());
     }
-  }
-
-  /** The log indexes of the operation, and of its key's previous Put and last successful Put. */
-  private Integer[] relatedEntries(KvOperation operation, int index) {
-    List<Integer> entries = new ArrayList<>(List.of(index));
-    for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
-      if (putIndex < index && operations.resultAt(putIndex).equals(Optional.of(Code.OK))) {
-        entries.add(putIndex);
-        break;
-      }
-      if (putIndex < index && entries.size() == 1) {
-        entries.add(putIndex);
-      }
-    }
-    return entries.toArray(Integer[]::new);
   }
 
   private void reportUnapplied(Delivery request, Response actual, RecordedEvent reply) {
@@ -250,9 +220,8 @@ public final class ServiceAnswers extends Monitor
       return; // the operation may be in the log in a custom format
     }
     KvOperation operation = request.operation;
-    ServerFacts server = facts.server(request.server);
     Evidence evidence =
-        evidenceAbout(server, ViolationKind.REPLIED_BEFORE_APPLYING, operation.name())
+        evidenceAbout(request.server, ViolationKind.REPLIED_BEFORE_APPLYING, operation.name())
             .blaming(reply)
             .because("it replied to %s with %s", operation, actual);
     report(request, operation.isPut() && actual.equals(Code.OK), evidence);
@@ -275,14 +244,14 @@ public final class ServiceAnswers extends Monitor
   /** Says how a reply is wrong, without quoting values, and whether a snapshot is to blame. */
   private Evidence diagnose(
       Delivery request, Response actual, Response expected, List<Applied> applications) {
-    ServerFacts server = facts.server(request.server);
+    ServerFacts server = request.server;
     String name = request.operation.name();
     String difference = difference(actual, expected);
-    Set<String> correctKeys = keysCorrectSinceSnapshot.get(request.server);
-    if (correctKeys == null || correctKeys.contains(request.operation.key())) {
+    Replica replica = replica(request.server.id);
+    if (!replica.isSnapshotSuspect(request.operation.key())) {
       return evidenceAbout(server, ViolationKind.WRONG_REPLY, name, difference);
     }
-    int snapshotIndex = snapshotIndexes.getOrDefault(request.server, 0);
+    int snapshotIndex = replica.snapshotIndex;
     boolean lacksLastOperation =
         snapshotIndex > 0
             && applications.stream()
@@ -310,7 +279,7 @@ public final class ServiceAnswers extends Monitor
    */
   private List<Applied> applications(Delivery request) {
     List<Applied> all =
-        applied.getOrDefault(request.server, Map.of()).getOrDefault(request.operation, List.of());
+        replica(request.server.id).applied.getOrDefault(request.operation, List.of());
     return all.reversed().stream()
         .takeWhile(it -> request.operation.isPut() || it.eventNumber >= request.eventNumber)
         .toList();

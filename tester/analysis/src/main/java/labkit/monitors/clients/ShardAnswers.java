@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.KvOperation;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.Response.Code;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.service.RequestReader;
 
@@ -22,7 +21,7 @@ import labkit.timeline.service.RequestReader;
  * returns ErrNoKey only if a group replied with ErrNoKey. Identical or duplicated Puts are not
  * checked. Group 0 is ignored, because it stores only the configuration.
  */
-final class ShardAnswers extends Monitor implements Listener.AnyEvent {
+final class ShardAnswers extends Monitor {
 
   private record Execution(int server, RecordedEvent reply) {}
 
@@ -49,26 +48,25 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
       }
       case Event.Redelivered(Event.Sent copy) ->
           RequestReader.readRpc(copy).ifPresent(put -> ambiguousPuts.add(put));
-      case Event.Answered _ ->
-          facts.clientRequest().filter(it -> it.group() > 0).ifPresent(this::onReplySent);
-      case Event.Arrived _ ->
-          facts.clientRequest().filter(it -> it.group() > 0).ifPresent(this::onReplyArrived);
       case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
           checkReturn(callByOperation.remove(returned.operation()), returned);
       default -> {}
     }
   }
 
-  private void onReplySent(ClientExchange request) {
-    request
-        .operation
-        .filter(operation -> operation.isPut() && request.isOk())
-        .ifPresent(put -> executionByPut.put(put, new Execution(request.server, facts.event())));
+  @Override
+  public void onClientReplySent(ClientExchange request) {
+    KvOperation operation = request.operation;
+    if (request.group() > 0 && operation != null && operation.isPut() && request.isOk()) {
+      executionByPut.put(operation, new Execution(request.server, facts.event()));
+    }
   }
 
   /** Any reply to an unrecognized request counts as ErrNoKey, because it might mean that. */
-  private void onReplyArrived(ClientExchange request) {
-    if (request.operation.isEmpty() || request.replyCode().equals(Code.ERR_NO_KEY.name())) {
+  @Override
+  public void onClientReplyReceived(ClientExchange request) {
+    if (request.group() > 0
+        && (request.operation == null || request.replyCode().equals(Code.ERR_NO_KEY.name()))) {
       clientsToldNoKey.add(request.client);
     }
   }
@@ -78,9 +76,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
     boolean claimsNotExecuted = returned.answer() == Event.Answer.REFUSED;
     if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.request())) {
       int group = ServerId.groupOf(execution.server);
-      reportViolation(
-              Evidence.of(
-                  ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text()))
+      reportViolation(ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text())
           .because(
               "the reply to %s from group %d was lost, so the clerk must return ErrMaybe when its retry is rejected",
               call.request(), group)
@@ -88,7 +84,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
           .blaming(execution.reply);
     } else if (returned.response().equals(Code.ERR_NO_KEY)
         && !clientsToldNoKey.contains(call.client())) {
-      reportSuspicion(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
+      reportSuspicion(ViolationKind.ERR_NO_KEY_INVENTED)
           .because("%s by client %d", call.request(), call.client())
           .harms(Harm.DATA); // so it can be blamed for a wrong answer
     }

@@ -5,19 +5,16 @@ import labkit.events.RecordedEvent;
 import labkit.monitors.facts.ClusterFacts;
 import labkit.monitors.facts.FactsUpdater;
 import labkit.monitors.facts.Monitor;
-import labkit.monitors.facts.Subscribers;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** The monitors (invariant checks) that see the requests to all of Lab 5's groups. */
 public final class ShardMonitors {
 
-  private final ClusterFacts facts;
   private final ShardMoves moves;
   private final MoveEvents migrationEvents = new MoveEvents();
   private final FactsUpdater updater;
 
-  public ShardMonitors(ClusterFacts facts) {
-    this.facts = facts;
+  public ShardMonitors() {
     StoredConfigs configs = new StoredConfigs();
     CustomShardRequests customRequests = new CustomShardRequests();
     moves = new ShardMoves(configs, customRequests);
@@ -32,13 +29,16 @@ public final class ShardMonitors {
             new ShardAnswers(),
             moves,
             new MovedData(configs, customRequests));
-    updater =
-        new FactsUpdater(facts, new Subscribers(facts, all, (_, e) -> ExceptionUtils.rethrow(e)));
+    updater = new FactsUpdater(all, (_, thrown) -> ExceptionUtils.rethrow(thrown));
+  }
+
+  public ClusterFacts facts() {
+    return updater.facts;
   }
 
   public void onEvent(RecordedEvent recorded) {
     updater.updateAcrossGroups(recorded);
-    migrationEvents.record(recorded, facts.clientRequest());
+    migrationEvents.record(recorded, facts().clientRequest().orElse(null));
   }
 
   /** The shard migration events, including those that the event log has already dropped. */

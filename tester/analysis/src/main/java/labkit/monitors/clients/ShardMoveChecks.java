@@ -21,16 +21,29 @@ final class ShardMoveChecks {
   /** A configuration gives a shard to one group, and the data must come from its last owner. */
   static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
-    return shard
-        .lastMoveBefore(step.configNum())
-        .flatMap(last -> checkSourceGroup(shard, last))
-        .map(evidence ->
-            evidence
-                .involving(install.at().server())
-                .since(install.at().nanos())
+    Moment at = install.at();
+    Optional<Evidence> wrongSource =
+        shard.lastMoveBefore(step.configNum()).flatMap(last -> checkSourceGroup(shard, last));
+    if (wrongSource.isPresent()) {
+      return Optional.of(
+          wrongSource
+              .get()
+              .involving(at.server())
+              .since(at.nanos())
+              .because(
+                  "group %d therefore receives stale data; %s", step.group(), STALE_CONFIG_HINT));
+    }
+    int num = step.configNum();
+    for (StepRecord earlier : shard.deliveredInstalls) {
+      int rival = earlier.step().group();
+      if (earlier.step().configNum() == num && rival != step.group()) {
+        return Optional.of(
+            at.evidence(ViolationKind.SHARD_ASSIGNED_TWICE, num, shard.number, rival, step.group())
                 .because(
-                    "group %d therefore receives stale data; %s", step.group(), STALE_CONFIG_HINT))
-        .or(() -> checkSingleAssignment(shard, install));
+                    "two controllers started different changes with the same configuration number"));
+      }
+    }
+    return Optional.empty();
   }
 
   /** If the last move was an install, a controller must fetch the shard from that group. */
@@ -42,28 +55,7 @@ final class ShardMoveChecks {
         .wronglyPresumedOwner(lastMove)
         .map(presumed ->
             Evidence.of(
-                ViolationKind.MOVED_FROM_WRONG_GROUP,
-                lastMove.shard(),
-                presumed,
-                lastMove.group()));
-  }
-
-  private static Optional<Evidence> checkSingleAssignment(ShardFacts shard, StepRecord install) {
-    ShardStep step = install.step();
-    Moment at = install.at();
-    return shard.deliveredInstalls.stream()
-        .map(StepRecord::step)
-        .filter(other -> other.configNum() == step.configNum() && other.group() != step.group())
-        .findFirst()
-        .map(other ->
-            at.evidence(
-                    ViolationKind.SHARD_ASSIGNED_TWICE,
-                    step.configNum(),
-                    step.shard(),
-                    other.group(),
-                    step.group())
-                .because(
-                    "two controllers started different changes with the same configuration number"));
+                ViolationKind.MOVED_FROM_WRONG_GROUP, shard.number, presumed, lastMove.group()));
   }
 
   /** A group deletes a shard only after another group has it. */
@@ -84,21 +76,22 @@ final class ShardMoveChecks {
   static Optional<Evidence> checkMovedReply(
       ShardFacts shard, StepRecord freeze, Optional<Moment> lastRestart) {
     ShardStep step = freeze.step();
-    return shard
-        .lastStep(step.group())
-        .filter(last -> last.step().kind() == ShardStep.Kind.INSTALL)
-        .filter(last -> last.step().configNum() < step.configNum())
-        .map(last -> {
-          ViolationKind kind =
-              lastRestart.filter(it -> it.eventNumber() > last.at().eventNumber()).isPresent()
-                  ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
-                  : ViolationKind.OWNERSHIP_FORGOTTEN;
-          return freeze
-              .evidence(kind)
-              .because(
-                  "it installed the shard for configuration %d but rejects a request for configuration %d with Moved",
-                  last.step().configNum(), step.configNum());
-        });
+    StepRecord last = shard.lastStep(step.group()).orElse(null);
+    if (last == null
+        || last.step().kind() != ShardStep.Kind.INSTALL
+        || last.step().configNum() >= step.configNum()) {
+      return Optional.empty();
+    }
+    ViolationKind kind =
+        lastRestart.isPresent() && lastRestart.get().eventNumber() > last.at().eventNumber()
+            ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
+            : ViolationKind.OWNERSHIP_FORGOTTEN;
+    return Optional.of(
+        freeze
+            .evidence(kind)
+            .because(
+                "it installed the shard for configuration %d but rejects a request for configuration %d with Moved",
+                last.step().configNum(), step.configNum()));
   }
 
   /** A group keeps serving a shard until a newer configuration takes it away. */

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.ServerId;
@@ -15,7 +14,6 @@ import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
@@ -29,7 +27,7 @@ import shardkv.ShardConfig;
  * <p>Wrong values and wrong clerk results are left to {@link ShardAnswers} and the linearizability
  * checker. If the solution moves shards with its own (custom) RPCs, only Gets and Puts are checked.
  */
-final class ShardMoves extends Monitor implements Listener.AnyEvent {
+final class ShardMoves extends Monitor {
 
   private static final String WRONG_GROUP = "ErrWrongGroup";
 
@@ -61,9 +59,6 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Sent _ -> ifShardRequest(this::onSent);
-      case Event.Delivered _ -> ifShardRequest(this::onDelivered);
-      case Event.Answered _ -> ifShardRequest(this::onReplySent);
       case Event.Started(int server) -> {
         lastStartByGroup.put(ServerId.groupOf(server), now(server));
         serversYetToApply.add(server);
@@ -77,33 +72,27 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   /** Explains a long outage of this key's shard, if there is one and the cause is known. */
   Optional<String> whyUnserved(String key) {
-    return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
-        .filter(_ -> !customRequests.hasAny())
-        .filter(shard -> !key.isEmpty() && shard.refusedSinceNanos != ShardFacts.NOT_REFUSED)
-        .filter(shard -> facts.nowNanos() - shard.refusedSinceNanos > MAX_MOVE_NANOS)
-        .map(shard -> UnservedShard.diagnose(shard, configs).headline);
+    ShardFacts shard = shardOf(key);
+    return !key.isEmpty()
+            && !customRequests.hasAny()
+            && shard.refusedSinceNanos != ShardFacts.NOT_REFUSED
+            && facts.nowNanos() - shard.refusedSinceNanos > MAX_MOVE_NANOS
+        ? Optional.of(UnservedShard.diagnose(shard, configs).headline)
+        : Optional.empty();
   }
 
-  /** The group that appears to own this key's shard. */
-  Optional<Integer> groupOf(String key) {
-    return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
-        .flatMap(shard ->
-            shard
-                .lastMove()
-                .map(last -> last.step().group())
-                .or(() -> Optional.of(shard.servingGroup).filter(group -> group > 0)));
+  /** The group that appears to own this key's shard, or -1. */
+  int groupOf(String key) {
+    ShardFacts shard = shardOf(key);
+    return shard.lastMove().map(last -> last.step().group()).orElse(shard.servingGroup);
   }
 
-  /** Handles the current request if it is about a shard: a Get, a Put, or a step of a move. */
-  private void ifShardRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
-    ClientExchange request = facts.clientRequest().orElse(null);
-    if (request != null && request.group() > 0) { // group 0 only stores configurations
-      request
-          .shardStep
-          .map(ShardStep::shard)
-          .or(() -> request.operation.map(operation -> ShardConfig.shardOf(operation.key())))
-          .ifPresent(it -> handler.accept(request, shards.computeIfAbsent(it, ShardFacts::new)));
-    }
+  private ShardFacts shardOf(String key) {
+    return shard(ShardConfig.shardOf(key));
+  }
+
+  private ShardFacts shard(int number) {
+    return shards.computeIfAbsent(number, ShardFacts::new);
   }
 
   private Optional<Moment> lastStart(int group) {
@@ -118,29 +107,40 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     return new StepRecord(step, request.sent, now(request.server), request.reply().size());
   }
 
-  private void onSent(ClientExchange request, ShardFacts shard) {
-    request.shardStep.ifPresent(step -> shard.onStepRequested(step, request.client));
-    if (request.operation.isPresent()
-        && !customRequests.hasAny()
-        && shard.isOwnedByOtherThan(request.group())) {
-      onRefused(request, shard); // counts as refused now, because a reply may never come
+  @Override
+  public void onClientRequestSent(ClientExchange request) {
+    if (request.group() <= 0) {
+      return; // group 0 only stores configurations
+    }
+    if (request.shardStep != null) {
+      shard(request.shardStep.shard()).onStepRequested(request.shardStep, request.client);
+    } else if (request.operation != null && !customRequests.hasAny()) {
+      ShardFacts shard = shardOf(request.operation.key());
+      if (shard.isOwnedByOtherThan(request.group())) {
+        onRefused(request, shard); // counts as refused now, because a reply may never come
+      }
     }
   }
 
-  private void onDelivered(ClientExchange request, ShardFacts shard) {
-    request
-        .shardStep
-        .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
-        .ifPresent(step -> {
-          StepRecord install = toStepRecord(request, step);
-          reportStepViolation(shard, ShardMoveChecks.checkInstall(shard, install));
-          shard.deliveredInstalls.add(install);
-        });
+  @Override
+  public void onClientRequestDelivered(ClientExchange request) {
+    ShardStep step = request.shardStep;
+    if (request.group() > 0 && step != null && step.kind() == ShardStep.Kind.INSTALL) {
+      ShardFacts shard = shard(step.shard());
+      StepRecord install = toStepRecord(request, step);
+      reportStepViolation(shard, ShardMoveChecks.checkInstall(shard, install));
+      shard.deliveredInstalls.add(install);
+    }
   }
 
-  private void onReplySent(ClientExchange request, ShardFacts shard) {
-    request.shardStep.ifPresent(step -> checkStep(request, shard, toStepRecord(request, step)));
-    request.operation.ifPresent(operation -> checkOperation(request, shard, operation));
+  @Override
+  public void onClientReplySent(ClientExchange request) {
+    ShardStep step = request.shardStep;
+    if (request.group() > 0 && step != null) {
+      checkStep(request, shard(step.shard()), toStepRecord(request, step));
+    } else if (request.group() > 0 && request.operation != null) {
+      checkOperation(request, shardOf(request.operation.key()), request.operation);
+    }
   }
 
   /** Reports only a shard's first violation, because later ones are consequences. */
@@ -183,7 +183,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
           shard.isRepeated(refused)
               ? ViolationKind.RETRIED_STEP_REJECTED
               : ViolationKind.STEP_REJECTED;
-      reportSuspicion(Evidence.of(kind, step.group(), step.kind().label(), step.shard()))
+      reportSuspicion(kind, step.group(), step.kind().label(), step.shard())
           .inShard(shard.number)
           .because(
               "it replies Old for configuration %d but has seen no newer one", step.configNum())
@@ -244,19 +244,27 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  /** A group that has given a shard away executes no Put until it gets the shard back. */
-  private void checkFrozen(ClientExchange request, ShardFacts shard, KvOperation put) {
+  /** A group that has given a shard away does not serve it until it gets the shard back. */
+  private void checkFrozen(ClientExchange request, ShardFacts shard, KvOperation operation) {
     Optional<StepRecord> freeze =
         shard.freezeBefore(request.group(), request.deliveryEventNumber());
-    if (freeze.isPresent() && !customRequests.hasAny()) {
-      report(
-          shard,
-          now(request.server)
-              .evidence(ViolationKind.FROZEN_SHARD_WRITTEN, request.group(), shard.number)
-              .because(
-                  "it replied OK to %s, but shard %d was frozen for configuration %d",
-                  put, shard.number, freeze.get().step().configNum()));
+    if (freeze.isEmpty() || customRequests.hasAny()) {
+      return;
     }
+    ViolationKind kind = ViolationKind.FROZEN_SHARD_READ;
+    if (operation.isPut()) {
+      kind = ViolationKind.FROZEN_SHARD_WRITTEN;
+    } else if (lastRestoreEventNumbers.getOrDefault(request.server, -1L)
+        > freeze.get().at().eventNumber()) {
+      kind = ViolationKind.SHARD_KEPT_AFTER_SNAPSHOT;
+    }
+    report(
+        shard,
+        now(request.server)
+            .evidence(kind, request.group(), shard.number)
+            .because(
+                "S%d served %s, but the shard was frozen for configuration %d",
+                request.server, operation, freeze.get().step().configNum()));
   }
 
   /** A new group may serve a shard only after the old one has frozen it. */
@@ -273,11 +281,10 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
             ? customRequests.mayHaveMoved(group, shard.lastServedRequestEventNumber)
             : shard.confirmedSteps.stream()
                 .anyMatch(stepRecord -> stepRecord.is(ShardStep.Kind.FREEZE, previousGroup));
-    Optional<Evidence> staleOwner =
-        hasMoved ? Optional.empty() : blameFormerOwner(request, shard, operation);
-    if (staleOwner.isPresent()) {
-      report(shard, staleOwner.get());
-    } else if (!hasMoved) {
+    if (!hasMoved) {
+      if (!operation.isPut()) {
+        checkFrozen(request, shard, operation); // the better explanation, so it goes first
+      }
       String detailsFormat =
           customRequests.hasAny()
               ? "group %1$d served %2$s after group %3$d had served the shard, and no controller contacted group %1$d in between"
@@ -288,26 +295,6 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
               .evidence(ViolationKind.SHARD_SERVED_TWICE, previousGroup, group, shard.number)
               .because(detailsFormat, group, operation, previousGroup));
     }
-  }
-
-  /** Blames a group that serves a shard that it gave away, rather than the shard's new owner. */
-  private Optional<Evidence> blameFormerOwner(
-      ClientExchange request, ShardFacts shard, KvOperation operation) {
-    long restoreEventNumber = lastRestoreEventNumbers.getOrDefault(request.server, -1L);
-    return shard
-        .freezeBefore(request.group(), request.deliveryEventNumber())
-        .filter(_ -> !customRequests.hasAny() && !operation.isPut())
-        .map(freeze -> {
-          ViolationKind kind =
-              restoreEventNumber > freeze.at().eventNumber()
-                  ? ViolationKind.SHARD_KEPT_AFTER_SNAPSHOT
-                  : ViolationKind.FROZEN_SHARD_READ;
-          return now(request.server)
-              .evidence(kind, request.group(), shard.number)
-              .because(
-                  "S%d served %s, but the shard was frozen for configuration %d",
-                  request.server, operation, freeze.step().configNum());
-        });
   }
 
   /**

@@ -11,7 +11,6 @@ import labkit.events.Request;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
@@ -20,7 +19,7 @@ import labkit.timeline.MessageFields;
  * Checks that a key/value server without a log (Lab 2) executes one Put per version of a key, and
  * then increments the version. Also records the executed Puts in {@link AppliedOperations}.
  */
-public final class SingleServerPuts extends Monitor implements Listener.AnyEvent {
+public final class SingleServerPuts extends Monitor {
 
   private record KeyVersion(String key, long version) {}
 
@@ -35,11 +34,8 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   /** The versions with which each key and value has been put. */
   private final Map<KeyValue, Set<Long>> sentVersions = new HashMap<>();
 
-  /**
-   * Each Get and Put in the test's recorded history. Any other Put, such as one that a mock server
-   * answers, is not checked.
-   */
-  private final Set<Request> operationsInHistory = new HashSet<>();
+  /** Only these Puts are checked, and not those that a mock server answers, for example. */
+  private final Set<Request> putsInHistory = new HashSet<>();
 
   public SingleServerPuts(AppliedOperations appliedOperations) {
     this.appliedOperations = appliedOperations;
@@ -47,41 +43,34 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
 
   @Override
   public void onEvent(Event event) {
-    if (appliedOperations.hasLog()) {
+    if (!appliedOperations.hasLog()
+        && event instanceof Event.Called call
+        && call.request().isPut()) {
+      putsInHistory.add(call.request());
+    }
+  }
+
+  @Override
+  public void onClientRequestSent(ClientExchange request) {
+    KvOperation put = request.operation;
+    if (put != null && putsInHistory.contains(put)) {
+      sentVersions
+          .computeIfAbsent(new KeyValue(put.key(), put.value()), _ -> new TreeSet<>())
+          .add(put.version());
+    }
+  }
+
+  @Override
+  public void onClientReplySent(ClientExchange request) {
+    KvOperation operation = request.operation;
+    if (appliedOperations.hasLog() || operation == null || !request.isOk()) {
       return;
     }
-    switch (event) {
-      case Event.Called call when !call.key().isEmpty() -> operationsInHistory.add(call.request());
-      case Event.Sent _ ->
-          facts
-              .clientRequest()
-              .flatMap(it -> it.operation)
-              .filter(this::isPutInHistory)
-              .ifPresent(this::recordVersion);
-      case Event.Answered _ ->
-          facts.clientRequest().filter(ClientExchange::isOk).ifPresent(this::onOkReply);
-      default -> {}
+    if (!operation.isPut()) {
+      checkGet(facts.server(request.server), operation, request.replyFields());
+    } else if (putsInHistory.contains(operation)) {
+      checkPut(facts.server(request.server), operation, request.deliveryEventNumber());
     }
-  }
-
-  private boolean isPutInHistory(KvOperation operation) {
-    return operation.isPut() && operationsInHistory.contains(operation);
-  }
-
-  private void recordVersion(KvOperation put) {
-    sentVersions
-        .computeIfAbsent(new KeyValue(put.key(), put.value()), _ -> new TreeSet<>())
-        .add(put.version());
-  }
-
-  private void onOkReply(ClientExchange request) {
-    request.operation.ifPresent(operation -> {
-      if (!operation.isPut()) {
-        checkGet(facts.server(request.server), operation, request.replyFields());
-      } else if (isPutInHistory(operation)) {
-        checkPut(facts.server(request.server), operation, request.deliveryEventNumber());
-      }
-    });
   }
 
   /** If a Get returns the value of a Put, it must return that Put's version plus one. */
@@ -90,7 +79,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
     Set<Long> putVersions =
         reply
             .text("value")
-            .map(value -> sentVersions.getOrDefault(new KeyValue(get.key(), value), Set.of()))
+            .map(it -> sentVersions.get(new KeyValue(get.key(), it)))
             .orElse(Set.of());
     if (version >= 0 && !putVersions.isEmpty() && !putVersions.contains(version - 1)) {
       long putVersion = putVersions.iterator().next();

@@ -9,13 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
-import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
@@ -28,7 +25,7 @@ import labkit.timeline.MessageFields;
  * <p>A published configuration must never be replaced by an older one, or clerks would return to
  * groups that gave their shards away. An unpublished configuration may be withdrawn.
  */
-final class StoredConfigs extends Monitor implements Listener.AnyEvent {
+final class StoredConfigs extends Monitor {
 
   /** Matches {@code "num":2,"shards":[1,1,2]}, even if the quotes are escaped. */
   private static final Pattern CONFIG =
@@ -107,25 +104,31 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   }
 
   @Override
-  public void onEvent(Event event) {
-    facts
-        .clientRequest()
-        .filter(request -> request.group() == 0)
-        .ifPresent(request -> request.operation.ifPresent(it -> onStoreEvent(event, request, it)));
+  public void onClientRequestSent(ClientExchange request) {
+    KvOperation put = request.operation;
+    if (request.group() == 0 && put != null && put.isPut()) {
+      List<Config> configs = configsIn(put.value());
+      if (configs.isEmpty()) {
+        hasUnrecognizedValues = true;
+      } else {
+        attemptedNums.add(configs.getLast().num);
+      }
+    }
   }
 
-  private void onStoreEvent(Event event, ClientExchange request, KvOperation operation) {
-    if (event instanceof Event.Sent && operation.isPut()) {
-      newestIn(operation.value())
-          .ifPresentOrElse(it -> attemptedNums.add(it.num), () -> hasUnrecognizedValues = true);
-    } else if (event instanceof Event.Answered && !operation.isPut()) {
-      MessageFields reply = request.replyFields();
-      reply
-          .text("value")
-          .filter(value -> newestIn(value).isPresent())
-          .ifPresent(value -> onRead(operation.key(), valueOf(value, reply.number("version"))));
-    } else if (event instanceof Event.Answered && request.isOk()) {
-      newestIn(operation.value()).ifPresent(config -> onWritten(operation, config));
+  @Override
+  public void onClientReplySent(ClientExchange request) {
+    KvOperation operation = request.operation;
+    if (request.group() != 0 || operation == null) {
+      return;
+    }
+    MessageFields reply = request.replyFields();
+    List<Config> configs =
+        configsIn(operation.isPut() ? operation.value() : reply.text("value").orElse(""));
+    if (!configs.isEmpty() && !operation.isPut()) {
+      onRead(operation.key(), valueOf(configs, reply.number("version")));
+    } else if (!configs.isEmpty() && request.isOk()) {
+      onWritten(operation, configs);
     }
   }
 
@@ -134,12 +137,12 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
     valuesByKey.merge(key, value, (before, now) -> now.version > before.version ? now : before);
   }
 
-  private static Value valueOf(String text, long version) {
-    List<Config> configs = configsIn(text);
+  private static Value valueOf(List<Config> configs, long version) {
     return new Value(version, configs.getLast().num, configs.getFirst().num);
   }
 
-  private void onWritten(KvOperation put, Config config) {
+  private void onWritten(KvOperation put, List<Config> configs) {
+    Config config = configs.getLast();
     stored.add(config);
     lastPutNanos.put(config.num, facts.nowNanos());
     long version = put.version() + 1;
@@ -151,15 +154,11 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         && config.num < before.newestNum
         && valuesByKey.values().stream().allMatch(it -> it.oldestNum >= before.newestNum)) {
       // No key had anything older, so the replaced configuration was published.
-      reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.newestNum, config.num))
+      reportViolation(ViolationKind.CONFIG_ROLLED_BACK, before.newestNum, config.num)
           .because("both are stored under the key %s", OperationText.quoted(put.key()))
           .involving(0); // the server that stores the configurations
     }
-    valuesByKey.put(put.key(), valueOf(put.value(), version));
-  }
-
-  private static Optional<Config> newestIn(String value) {
-    return configsIn(value).stream().reduce((_, later) -> later);
+    valuesByKey.put(put.key(), valueOf(configs, version));
   }
 
   /** The configurations in a value, oldest first. Number 0 is a placeholder, and is skipped. */

@@ -31,7 +31,7 @@ public final class WaitingCalls {
 
   private static final int MAX_CALL_TEXT_LENGTH = 50;
 
-  private record Call(int client, String key, Event.Called event, long nanos) {}
+  private record Call(Event.Called event, long nanos) {}
 
   /** The outstanding calls by operation number, oldest first. */
   private final Map<Integer, Call> calls = new LinkedHashMap<>();
@@ -56,10 +56,7 @@ public final class WaitingCalls {
     Optional<ClientExchange> request =
         requests.update(recorded.event(), recorded.number(), recorded.nanos());
     switch (recorded.event()) {
-      case Event.Called called ->
-          calls.put(
-              called.operation(),
-              new Call(called.client(), called.key(), called, recorded.nanos()));
+      case Event.Called called -> calls.put(called.operation(), new Call(called, recorded.nanos()));
       case Event.Returned returned -> calls.remove(returned.operation());
       case Event.Sent _ ->
           request.ifPresent(it ->
@@ -82,7 +79,9 @@ public final class WaitingCalls {
     Set<Integer> seenClients = new HashSet<>();
     List<Call> waiting =
         calls.values().stream()
-            .filter(call -> !isolatedClients.contains(call.client) && seenClients.add(call.client))
+            .filter(call ->
+                !isolatedClients.contains(call.event.client())
+                    && seenClients.add(call.event.client()))
             .filter(call -> nanos - call.nanos > BLOCKED_NANOS)
             .toList();
     return waiting.stream().findFirst().map(call -> describe(call, waiting.size() - 1));
@@ -92,7 +91,7 @@ public final class WaitingCalls {
     return String.format(
         Locale.ROOT,
         "client %d has been blocked in %s for %d s%s: %s",
-        call.client,
+        call.event.client(),
         OneLine.of(call.event.text(), MAX_CALL_TEXT_LENGTH),
         (nanos - call.nanos) / NANOS_PER_SECOND,
         switch (otherBlockedCount) {
@@ -100,7 +99,7 @@ public final class WaitingCalls {
           case 1 -> " (1 other client is also blocked)";
           default -> " (" + otherBlockedCount + " other clients are also blocked)";
         },
-        shardMoves.whyUnserved(call.key).orElseGet(() -> describeCause(call)));
+        shardMoves.whyUnserved(call.event.key()).orElseGet(() -> describeCause(call)));
   }
 
   private String describeCause(Call call) {
@@ -112,7 +111,7 @@ public final class WaitingCalls {
               server, servers.isLeader(server, nanos) ? "is currently leader" : "is not leader");
     }
     List<ClientExchange> sentDuringCall =
-        lastRequests.getOrDefault(call.client, Map.of()).values().stream()
+        lastRequests.getOrDefault(call.event.client(), Map.of()).values().stream()
             .filter(request -> request.sentNanos >= call.nanos)
             .toList();
     for (ClientExchange request : sentDuringCall) {
@@ -170,7 +169,8 @@ public final class WaitingCalls {
   private String whoCouldReply(Call call) {
     List<Integer> groups = servers.shardGroupsWithLeader(nanos);
     if (!groups.isEmpty()) {
-      int group = shardMoves.groupOf(call.key).filter(groups::contains).orElse(groups.getFirst());
+      int owner = shardMoves.groupOf(call.event.key());
+      int group = groups.contains(owner) ? owner : groups.getFirst();
       return ", although group %d has a leader".formatted(group);
     }
     return servers

@@ -28,10 +28,10 @@ public final class ClientExchange {
   public final int server;
 
   /** The Get or Put that the request carries, if any. */
-  public final Optional<KvOperation> operation;
+  public final @Nullable KvOperation operation;
 
   /** The step of a Lab 5 shard move (freeze, install or delete) that it carries, if any. */
-  public final Optional<ShardStep> shardStep;
+  public final @Nullable ShardStep shardStep;
 
   public final long sentEventNumber;
   public final long sentNanos;
@@ -47,8 +47,8 @@ public final class ClientExchange {
     this.sent = sent;
     client = sent.from().number();
     server = sent.to();
-    operation = RequestReader.readRpc(sent);
-    shardStep = ShardStep.of(sent);
+    operation = RequestReader.readRpc(sent).orElse(null);
+    shardStep = ShardStep.of(sent).orElse(null);
     sentEventNumber = eventNumber;
     sentNanos = nanos;
   }

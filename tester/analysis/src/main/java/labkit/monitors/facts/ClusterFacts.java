@@ -16,7 +16,6 @@ import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.events.Violation;
-import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
 
 /** What is certain about a group of servers at this point in a run, and the violations so far. */
@@ -50,6 +49,7 @@ public final class ClusterFacts {
   boolean mayHaveDuplicates;
   private final Set<Event.NetworkMode> networkModes = EnumSet.noneOf(Event.NetworkMode.class);
 
+  List<List<Integer>> sides = List.of(); // of the current partition
   final List<Assumption> waived = new ArrayList<>();
 
   public boolean assumes(Assumption assumption) {
@@ -94,11 +94,6 @@ public final class ClusterFacts {
     return clientRequest;
   }
 
-  /** The step of a Lab 5 shard move that {@link #clientRequest} carries, if any. */
-  public Optional<ShardStep> shardStep() {
-    return clientRequest.flatMap(request -> request.shardStep);
-  }
-
   /** Whether {@link #clientRequest} reached its server before the client gave up on it. */
   public boolean isClientStillWaiting() {
     return clientRequest.filter(ClientExchange::isDeliveredWhileAwaited).isPresent();
@@ -137,6 +132,15 @@ public final class ClusterFacts {
     return serverCount() / 2 + 1;
   }
 
+  /** Whether a partition leaves the server in a minority. */
+  public boolean isCutOff(int server) {
+    return sides.stream().anyMatch(side -> side.contains(server) && side.size() < majority());
+  }
+
+  public boolean areSeparated(int server, int other) {
+    return sides.stream().anyMatch(side -> side.contains(server) && !side.contains(other));
+  }
+
   int maxApplied() {
     return servers.values().stream().mapToInt(server -> server.maxApplied).max().orElse(0);
   }
@@ -169,7 +173,7 @@ public final class ClusterFacts {
     return violationLog.revealedByCurrentEvent();
   }
 
-  /** Certain violations first, then suspected ones, each in the order of detection. */
+  /** In the order of detection. */
   public List<Violation> violations() {
     return violationLog.all();
   }

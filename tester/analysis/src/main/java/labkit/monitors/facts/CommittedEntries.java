@@ -1,7 +1,7 @@
 package labkit.monitors.facts;
 
 import java.util.Arrays;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that are certainly committed. Either a majority has the leader's log up to an entry
@@ -46,11 +46,9 @@ public final class CommittedEntries {
   }
 
   /** The leader that committed the entry, if that server has restarted since. */
-  public Optional<ServerFacts> restartedCommitter(int index) {
+  public @Nullable ServerFacts restartedCommitter(int index) {
     Committer committer = committers[index];
-    return committer.leader.incarnation > committer.incarnation
-        ? Optional.of(committer.leader)
-        : Optional.empty();
+    return committer.leader.incarnation > committer.incarnation ? committer.leader : null;
   }
 
   /** Whether a server whose entry at this index has this term (-1 if unknown) may apply it. */

@@ -1,7 +1,12 @@
 package labkit.monitors.facts;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -16,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /** Applies each event to the {@link ClusterFacts} and notifies the monitors (invariant checks). */
 public final class FactsUpdater {
 
-  private final ClusterFacts facts;
-  private final Subscribers monitors;
-  private final FactsFromMessages messageFacts;
+  public final ClusterFacts facts = new ClusterFacts();
+  private Monitor[] monitors;
+  private final BiConsumer<Monitor, Throwable> onFailure;
+  private final FactsFromMessages messageFacts = new FactsFromMessages(facts);
   private final Map<String, LogCommand> commandsByText = new HashMap<>();
   private final PreVoteDetector preVoteDetector = new PreVoteDetector();
   private final Map<Long, RaftExchange> exchangesByRpc = new HashMap<>();
@@ -27,16 +33,27 @@ public final class FactsUpdater {
   /** By RPC number, the requests in flight that are neither in the Raft paper nor PreVotes. */
   private final Map<Long, RaftExchange> customRpcs = new HashMap<>();
 
-  public FactsUpdater(ClusterFacts facts, Subscribers monitors) {
-    this.facts = facts;
-    this.monitors = monitors;
-    messageFacts = new FactsFromMessages(facts);
+  /** If a monitor throws, it is dropped and passed to {@code onFailure}. */
+  public FactsUpdater(List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
+    this.monitors = monitors.toArray(Monitor[]::new);
+    this.onFailure = onFailure;
+    monitors.forEach(monitor -> monitor.facts = facts);
+  }
+
+  /** Drops the monitors that assume one log holds all operations, which is false in Lab 5. */
+  public void dropSingleGroupMonitors() {
+    drop(Monitor.SingleGroup.class::isInstance);
   }
 
   /** Drops the monitors that rely on an assumption, and stops inferring facts from it. */
   public void waive(Assumption assumption) {
     facts.waived.add(assumption);
-    monitors.removeIf(monitor -> monitor.reliesOn(assumption));
+    drop(monitor -> monitor.reliesOn(assumption));
+  }
+
+  /** Builds a new array, because {@link #publish} may be iterating over the old one. */
+  private void drop(Predicate<Monitor> filter) {
+    monitors = Stream.of(monitors).filter(filter.negate()).toArray(Monitor[]::new);
   }
 
   public void update(RecordedEvent recorded) {
@@ -55,15 +72,19 @@ public final class FactsUpdater {
       case Event.Exited(int server) -> facts.onServerStopped(server);
       case Event.SnapshotTaken(int _, int index, int bytes) ->
           facts.snapshotIndexBySize.put(bytes, index);
-      case Event.Saved saved when saved.server() >= 0 ->
-          facts.server(saved.server()).onSaved(saved, facts);
+      case Event.Saved saved when saved.server() >= 0 -> {
+        ServerFacts server = facts.server(saved.server());
+        server.onSaved(saved, facts);
+        publish(it -> it.onSaved(server, saved));
+      }
       case Event.Applied(int server, int index, Object command) ->
           onApplied(server, index, command);
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           facts.onNetworkModeChanged(mode, isOn);
+      case Event.PartitionChanged partition -> facts.sides = partition.sides();
       default -> {}
     }
-    monitors.publish(recorded.event());
+    publishEvent(recorded.event());
     // These two updates come last, because monitors compare the event with the state before it.
     if (recorded.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.server(server).onSnapshotApplied(index);
@@ -76,7 +97,32 @@ public final class FactsUpdater {
   /** Like {@link #update}, but tracks only time and client requests, which span Raft groups. */
   public void updateAcrossGroups(RecordedEvent recorded) {
     facts.advance(recorded);
-    monitors.publish(recorded.event());
+    publishEvent(recorded.event());
+  }
+
+  private void publishEvent(Event event) {
+    ClientExchange request = facts.clientRequest().orElse(null);
+    if (request != null) {
+      switch (event) {
+        case Event.Sent _ -> publish(it -> it.onClientRequestSent(request));
+        case Event.Delivered _ -> publish(it -> it.onClientRequestDelivered(request));
+        case Event.Answered _ -> publish(it -> it.onClientReplySent(request));
+        case Event.Arrived _ -> publish(it -> it.onClientReplyReceived(request));
+        default -> {}
+      }
+    }
+    publish(it -> it.onEvent(event));
+  }
+
+  private void publish(Consumer<Monitor> callback) {
+    for (Monitor monitor : monitors) {
+      try {
+        callback.accept(monitor);
+      } catch (RuntimeException | Error thrown) {
+        drop(monitor::equals);
+        onFailure.accept(monitor, thrown);
+      }
+    }
   }
 
   private void onSent(Event.Sent sent) {
@@ -90,7 +136,7 @@ public final class FactsUpdater {
     if (rpc.isFromLeader()) {
       messageFacts.learnLeaderLog(rpc, sender);
     }
-    monitors.publish(monitors.requestSent, it -> it.onRequestSent(rpc, sender));
+    publish(it -> it.onRequestSent(rpc, sender));
     messageFacts.onRequestSent(rpc, sender);
   }
 
@@ -122,8 +168,7 @@ public final class FactsUpdater {
   }
 
   private void publishCustomRpc(RaftExchange rpc) {
-    monitors.publish(
-        monitors.customRpc, it -> it.onCustomRpc(facts.server(rpc.from), facts.server(rpc.to)));
+    publish(it -> it.onCustomRpc(facts.server(rpc.from), facts.server(rpc.to)));
   }
 
   private void onDuplicate(Event.Sent copy) {
@@ -148,7 +193,7 @@ public final class FactsUpdater {
     }
     ServerFacts receiver = facts.server(rpc.to);
     messageFacts.recordReceiverState(rpc, receiver);
-    monitors.publish(monitors.requestDelivered, it -> it.onRequestDelivered(rpc, receiver));
+    publish(it -> it.onRequestDelivered(rpc, receiver));
     messageFacts.onRequestDelivered(rpc, receiver);
   }
 
@@ -172,7 +217,7 @@ public final class FactsUpdater {
             && rpc.replyTerm() < 0
             && !rpc.hasReadableResult();
     messageFacts.recordEffect(rpc, receiver);
-    monitors.publish(monitors.replySent, it -> it.onReplySent(rpc, receiver));
+    publish(it -> it.onReplySent(rpc, receiver));
     messageFacts.onReplySent(rpc, receiver);
   }
 
@@ -184,7 +229,7 @@ public final class FactsUpdater {
     ServerFacts sender = facts.server(rpc.from);
     if (sender.isUp && rpc.senderIncarnation == sender.incarnation) {
       messageFacts.onReplyReceived(rpc, sender);
-      monitors.publish(monitors.replyReceived, it -> it.onReplyReceived(rpc, sender));
+      publish(it -> it.onReplyReceived(rpc, sender));
     }
   }
 
@@ -205,7 +250,7 @@ public final class FactsUpdater {
         commandsByText.computeIfAbsent(
             CommandReader.text(command).orElse(""),
             text -> new LogCommand(text, RequestReader.readStandard(command)));
-    monitors.publish(monitors.applied, it -> it.onApplied(serverFacts, index, parsed));
+    publish(it -> it.onApplied(serverFacts, index, parsed));
     serverFacts.onApplied(index);
   }
 }

@@ -5,14 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Assumption;
+import labkit.events.Event;
 import labkit.events.RuleId;
 import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a running test for a violated invariant or suspicious behavior. A monitor implements the
- * {@link Listener}s that it needs, and reads the {@link ClusterFacts} that all monitors share.
+ * Watches a running test for a violated invariant or suspicious behavior. A monitor overrides the
+ * callbacks that it needs, and reads the {@link ClusterFacts} that all monitors share. Unless noted
+ * otherwise, a callback runs before the facts reflect its event.
  *
  * <p>Each report has a one-line headline, made by filling in the format string of its {@link
  * ViolationKind} with {@code headlineArgs}. A server, if given, fills the first placeholder.
@@ -27,16 +29,14 @@ public abstract class Monitor {
   /** Marks a monitor that must see all operations. It is off if there are several Raft groups. */
   public interface SingleGroup {}
 
-  /** A placeholder until {@link Subscribers} injects the shared instance. */
+  /** A placeholder until {@link FactsUpdater} injects the shared instance. */
   protected ClusterFacts facts = new ClusterFacts();
-
-  private RuleId id = new RuleId(getClass().getSimpleName());
 
   private final List<Assumption> assumptions = new ArrayList<>();
 
-  /** Switches this monitor off in a run that waives the assumption. */
-  public final Monitor assuming(Assumption assumption) {
-    assumptions.add(assumption);
+  /** Switches this monitor off in a run that waives any of the assumptions. */
+  public final Monitor assuming(Assumption... required) {
+    assumptions.addAll(List.of(required));
     return this;
   }
 
@@ -44,20 +44,58 @@ public abstract class Monitor {
     return assumptions.contains(assumption);
   }
 
-  /** Identifies the monitor in reports. Defaults to the class's simple name. */
+  /** Identifies the monitor in reports. */
   public final RuleId id() {
-    return id;
+    return new RuleId(getClass().getSimpleName());
   }
 
-  /** Sets the ID to a constant, through which other code gives this monitor special treatment. */
-  public final Monitor identifiedAs(RuleId ruleId) {
-    id = ruleId;
-    return this;
-  }
+  // ---- RPCs between servers
+
+  /** If a leader sent the request, its {@link Leadership} already reflects it. */
+  public void onRequestSent(RaftExchange rpc, ServerFacts from) {}
+
+  public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {}
+
+  public void onReplySent(RaftExchange rpc, ServerFacts receiver) {}
+
+  /** A reply reaches the request's sender. The facts already reflect it. */
+  public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {}
+
+  /** An RPC other than the paper's or PreVote is sent or delivered. It could have any effect. */
+  public void onCustomRpc(ServerFacts from, ServerFacts to) {}
+
+  // ---- RPCs from clients. The request already reflects the event.
+
+  public void onClientRequestSent(ClientExchange request) {}
+
+  public void onClientRequestDelivered(ClientExchange request) {}
+
+  public void onClientReplySent(ClientExchange request) {}
+
+  public void onClientReplyReceived(ClientExchange request) {}
+
+  // ---- Other events
+
+  public void onApplied(ServerFacts server, int index, LogCommand command) {}
+
+  /** A server has persisted its state. The facts already reflect it. */
+  public void onSaved(ServerFacts server, Event.Saved saved) {}
+
+  /**
+   * Called for every event, after the other callbacks. The facts already reflect the event, unless
+   * it is an {@link Event.SnapshotApplied} or an {@link Event.Accepted}.
+   */
+  public void onEvent(Event event) {}
+
+  // ---- Reporting
 
   /** Reports something that no correct run does. Add the details to the returned evidence. */
   protected final Evidence reportViolation(Evidence evidence) {
-    return facts.violationLog.add(Certainty.SURE, id, evidence);
+    return facts.violationLog.add(Certainty.SURE, id(), evidence);
+  }
+
+  protected final Evidence reportViolation(ViolationKind kind, @Nullable Object... headlineArgs) {
+    return reportViolation(Evidence.of(kind, headlineArgs));
   }
 
   protected final Evidence reportViolation(
@@ -67,7 +105,11 @@ public abstract class Monitor {
 
   /** Reports something that a correct run rarely does. */
   protected final Evidence reportSuspicion(Evidence evidence) {
-    return facts.violationLog.add(Certainty.SUSPECTED, id, evidence);
+    return facts.violationLog.add(Certainty.SUSPECTED, id(), evidence);
+  }
+
+  protected final Evidence reportSuspicion(ViolationKind kind, @Nullable Object... headlineArgs) {
+    return reportSuspicion(Evidence.of(kind, headlineArgs));
   }
 
   protected final Evidence reportSuspicion(

@@ -2,7 +2,6 @@ package labkit.monitors.facts;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import labkit.events.Caller;
 import labkit.events.Event;
 
@@ -11,25 +10,11 @@ public final class OpenCalls {
 
   public static final int NOBODY = -1;
 
-  private static final Calls NONE = new Calls(0, 0, 0, false);
-
-  /** {@code isLastAlone}: the latest RPC is outstanding, and no other was when it began. */
-  private record Calls(int openCount, long lastRpc, int lastPeer, boolean isLastAlone) {
-    Calls plus(Event.Sent call) {
-      return new Calls(openCount + 1, call.rpc(), call.to(), openCount == 0);
-    }
-
-    /**
-     * If the network has long delays, a call to an unreachable server is recorded as lost at once,
-     * but its caller may block for seconds. So it still counts as awaited until the next call.
-     */
-    Calls withoutUnreachable() {
-      return new Calls(openCount - 1, lastRpc, lastPeer, isLastAlone);
-    }
-
-    Calls without(long rpc) {
-      return new Calls(openCount - 1, lastRpc, lastPeer, isLastAlone && rpc != lastRpc);
-    }
+  /** One server's RPCs. */
+  private static final class Calls {
+    int openCount;
+    long lastRpc;
+    int onlyAwaitedPeer = NOBODY;
   }
 
   private final Map<Integer, Calls> callsByServer = new HashMap<>();
@@ -38,26 +23,34 @@ public final class OpenCalls {
     switch (event) {
       case Event.Crashed(int server) -> callsByServer.remove(server);
       case Event.Exited(int server) -> callsByServer.remove(server);
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          callsByServer.merge(
-              sent.from().number(), NONE.plus(sent), (calls, _) -> calls.plus(sent));
-      case Event.Arrived(long rpc, Caller caller) -> update(caller, calls -> calls.without(rpc));
-      case Event.Lost lost when hasLongDelays && lost.reason() == Event.Loss.UNREACHABLE ->
-          update(lost.caller(), Calls::withoutUnreachable);
-      case Event.Lost lost -> update(lost.caller(), calls -> calls.without(lost.rpc()));
+      case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER -> {
+        Calls calls = callsByServer.computeIfAbsent(sent.from().number(), _ -> new Calls());
+        calls.onlyAwaitedPeer = calls.openCount == 0 ? sent.to() : NOBODY;
+        calls.openCount++;
+        calls.lastRpc = sent.rpc();
+      }
+      case Event.Arrived(long rpc, Caller caller) -> onEnded(rpc, caller, /* mayBlock= */ false);
+      // With long delays, a call to an unreachable server is recorded as lost at once, but its
+      // caller may block for seconds. So it still counts as awaited until the next call.
+      case Event.Lost(long rpc, Caller caller, Event.Loss reason) ->
+          onEnded(rpc, caller, hasLongDelays && reason == Event.Loss.UNREACHABLE);
       default -> {}
     }
   }
 
-  private void update(Caller caller, UnaryOperator<Calls> change) {
-    if (caller.kind() == Caller.Kind.SERVER) {
-      callsByServer.computeIfPresent(caller.number(), (_, calls) -> change.apply(calls));
+  private void onEnded(long rpc, Caller caller, boolean mayBlock) {
+    Calls calls = caller.server().map(callsByServer::get).orElse(null);
+    if (calls != null) {
+      calls.openCount--;
+      if (rpc == calls.lastRpc && !mayBlock) {
+        calls.onlyAwaitedPeer = NOBODY;
+      }
     }
   }
 
   /** The peer of the server's latest RPC, if that alone is outstanding, or {@link #NOBODY}. */
   public int onlyAwaitedPeer(int server) {
-    Calls calls = callsByServer.getOrDefault(server, NONE);
-    return calls.isLastAlone ? calls.lastPeer : NOBODY;
+    Calls calls = callsByServer.get(server);
+    return calls == null ? NOBODY : calls.onlyAwaitedPeer;
   }
 }

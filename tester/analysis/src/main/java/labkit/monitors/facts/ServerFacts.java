@@ -90,6 +90,10 @@ public final class ServerFacts extends MutableServerFacts {
     return List.copyOf(recentAppends);
   }
 
+  public @Nullable RaftExchange lastAppend() {
+    return recentAppends.peekLast();
+  }
+
   /** The latest persisted snapshot whose last index is known. */
   public Optional<SnapshotOrigin> latestSnapshot() {
     return Optional.ofNullable(recentSnapshots.peekLast());
@@ -154,13 +158,6 @@ public final class ServerFacts extends MutableServerFacts {
   /** Its latest term as leader since its start, even if that term is over. */
   public Leadership leadership() {
     return leadership;
-  }
-
-  /** Whether it stopped applying at the end of a short append, and so probably truncated there. */
-  public boolean isStalledAfterShortAppend() {
-    return shortAppendEventNumber >= 0
-        && shortAppendLastIndex == lastApplied
-        && log.lastIndex() > lastApplied;
   }
 
   /** Whether it had this entry before it last crashed, and has accepted no AppendEntries since. */

@@ -1,7 +1,6 @@
 package labkit.monitors.facts;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -151,12 +150,8 @@ final class ViolationLog {
         : fromCurrentEvent.stream().map(Entry::toViolation).toList();
   }
 
-  /** Certain violations first, then suspected ones, each in the order of detection. */
   List<Violation> all() {
     closeEndedViolations();
-    return entries.stream()
-        .map(Entry::toViolation)
-        .sorted(Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos))
-        .toList();
+    return entries.stream().map(Entry::toViolation).toList();
   }
 }

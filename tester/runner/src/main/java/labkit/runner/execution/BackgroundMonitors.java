@@ -13,7 +13,7 @@ import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.monitors.GuardedMonitors;
-import labkit.monitors.MonitorRunner;
+import labkit.monitors.Pace;
 
 /**
  * Runs a real-time test's monitors, which check its events against invariants, on their own thread,
@@ -48,8 +48,8 @@ final class BackgroundMonitors implements EventListener {
 
   static void install() {
     // STEADY: real-time tests inject no long pauses, so monitors with timeouts can run.
-    EventLog.setListenerFactory(() ->
-        new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY, RunNotes::add)));
+    EventLog.setListenerFactory(
+        () -> new BackgroundMonitors(new GuardedMonitors(Pace.STEADY, RunNotes::add)));
   }
 
   @Override

@@ -11,10 +11,10 @@ import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;
 
 /** The cases that the text format of the synthetic runs cannot express. */
-class MonitorRunnerTest {
+class ClusterMonitorsTest {
 
   private static Violation firstViolationIn(SyntheticRun script) {
-    return script.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations().getFirst();
+    return script.replayTo(new ClusterMonitors(Pace.STEADY)).violations().getFirst();
   }
 
   @Test
