@@ -8,12 +8,12 @@ interface RunData {
     result: 'PASSED' | 'FAILED' | 'INTERRUPTED' | 'SKIPPED';
     sentence: string;
     lines: string[];
-    found: { sentence: string; details: string[] }[];
+    found: string[];
+    failedLine: number;
   };
   focus: {
     fromMicros: number;
     toMicros: number;
-    wrongMicros: number;
     operations: number[];
     waiting: number[];
     key: string;
@@ -22,7 +22,7 @@ interface RunData {
     isAboutRpcs: boolean;
   };
   endMicros: number;
-  servers: { number: number; roles: Phase[]; commit: Progress[]; applied: Progress[] }[];
+  servers: { number: number; roles: Phase[] }[];
   groups: { number: number; fromMicros: number; toMicros?: number }[];
   shards: { number: number; phases: ShardPhase[]; steps: { atMicros: number; what: string }[] }[];
   shardsOfKeys: Record<string, number>;
@@ -31,25 +31,29 @@ interface RunData {
   marks: Mark[];
   recorded: { fields: RecordedField[]; stoppedMicros?: number; notes: string[] };
   messages: Messages;
-  bands: { fromMicros: number; toMicros?: number; kind: string; text: string; sides: number[][] }[];
+  bands: { fromMicros: number; toMicros?: number; kind: string; text: string }[];
   checks: { atMicros: number; text: string; result: 'NONE' | 'OK' | 'FAILED'; more?: string }[];
   cluster: ClusterData;
   service: ServiceData;
   notes: string[];
-  beside?: { label: string; atMicros: number; here: string; there: string; run: RunData };
+  beside?: { label: string; difference: Difference; run: RunData };
 }
 
 type ReproScript = { text: string; run: string; play: string };
 type Role = 'LEADER' | 'CANDIDATE' | 'FOLLOWER' | 'RUNNING' | 'DOWN';
 type Phase = { atMicros: number; role: Role; term: number; isCutOff: boolean };
-type Progress = { atMicros: number; index: number };
 type ShardPhase = { atMicros: number; serving: number[]; frozen: number[]; missing?: string };
+type Difference = { atMicros: number; here: string; there: string };
 type Party = { kind: 'SERVER' | 'CLIENT'; number: number };
 
 interface Operation {
   client: number;
   fromMicros: number;
   toMicros?: number;
+  fromEvent: number;
+  toEvent: number;
+  submittedTo?: number;
+  isPut: boolean;
   key: string;
   what: string;
   answer: string;
@@ -71,7 +75,7 @@ interface Mark {
 }
 
 interface Messages {
-  kinds: { name: string; what: string }[];
+  kinds: { method: string; name: string; what: string }[];
   parties: Party[];
   kind: number[];
   from: number[];
@@ -111,7 +115,7 @@ interface ServerState extends Change {
 
 interface ClusterData {
   servers: { number: number; hasLog: boolean; states: ServerState[] }[];
-  logs: [first: number, last: number, term: number, previous: number][];
+  logs: Record<number, [first: number, last: number, term: number, previous: number]>;
   commands: {
     group: number;
     event: number;
@@ -120,14 +124,18 @@ interface ClusterData {
   }[];
   partitions: (Change & { group: number; sides: number[][] })[];
   reaches: (Change & { client: number; servers?: number[] })[];
-  calledEvents: number[];
-  returnedEvents: number[];
-  steps: (Change & { startMicros: number; line: number; text: string })[];
+  steps: (Change & {
+    startMicros: number;
+    line: number;
+    text: string;
+    isSetting: boolean;
+    paused: number[];
+  })[];
   script?: { question: string; scenes: { line: number; caption: string }[]; answer: string };
   problem?: Change & {
     label: string;
     headline: string;
-    evidence: string;
+    evidence: string[];
     servers: number[];
     indexes: number[];
     shard: number;
@@ -155,6 +163,7 @@ interface ServiceEntry {
   key: string;
   version?: string;
   result?: string;
+  readVersion?: number;
   newVersion?: number;
   value?: string;
   seenMicros: number;
@@ -185,6 +194,7 @@ type Restore = {
 interface Finding {
   operation: number;
   server: number;
+  reply: string;
   sentences: string[];
   indexes: number[];
   restore?: Restore;

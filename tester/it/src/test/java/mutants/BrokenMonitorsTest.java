@@ -16,7 +16,7 @@ class BrokenMonitorsTest {
     try (SimulationWorker process =
         new SimulationWorker(Optional.empty(), BrokenMonitors.class.getName())) {
       assertThatThrownBy(() -> process.run("TestFails", 1))
-          .hasMessageStartingWith(GuardedMonitors.NOTE_PREFIX);
+          .hasMessageContaining(GuardedMonitors.NOTE_PREFIX);
     }
   }
 }

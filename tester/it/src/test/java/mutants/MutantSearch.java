@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import labkit.events.Notice;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.MinimizedFailure;
 import labkit.runner.workers.WorkerSetup.Minimization;
@@ -129,6 +130,7 @@ record MutantSearch(
               : Optional.empty();
       case WARNING ->
           result.warnings().stream()
+              .map(it -> it.level() == Notice.Level.NOTE ? it.line() : it.text())
               .filter(warning -> detector.labelOf(warning).isPresent())
               .findFirst();
     };

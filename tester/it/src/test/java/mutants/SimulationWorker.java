@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.events.Notice;
 import labkit.monitors.GuardedMonitors;
 import labkit.runner.BuiltKit;
 import labkit.runner.execution.Failure;
@@ -171,8 +172,8 @@ final class SimulationWorker implements AutoCloseable {
 
   /** Users only get a note about a monitor that threw, but the kit's own tests must fail. */
   private static void requireWorkingMonitors(TaskResult result) {
-    Stream.concat(result.warnings().stream(), result.details().notes().stream())
-        .filter(line -> line.startsWith(GuardedMonitors.NOTE_PREFIX))
+    Stream.concat(result.warnings().stream().map(Notice::line), result.details().notes().stream())
+        .filter(line -> line.contains(GuardedMonitors.NOTE_PREFIX))
         .findFirst()
         .ifPresent(note -> {
           throw new IllegalStateException(note);

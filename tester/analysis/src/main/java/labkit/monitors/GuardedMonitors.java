@@ -21,7 +21,7 @@ import labkit.events.Violation;
  */
 public final class GuardedMonitors implements EventListener {
 
-  public static final String NOTE_PREFIX = "note: the kit switched off ";
+  public static final String NOTE_PREFIX = "the kit switched off ";
 
   private final Consumer<String> noteSink;
   private final EventListener monitors;

@@ -21,7 +21,9 @@ public sealed interface Cause {
     }
   }
 
-  record NotLinearizable(Event.NotLinearizable verdict) implements Cause {}
+  /** The monitors may suspect which server gave the impossible answer. */
+  record NotLinearizable(Event.NotLinearizable verdict, Optional<Violation> wrongReply)
+      implements Cause {}
 
   record Conflict(CommandConflict conflict) implements Cause {}
 
@@ -29,10 +31,11 @@ public sealed interface Cause {
 
   /** A mere suspicion ranks below a non-linearizable history and conflicting applied commands. */
   static Cause of(Timeline timeline) {
+    Optional<Violation> wrongReply = timeline.topViolation().filter(Violation::explainsWrongAnswer);
     Optional<Cause> damage =
         timeline
             .linearizabilityViolation()
-            .<Cause>map(NotLinearizable::new)
+            .<Cause>map(it -> new NotLinearizable(it, wrongReply))
             .or(() -> CommandConflict.of(timeline).map(Conflict::new));
     Violation top = timeline.topViolation().orElse(null);
     if (top != null && (top.isSure() || damage.isEmpty())) {

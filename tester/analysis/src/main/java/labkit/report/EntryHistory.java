@@ -21,6 +21,7 @@ import labkit.events.Violation;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RecordedRpc;
+import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
@@ -138,24 +139,22 @@ public final class EntryHistory {
   }
 
   private void onEvent(RecordedEvent entry, int server, ServerStates states) {
-    Optional<RecordedRpc> rpc = timeline.rpcs().get(RecordedRpc.rpcNumberOf(entry.event()));
+    Optional<RecordedRpc> rpc = timeline.rpcs().of(entry.event());
     switch (entry.event()) {
       case Event.Accepted(int _, int at, int term) when at == index ->
           onCreated(entry, server, term);
-      case Event.Sent sent ->
-          timeline.rpcs().get(sent.rpc()).ifPresent(it -> onSent(entry, server, it.request()));
+      case Event.Sent _ -> rpc.ifPresent(it -> onSent(entry, server, it.request()));
       case Event.Arrived _ -> rpc.ifPresent(this::onReplyArrived);
       case Event _ when !servers.contains(server) -> {}
-      case Event.Delivered _ -> rpc.ifPresent(it -> onDelivered(entry, server, it));
-      case Event.Redelivered(Event.Sent copy) ->
-          timeline.rpcs().get(copy.rpc()).ifPresent(it -> onDelivered(entry, server, it));
+      case Event.Delivered _, Event.Redelivered _ ->
+          rpc.ifPresent(it -> onDelivered(entry, server, it));
       case Event.Applied applied when applied.index() == index -> {
         appliedBy.add(server);
         Step step = new Step(Kind.APPLIED, server, heldTerms.getOrDefault(server, 0));
         addLatest(step, entry, formatter.describe(applied, Optional.empty()));
       }
       case Event.Saved saved when saved.hasNewSnapshot() ->
-          onSnapshotSaved(entry, server, states.stateOf(server).snapshotIndex());
+          onSnapshotSaved(entry, server, states.stateOf(server));
       case Event.Started _ when heldTerms.containsKey(server) || isCompacted(server) ->
           addLatest(new Step(Kind.RESTARTED, server, 0), entry, "restarted");
       default -> {}
@@ -222,8 +221,9 @@ public final class EntryHistory {
     }
   }
 
-  private void onSnapshotSaved(RecordedEvent entry, int server, int lastIndex) {
-    String text = "persisted a snapshot through index " + lastIndex;
+  private void onSnapshotSaved(RecordedEvent entry, int server, ServerState state) {
+    int lastIndex = state.snapshotIndex();
+    String text = "persisted a snapshot" + state.describeSnapshot();
     if (lastIndex >= index) {
       steps.remove(new Step(Kind.EARLIER_ENTRIES_COMPACTED, server, 0));
       addLatest(new Step(Kind.COMPACTED, server, 0), entry, text);

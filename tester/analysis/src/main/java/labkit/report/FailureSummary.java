@@ -2,6 +2,7 @@ package labkit.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.ContractEvent;
 import labkit.events.LogLine;
@@ -73,7 +74,7 @@ public final class FailureSummary {
     List<String> lines = new ArrayList<>(ServerTable.of(timeline));
     boolean isRaftFine =
         cause instanceof Cause.Unknown
-            && !timeline.operations().isEmpty()
+            && !timeline.calls().isEmpty()
             && ServerTable.isSettled(timeline);
     if (isRaftFine || Screen.rows(indented(lines)) > rows) {
       lines.clear();
@@ -95,9 +96,14 @@ public final class FailureSummary {
   }
 
   private List<String> history(int rows) {
-    return timeline
-        .topViolation()
-        .flatMap(it -> EntryHistory.of(timeline, it))
+    Optional<EntryHistory> blamed =
+        switch (cause) {
+          case Cause.Violated it -> EntryHistory.of(timeline, it.violation());
+          case Cause.NotLinearizable it ->
+              it.wrongReply().flatMap(reply -> EntryHistory.of(timeline, reply));
+          default -> Optional.empty();
+        };
+    return blamed
         .or(() -> EntryHistory.ofConflict(timeline))
         .map(it -> it.lines(rows))
         .orElse(List.of());

@@ -2,6 +2,7 @@ package labkit.report;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
+import labkit.timeline.ClientCall;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.MessageFields;
@@ -80,7 +82,7 @@ final class LastEvents {
     conflict = CommandConflict.of(timeline);
     rejections = new RepeatedRejections(timeline).longest();
     log = new TextLog(timeline, new EventFormatter(timeline));
-    chooseOperations(timeline.untilFailure());
+    chooseOperations();
     chooseShards();
   }
 
@@ -92,30 +94,28 @@ final class LastEvents {
     return newest(collapseSeries(lines), maxLines);
   }
 
-  private void chooseOperations(List<RecordedEvent> entries) {
+  private void chooseOperations() {
     timeline.linearizabilityViolation().ifPresent(it -> operations.addAll(it.operations()));
-    if (operations.isEmpty() && !entries.isEmpty()) {
-      long end = entries.getLast().nanos();
-      timeline.operations().values().stream()
+    long end = timeline.failure().map(RecordedEvent::nanos).orElse(timeline.endNanos());
+    if (operations.isEmpty()) {
+      timeline.calls().stream()
           .filter(call -> call.isPendingAt(end))
-          .forEach(call -> operations.add(call.called().operation()));
+          .forEach(call -> operations.add(call.called.operation()));
     }
     if (operations.isEmpty()) {
       // No operation is pending, so the failed check was probably about the last one that returned.
-      for (RecordedEvent entry : entries.reversed()) {
-        if (entry.event() instanceof Event.Returned returned) {
-          operations.add(returned.operation());
-          return;
-        }
-      }
+      timeline.calls().stream()
+          .filter(call -> call.endNanos() <= end)
+          .max(Comparator.comparingInt(call -> timeline.indexOf(call.end().orElseThrow())))
+          .ifPresent(call -> operations.add(call.called.operation()));
     }
   }
 
   private void chooseShards() {
     int violationShard = timeline.topViolation().map(Violation::shard).orElse(Violation.NO_SHARD);
     Set<Integer> keyShards =
-        timeline.operations().values().stream()
-            .map(Timeline.ClientCall::called)
+        timeline.calls().stream()
+            .map(call -> call.called)
             .filter(called -> operations.contains(called.operation()) && !called.key().isEmpty())
             .map(called -> ShardConfig.shardOf(called.key()))
             .collect(Collectors.toSet());
@@ -145,7 +145,7 @@ final class LastEvents {
   }
 
   private Optional<Line> migrationLine(RecordedEvent entry, Event.Answered answered) {
-    Optional<Event.Sent> sent = timeline.rpcs().get(answered.rpc()).map(RecordedRpc::sent);
+    Optional<Event.Sent> sent = timeline.rpcs().of(answered).map(RecordedRpc::sent);
     if (shards.isEmpty()
         || sent.isEmpty()
         || !ShardStep.isConfirmed(MessageFields.of(answered.reply()))) {
@@ -175,6 +175,8 @@ final class LastEvents {
           line(Kind.OPERATION, "calls", entry);
       case Event.Returned returned when operations.contains(returned.operation()) ->
           line(Kind.OPERATION, "returns", entry);
+      case Event.Abandoned(int operation) when operations.contains(operation) ->
+          line(Kind.OPERATION, "returns", entry);
       case Event.Applied _ when conflict.filter(some -> some.involves(entry)).isPresent() ->
           line(Kind.APPLY, "applied commands", entry);
       case Event.Saved saved when saved.hasNewSnapshot() -> line(Kind.SNAPSHOT, "snapshots", entry);
@@ -190,10 +192,7 @@ final class LastEvents {
   private Optional<Line> line(Kind kind, String label, RecordedEvent entry) {
     boolean isPending =
         entry.event() instanceof Event.Called called
-            && timeline
-                .operation(called.operation())
-                .filter(it -> it.returned().isEmpty())
-                .isPresent();
+            && timeline.operation(called.operation()).flatMap(ClientCall::end).isEmpty();
     String what = log.describe(entry) + (isPending ? " (no reply)" : "");
     return Optional.of(line(kind, label, entry, what));
   }

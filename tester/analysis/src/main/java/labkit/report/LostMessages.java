@@ -1,10 +1,7 @@
 package labkit.report;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
@@ -20,21 +17,11 @@ final class LostMessages {
   private final ScriptNames names;
   private final List<RecordedRpc> lost; // empty if there are more than MAX_LOSSES
 
-  /** For each lost client RPC, the client's operation that sent it. */
-  private final Map<RecordedRpc, Event.Called> callByRpc = new HashMap<>();
-
   LostMessages(Timeline timeline, ScriptNames names) {
     this.names = names;
     List<RecordedRpc> all =
         timeline.rpcs().all().stream().filter(rpc -> lossOf(rpc).isPresent()).toList();
     lost = all.size() > MAX_LOSSES ? List.of() : all;
-    for (RecordedRpc rpc : lost) {
-      timeline.operations().values().stream()
-          .filter(call -> rpc.sent().from().equals(Caller.client(call.called().client())))
-          .filter(call -> call.isPendingAt(rpc.sentNanos()))
-          .findFirst()
-          .ifPresent(call -> callByRpc.put(rpc, call.called()));
-    }
   }
 
   private static Optional<Event.Loss> lossOf(RecordedRpc rpc) {
@@ -45,7 +32,7 @@ final class LostMessages {
 
   List<String> dropLinesFor(Event.Called called, String clientName) {
     return lost.stream()
-        .filter(rpc -> called.equals(callByRpc.get(rpc)))
+        .filter(rpc -> rpc.call().filter(it -> it.called.equals(called)).isPresent())
         .flatMap(rpc -> dropLine(rpc, clientName).stream())
         .toList();
   }
@@ -59,7 +46,7 @@ final class LostMessages {
   }
 
   private Optional<String> dropLine(RecordedRpc rpc, String from) {
-    String method = rpc.sent().method().substring(rpc.sent().method().lastIndexOf('.') + 1);
+    String method = rpc.request().methodName();
     String what = (lossOf(rpc).orElseThrow() == Event.Loss.REPLY_LOST ? "reply to " : "") + method;
     return names
         .server(rpc.sent().to())

@@ -143,7 +143,7 @@ public final class ReproScriptWriter {
       case Event.Returned(int operation, Event.Answer _, String _, _) ->
           timeline
               .operation(operation)
-              .ifPresent(call -> lastReturnNanos.put(call.called().client(), entry.nanos()));
+              .ifPresent(call -> lastReturnNanos.put(call.called.client(), entry.nanos()));
       case Event.ClientReachChanged change ->
           names
               .assignClient(change.client(), entry.nanos())

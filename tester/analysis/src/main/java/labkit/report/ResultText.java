@@ -1,6 +1,7 @@
 package labkit.report;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.Violation;
@@ -21,32 +22,27 @@ public final class ResultText {
           case INTERRUPTED ->
               "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
           case SKIPPED -> summary.reason();
-          case FAILED -> cause(timeline).or(() -> reason(timeline, summary)).orElse("failed");
+          case FAILED -> cause(timeline, summary);
         });
   }
 
-  /** An invariant violation, a non-linearizable history or an uncaught exception, if any. */
-  private static Optional<String> cause(Timeline timeline) {
+  private static String cause(Timeline timeline, RunSummary summary) {
     return switch (Cause.of(timeline)) {
-      case Cause.Violated it when it.violation().isSure() -> Optional.of(it.violation().line());
-      case Cause.NotLinearizable it -> Optional.of(describeNotLinearizable(it.verdict()));
-      case Cause.Thrown it -> Optional.of(it.label());
-      default -> Optional.empty();
+      case Cause.Violated it -> it.violation().line();
+      case Cause.NotLinearizable it -> describeNotLinearizable(it.verdict());
+      case Cause.Thrown it -> it.label();
+      default ->
+          Stream.concat(
+                  Stream.of(summary.reason()),
+                  timeline.events(Event.Failed.class).map(Event.Failed::message))
+              .flatMap(it -> firstLine(it).stream())
+              .findFirst()
+              .orElse("failed");
     };
   }
 
   public static String describeNotLinearizable(Event.NotLinearizable result) {
     return "history is not linearizable: " + result.kind();
-  }
-
-  // The failure message. Any suspected violation replaces the less useful thread details that
-  // follow its semicolon.
-  private static Optional<String> reason(Timeline timeline, RunSummary summary) {
-    Optional<Event.Failed> recorded = timeline.events(Event.Failed.class).findFirst();
-    Optional<Violation> suspicion = timeline.topViolation();
-    return firstLine(summary.reason())
-        .or(() -> recorded.flatMap(it -> firstLine(it.message())))
-        .map(why -> suspicion.map(it -> why.split(";", 2)[0] + "; " + it.line()).orElse(why));
   }
 
   /** The violation that best explains the failure, unless it is only suspected. */

@@ -13,8 +13,8 @@ import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.RecordValue;
 import labkit.events.Request;
+import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 
 /** Turns the clients' operations, given in call order, into lines of a playground script. */
 final class ScriptClients {
@@ -37,9 +37,9 @@ final class ScriptClients {
   /** As many keys as fit the operation limit (at least one), the non-linearizable ones first. */
   private static Set<String> chooseKeys(Timeline timeline) {
     Map<String, Integer> callCountsByKey = new LinkedHashMap<>();
-    timeline.nonLinearizableCalls().forEach(call -> callCountsByKey.put(call.called().key(), 0));
-    for (ClientCall call : timeline.operations().values()) {
-      callCountsByKey.merge(call.called().key(), 1, Integer::sum);
+    timeline.nonLinearizableCalls().forEach(call -> callCountsByKey.put(call.called.key(), 0));
+    for (ClientCall call : timeline.calls()) {
+      callCountsByKey.merge(call.called.key(), 1, Integer::sum);
     }
     Set<String> included = new HashSet<>();
     int totalCalls = 0;
@@ -84,8 +84,7 @@ final class ScriptClients {
 
   private List<String> submitLines(int operation, int server) {
     // Most refused submits went to a follower, and would only lengthen the script.
-    Optional<Timeline.Return> end = timeline.operation(operation).flatMap(ClientCall::returned);
-    return end.isPresent() && end.get().event().answer() == Event.Answer.REFUSED
+    return timeline.operation(operation).orElseThrow().hasAnswer(Event.Answer.REFUSED)
         ? List.of()
         : List.of("try submit S%s x%d".formatted(server, ++valueCount));
   }

@@ -3,6 +3,7 @@ package labkit.report;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Collects a playground script's actions, and inserts the waits between them. */
 final class ScriptLines {
@@ -14,17 +15,12 @@ final class ScriptLines {
 
   private static final long MAX_TOTAL_MILLIS = 50_000; // a bit under a script's time limit
 
-  private record Action(long nanos, String line) {
-
-    boolean isPartition() {
-      return line.startsWith("partition ") || line.equals("heal");
-    }
-  }
+  private record Action(long nanos, String line, boolean isPartition) {}
 
   private final List<Action> actions = new ArrayList<>();
 
   void add(long nanos, String line) {
-    actions.add(new Action(nanos, line));
+    actions.add(new Action(nanos, line, false));
   }
 
   long lastActionNanos(long defaultNanos) {
@@ -38,7 +34,7 @@ final class ScriptLines {
         && nanos - actions.getLast().nanos < NANOS_PER_MILLI) {
       actions.removeLast();
     }
-    add(nanos, line);
+    actions.add(new Action(nanos, line, true));
   }
 
   /** Adds an election soon after the last action, so that no other server times out first. */
@@ -54,28 +50,23 @@ final class ScriptLines {
       maxWaitMillis /= 2;
     }
     List<String> lines = new ArrayList<>();
-    long previousMillis = 0;
-    for (Action action : actions) {
-      long atMillis = action.nanos / NANOS_PER_MILLI;
-      if (atMillis > previousMillis) {
-        lines.add("wait " + seconds(Math.min(atMillis - previousMillis, maxWaitMillis)));
-        previousMillis = atMillis;
+    for (int i = 0; i < actions.size(); i++) {
+      if (millisBefore(i) > 0) {
+        lines.add("wait " + seconds(Math.min(millisBefore(i), maxWaitMillis)));
       }
-      lines.add(action.line);
+      lines.add(actions.get(i).line);
     }
     lines.removeLast();
     return lines;
   }
 
-  private long totalWaitMillis(long maxWaitMillis) {
-    long sum = 0;
-    long previousMillis = 0;
-    for (Action action : actions) {
-      long atMillis = action.nanos / NANOS_PER_MILLI;
-      sum += Math.min(atMillis - previousMillis, maxWaitMillis);
-      previousMillis = atMillis;
-    }
-    return sum;
+  private long totalWaitMillis(long cap) {
+    return IntStream.range(0, actions.size()).mapToLong(i -> Math.min(millisBefore(i), cap)).sum();
+  }
+
+  private long millisBefore(int action) {
+    long previousNanos = action == 0 ? 0 : actions.get(action - 1).nanos;
+    return actions.get(action).nanos / NANOS_PER_MILLI - previousNanos / NANOS_PER_MILLI;
   }
 
   private static String seconds(long millis) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.ServerId;
+import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
 
 /** Maps a test's servers, groups, clients and keys to the few names a playground script allows. */
@@ -37,9 +38,8 @@ final class ScriptNames {
             .distinct()
             .limit(MAX_GROUPS)
             .toList();
-    for (Timeline.ClientCall call : timeline.operations().values()) {
-      long endNanos = call.returned().map(end -> end.entry().nanos()).orElse(Long.MAX_VALUE);
-      lastActiveNanos.merge(call.called().client(), endNanos, Math::max);
+    for (ClientCall call : timeline.calls()) {
+      lastActiveNanos.merge(call.called.client(), call.endNanos(), Math::max);
     }
   }
 

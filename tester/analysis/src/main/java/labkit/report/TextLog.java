@@ -2,8 +2,6 @@ package labkit.report;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -53,37 +51,35 @@ public final class TextLog {
   }
 
   public static void write(
-      Path file, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail detailLevel)
+      Writer out, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail detailLevel)
       throws IOException {
     TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, detailLevel));
-    try (Writer out = Files.newBufferedWriter(file)) {
-      writeHeader(out, timeline, summary);
-      FieldHistory fields = timeline.recording().log().fieldHistory();
-      Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());
-      for (RecordedEvent entry : timeline.entries()) {
-        while (!changes.isEmpty() && changes.getFirst().afterEvent() < entry.number()) {
-          out.write(log.line(fields, changes.removeFirst()));
-        }
-        boolean isRedundant = log.isRedundant(entry.event());
-        Optional<String> change =
-            log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
-        if (!isRedundant) {
-          String position =
-              entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
-          out.write(log.line(entry, log.describe(entry)) + position + "\n");
-        }
-        if (change.isPresent()) {
-          out.write(log.line(entry, change.get()) + "\n");
-        }
-        if (entry.event() instanceof Event.Warned warned) {
-          for (ThreadSentence detail : warned.details()) {
-            out.write(indentToEventColumn("  " + OneLine.of(detail.text())) + "\n");
-          }
+    writeHeader(out, timeline, summary);
+    FieldHistory fields = timeline.recording().log().fieldHistory();
+    Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());
+    for (RecordedEvent entry : timeline.entries()) {
+      while (!changes.isEmpty() && changes.getFirst().afterEvent() < entry.number()) {
+        out.write(log.line(fields, changes.removeFirst()));
+      }
+      boolean isRedundant = log.isRedundant(entry.event());
+      Optional<String> change =
+          log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
+      if (!isRedundant) {
+        String position =
+            entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
+        out.write(log.line(entry, log.describe(entry)) + position + "\n");
+      }
+      if (change.isPresent()) {
+        out.write(log.line(entry, change.get()) + "\n");
+      }
+      if (entry.event() instanceof Event.Warned warned) {
+        for (ThreadSentence detail : warned.details()) {
+          out.write(indentToEventColumn("  " + OneLine.of(detail.text())) + "\n");
         }
       }
-      for (FieldChange change : changes) {
-        out.write(log.line(fields, change));
-      }
+    }
+    for (FieldChange change : changes) {
+      out.write(log.line(fields, change));
     }
   }
 

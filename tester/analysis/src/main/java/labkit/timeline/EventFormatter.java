@@ -59,9 +59,9 @@ public final class EventFormatter {
       return LogLine.server(server.get());
     }
     return switch (event) {
-      case Event.Called called -> clientName(called);
-      case Event.Returned returned ->
-          timeline.operation(returned.operation()).map(it -> clientName(it.called())).orElse("C?");
+      case Event.Called called -> Caller.client(called.client()).toString();
+      case Event.Returned returned -> clientOf(returned.operation());
+      case Event.Abandoned(int operation) -> clientOf(operation);
       case Event.Sent sent -> sent.from().toString();
       case Event.Arrived arrived -> arrived.caller().toString();
       case Event.Lost lost -> lost.caller().toString();
@@ -88,19 +88,22 @@ public final class EventFormatter {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
       case Event.Returned(int operation, Event.Answer answer, String result, _) ->
           "return op" + operation + " " + describeAnswer(answer, result);
+      case Event.Abandoned(int operation) -> "gives up on op" + operation + " without a result";
       case Event.ClientReachChanged(int client, List<Integer> servers, boolean reachesAll) ->
           "%s can reach %s"
               .formatted(
                   client == Caller.TESTER ? "the test" : "client " + client,
                   reachesAll ? "all servers" : describeReachable(servers));
-      case Event.Sent sent -> describeRequest(sent.rpc(), "->", receiverName(sent.to()));
-      case Event.Delivered(long rpc, int _) -> describeRequest(rpc, "<-", callerName(rpc));
-      case Event.Redelivered(Event.Sent copy) ->
-          describeRequest(copy.rpc(), "again <-", copy.from().toString());
-      case Event.Answered answered -> describeAnswered(answered);
-      case Event.Arrived(long rpc, Caller _) -> describeArrival(rpc);
-      case Event.Lost(long rpc, Caller _, Event.Loss why) ->
-          describeRequest(rpc, "->", receiverName(rpc)) + " " + RecordedRpc.describeLoss(why);
+      case Event.Sent it -> request(it) + " -> " + receiver(it) + " #" + it.rpc();
+      case Event.Delivered it -> request(it) + " <- " + caller(it) + " #" + it.rpc();
+      case Event.Redelivered(Event.Sent it) ->
+          request(it) + " again <- " + it.from() + " #" + it.rpc();
+      case Event.Answered it -> describeAnswered(it) + " -> " + caller(it) + " #" + it.rpc();
+      case Event.Arrived it -> describeArrival(it) + " <- " + receiver(it) + " #" + it.rpc();
+      case Event.Lost(long rpc, _, Event.Loss why) ->
+          format(
+              "%s -> %s #%d %s",
+              request(event), receiver(event), rpc, RecordedRpc.describeLoss(why));
       case Event.GroupAdded(int group, int servers) ->
           "group %d starts with %d servers, numbered from S%d"
               .formatted(group, servers, ServerId.of(group, 0));
@@ -214,8 +217,8 @@ public final class EventFormatter {
     return OneLine.of(result) + (answer == Event.Answer.MAYBE ? " (may have been executed)" : "");
   }
 
-  private static String clientName(Event.Called called) {
-    return Caller.client(called.client()).toString();
+  private String clientOf(int operation) {
+    return timeline.operation(operation).map(it -> it.client().toString()).orElse("C?");
   }
 
   private static String describeStep(String description, Event.StepResult result) {
@@ -238,17 +241,16 @@ public final class EventFormatter {
         + (operations.isEmpty() ? "" : " (" + OneLine.of(operations) + ")");
   }
 
-  private String describeRequest(long number, String arrow, String peer) {
-    Optional<String> request = rpc(number).map(rpc -> rpc.request().describeFully(maxJsonLength));
-    return request.orElse("an earlier request") + " " + arrow + " " + peer + " #" + number;
+  private String request(Event event) {
+    return rpc(event)
+        .map(it -> it.request().describeFully(maxJsonLength))
+        .orElse("an earlier request");
   }
 
   private String describeAnswered(Event.Answered answered) {
-    String reply =
-        rpc(answered.rpc())
-            .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCountSuffix(rpc))
-            .orElseGet(() -> OneLine.of(answered.reply().text(), RaftMessage.MAX_JSON_LENGTH));
-    return reply + " -> " + callerName(answered.rpc()) + " #" + answered.rpc();
+    return rpc(answered)
+        .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCountSuffix(rpc))
+        .orElseGet(() -> OneLine.of(answered.reply().text(), RaftMessage.MAX_JSON_LENGTH));
   }
 
   private String repeatCountSuffix(RecordedRpc rpc) {
@@ -256,30 +258,25 @@ public final class EventFormatter {
     return times > 1 ? " (" + times + " times so far)" : "";
   }
 
-  private String describeArrival(long number) {
-    Optional<RaftReply> reply = rpc(number).flatMap(RecordedRpc::reply);
-    String text = reply.map(it -> it.describe(maxJsonLength)).orElse("a reply");
-    return text + " <- " + receiverName(number) + " #" + number;
+  private String describeArrival(Event.Arrived arrived) {
+    Optional<RaftReply> reply = rpc(arrived).flatMap(RecordedRpc::reply);
+    return reply.map(it -> it.describe(maxJsonLength)).orElse("a reply");
   }
 
   private static String format(String format, Object... arguments) {
     return String.format(Locale.ROOT, format, arguments);
   }
 
-  private Optional<RecordedRpc> rpc(long number) {
-    return timeline.rpcs().get(number);
+  private Optional<RecordedRpc> rpc(Event event) {
+    return timeline.rpcs().of(event);
   }
 
-  private String callerName(long number) {
-    return rpc(number).map(rpc -> rpc.sent().from().toString()).orElse("?");
-  }
-
-  private String receiverName(long number) {
-    return rpc(number).map(rpc -> receiverName(rpc.sent().to())).orElse("?");
+  private String caller(Event event) {
+    return rpc(event).map(rpc -> rpc.sent().from().toString()).orElse("?");
   }
 
   /** Returns "nobody" if a client addressed a server that does not exist. */
-  private static String receiverName(int server) {
-    return server < 0 ? "nobody" : LogLine.server(server);
+  private String receiver(Event event) {
+    return rpc(event).map(it -> it.sent().to()).map(to -> to < 0 ? "nobody" : "S" + to).orElse("?");
   }
 }

@@ -42,7 +42,7 @@ public record FirstDifference(long atMicros, String here, String there) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();
     }
-    Optional<RecordedRpc> rpc = other.rpcs().get(number);
+    Optional<RecordedRpc> rpc = other.rpcs().of(event);
     return rpc.flatMap(RecordedRpc::arrived)
         .map(entry ->
             time(entry) + " #" + number + " gets its reply: " + rpc.get().describeOutcome());

@@ -16,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
@@ -47,25 +50,32 @@ public final class LogCommands {
   private final Set<EntryIdentity> seen = new HashSet<>();
   private final Set<Integer> indexesReadFromRpcs = new HashSet<>();
 
-  /** Reads the commands of an AppendEntries. It parses the JSON only if an entry is new. */
   public void onSent(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
-    if (!request.isAppend() || request.prevLogIndex < 0) {
-      return;
-    }
+    IntFunction<Position> at = index -> new Position(index, request.termAt(index));
+    IntPredicate isNew = it -> seen.add(new EntryIdentity(at.apply(it), request.commandHashAt(it)));
+    newEntries(rpc, isNew)
+        .forEach((index, json) -> {
+          add(at.apply(index), extractLabel(json));
+          indexesReadFromRpcs.add(index);
+        });
+  }
+
+  /** An AppendEntries' new entries by index. Most have none, and their JSON is not parsed. */
+  public static Map<Integer, JsonObject> newEntries(RecordedRpc rpc, IntPredicate isNew) {
+    RaftMessage request = rpc.request();
+    Map<Integer, JsonObject> found = new TreeMap<>();
     List<JsonObject> entries = List.of();
-    for (int i = 0; i < request.entryCount(); i++) {
+    for (int i = 0; request.isAppend() && i < request.entryCount(); i++) {
       int index = request.prevLogIndex + 1 + i;
-      Position position = new Position(index, request.termAt(index));
-      if (position.term > 0
-          && seen.add(new EntryIdentity(position, request.commandHashAt(index)))) {
+      if (request.termAt(index) > 0 && isNew.test(index)) {
         entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
         if (i < entries.size()) {
-          add(position, extractLabel(entries.get(i)));
-          indexesReadFromRpcs.add(index);
+          found.put(index, entries.get(i));
         }
       }
     }
+    return found;
   }
 
   /** Records a command that a leader accepted from a script. It might never be replicated. */
@@ -98,7 +108,7 @@ public final class LogCommands {
   }
 
   /** The log entries: the objects in the first array that has any, up to any truncation. */
-  public static List<JsonObject> entriesIn(MessageJson message) {
+  private static List<JsonObject> entriesIn(MessageJson message) {
     List<JsonObject> entries = new ArrayList<>();
     try (JsonReader in = new JsonReader(new StringReader(message.text()))) {
       while (entries.isEmpty() && in.peek() != JsonToken.END_DOCUMENT) {

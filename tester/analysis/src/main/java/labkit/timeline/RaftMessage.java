@@ -260,9 +260,14 @@ public class RaftMessage {
 
   // ---- Descriptions
 
+  /** The method's name without its service's. */
+  public final String methodName() {
+    return method.substring(method.lastIndexOf('.') + 1);
+  }
+
   /** The method's name, followed by the paper's name if only the fields revealed it. */
   public final String name() {
-    String name = OneLine.of(method.substring(method.lastIndexOf('.') + 1), MAX_NAME_LENGTH);
+    String name = OneLine.of(methodName(), MAX_NAME_LENGTH);
     return kindOf(method).paperName.equals(kind.paperName) ? name : name + ":" + kind.paperName;
   }
 

@@ -30,6 +30,7 @@ public final class RecordedRpc {
   private @Nullable RaftReply reply;
   private @Nullable RecordedEvent arrived;
   private @Nullable RecordedEvent lost;
+  @Nullable ClientCall call;
 
   RecordedRpc(RecordedEvent sentEntry, Event.Sent sent, long receiverEvictedUntilNanos) {
     this.sentEntry = sentEntry;
@@ -68,6 +69,11 @@ public final class RecordedRpc {
 
   public long sentMicros() {
     return sentEntry.micros();
+  }
+
+  /** The client operation that sent it, if any. */
+  public Optional<ClientCall> call() {
+    return Optional.ofNullable(call);
   }
 
   public RaftMessage request() {

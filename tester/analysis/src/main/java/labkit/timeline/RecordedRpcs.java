@@ -33,8 +33,14 @@ public final class RecordedRpcs {
     return Collections.unmodifiableCollection(rpcs.values());
   }
 
-  /** The RPC or redelivered request with this number. */
-  public Optional<RecordedRpc> get(long number) {
+  /** The RPC or redelivered request that an event is part of. */
+  public Optional<RecordedRpc> of(Event event) {
+    long number =
+        switch (event) {
+          case Event.Sent sent -> sent.rpc();
+          case Event.Redelivered(Event.Sent copy) -> copy.rpc();
+          default -> RecordedRpc.rpcNumberOf(event);
+        };
     return Optional.ofNullable(rpcs.get(number))
         .or(() -> Optional.ofNullable(redelivered.get(number)));
   }
@@ -43,7 +49,7 @@ public final class RecordedRpcs {
     switch (entry.event()) {
       case Event.Sent sent -> rpcs.putIfAbsent(sent.rpc(), newRpc(entry, sent));
       case Event.Redelivered(Event.Sent copy) -> redelivered.put(copy.rpc(), newRpc(entry, copy));
-      default -> get(RecordedRpc.rpcNumberOf(entry.event())).ifPresent(rpc -> rpc.add(entry));
+      default -> of(entry.event()).ifPresent(rpc -> rpc.add(entry));
     }
   }
 

@@ -62,11 +62,10 @@ public final class Restart {
   private void update(Event event, RecordedRpcs rpcs) {
     boolean hasApplied = firstApplied >= 0 || firstSnapshot >= 0;
     switch (event) {
-      case Event.Sent sent ->
-          rpcs.get(sent.rpc()).map(RecordedRpc::request).ifPresent(this::onSent);
-      case Event.Delivered(long rpc, int _) ->
+      case Event.Sent sent -> rpcs.of(sent).map(RecordedRpc::request).ifPresent(this::onSent);
+      case Event.Delivered _ ->
           hasHeardFromLeader |=
-              rpcs.get(rpc).filter(each -> !each.request().isRequestVote()).isPresent();
+              rpcs.of(event).filter(each -> !each.request().isRequestVote()).isPresent();
       case Event.StateObserved(int _, int observed, boolean _) -> term = term < 0 ? observed : term;
       case Event.Applied(int _, int index, Object _) ->
           firstApplied = hasApplied ? firstApplied : index;
@@ -100,8 +99,8 @@ public final class Restart {
     addIfKnown(atCrash, "term %d", stateAtCrash.term());
     addIfKnown(atCrash, "vote for S%d", stateAtCrash.votedFor());
     addIfKnown(atCrash, "entries through index %d", stateAtCrash.lastIndex());
-    if (stateAtCrash.snapshotBytes() > 0) {
-      addIfKnown(atCrash, "a snapshot through index %d", stateAtCrash.snapshotIndex());
+    if (stateAtCrash.snapshotIndex() > 0) {
+      atCrash.add("a snapshot" + stateAtCrash.describeSnapshot());
     }
     addIfKnown(atCrash, "applied %d", Math.max(0, stateAtCrash.applied()));
     List<String> afterRestart = new ArrayList<>();

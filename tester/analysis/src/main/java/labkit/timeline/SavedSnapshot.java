@@ -57,10 +57,6 @@ public final class SavedSnapshot {
     return stateBytes;
   }
 
-  int snapshotBytes() {
-    return snapshotBytes;
-  }
-
   /**
    * Handles a save, with or without a new snapshot.
    *

@@ -14,6 +14,7 @@ import java.util.Optional;
  *     at that request's last index
  * @param appliedBeforeCrash its applied index at its last crash, until it applies something again
  * @param isCutOff whether it is running, but a partition separates it from the majority
+ * @param isSnapshotObserved whether a call or a message has shown its snapshot's last index
  */
 public record ServerState(
     ServerRole role,
@@ -26,7 +27,7 @@ public record ServerState(
     int applied,
     int appliedBeforeCrash,
     boolean isCutOff,
-    int snapshotBytes) {
+    boolean isSnapshotObserved) {
 
   public boolean isLeader() {
     return role == ServerRole.LEADER;
@@ -51,7 +52,8 @@ public record ServerState(
 
   /** Returns {@code " through index 120"}, or an empty string if there is no known snapshot. */
   public String describeSnapshot() {
-    return snapshotIndex() > 0 ? " through index " + snapshotIndex() : "";
+    String through = isSnapshotObserved ? " through index " : " through inferred index ";
+    return snapshotIndex() > 0 ? through + snapshotIndex() : "";
   }
 
   /** The role and term: {@code leader of t7}. */

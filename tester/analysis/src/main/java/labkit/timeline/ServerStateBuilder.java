@@ -2,11 +2,13 @@ package labkit.timeline;
 
 import static labkit.timeline.MessageFields.UNKNOWN;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import labkit.events.Caller;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,9 @@ final class ServerStateBuilder {
   private long lastSaveEventNumber = -1;
 
   private SavedSnapshot snapshot = new SavedSnapshot();
+
+  /** The snapshot indexes in this server's calls and messages. Real time hides Rsm's calls. */
+  private final Set<Integer> observedSnapshots = new HashSet<>();
 
   /** True once events were evicted, since they may have included saves. */
   private boolean mayHaveMissedSaves;
@@ -100,7 +105,7 @@ final class ServerStateBuilder {
         applied,
         isAwaitingFirstApply ? appliedBeforeCrash : UNKNOWN,
         isCutOff && role != ServerRole.DOWN,
-        snapshot.snapshotBytes());
+        observedSnapshots.contains(snapshot.index()));
   }
 
   /** The entries after the snapshot, grouped by term. See {@link ServerStates#log}. */
@@ -124,24 +129,28 @@ final class ServerStateBuilder {
       isRoleInitialized = true;
       role = initialRole;
     }
+    Optional<RecordedRpc> rpc = rpcs.of(entry.event());
+    Optional<Integer> installIndex =
+        rpc.map(RecordedRpc::request).filter(RaftMessage::isSnapshot).map(it -> it.lastIndex);
+    installIndex.ifPresent(observedSnapshots::add);
     switch (entry.event()) {
       case Event.Started _ -> onStarted(entry.nanos());
       case Event.Crashed _, Event.Exited _ -> role = ServerRole.DOWN;
-      case Event.Sent sent -> rpcs.get(sent.rpc()).ifPresent(rpc -> onSent(rpc.request()));
-      case Event.Delivered(long rpc, int _) ->
-          snapshotIndexIn(rpcs.get(rpc)).ifPresent(snapshot::onInstallDelivered);
-      case Event.Redelivered(Event.Sent copy) ->
-          snapshotIndexIn(rpcs.get(copy.rpc())).ifPresent(snapshot::onInstallRedelivered);
-      case Event.Answered event ->
-          rpcs.get(event.rpc()).ifPresent(rpc -> onAnswered(rpc, rpc.reply(event)));
-      case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::onReplyArrived);
+      case Event.Sent _ -> rpc.ifPresent(it -> onSent(it.request()));
+      case Event.Delivered _ -> installIndex.ifPresent(snapshot::onInstallDelivered);
+      case Event.Redelivered _ -> installIndex.ifPresent(snapshot::onInstallRedelivered);
+      case Event.Answered event -> rpc.ifPresent(it -> onAnswered(it, it.reply(event)));
+      case Event.Arrived _ -> rpc.ifPresent(this::onReplyArrived);
+      case ContractEvent.SnapshotCalled call -> observedSnapshots.add(call.index());
       case Event.Accepted event -> {
         log.put(event.index(), event.term());
         lastSubmitted = event;
       }
       case Event.StateObserved event when role != ServerRole.DOWN -> onObserved(event);
-      case Event.SnapshotTaken(int _, int index, int bytes) ->
-          snapshotIndexBySize.put(bytes, index);
+      case Event.SnapshotTaken(int _, int index, int bytes) -> {
+        snapshotIndexBySize.put(bytes, index);
+        observedSnapshots.add(index);
+      }
       case Event.Saved event -> onSaved(event, entry.number());
       case Event.Applied(int _, int index, Object _) -> {
         if (isAwaitingFirstApply) {
@@ -150,16 +159,12 @@ final class ServerStateBuilder {
         onApplied(index);
       }
       case Event.SnapshotApplied(int _, int index) -> {
+        observedSnapshots.add(index);
         snapshot.onSnapshotApplied(index);
         onApplied(index);
       }
       default -> {}
     }
-  }
-
-  /** The RPC's lastIncludedIndex, if it is an InstallSnapshot. */
-  private static Optional<Integer> snapshotIndexIn(Optional<RecordedRpc> rpc) {
-    return rpc.map(RecordedRpc::request).filter(RaftMessage::isSnapshot).map(it -> it.lastIndex);
   }
 
   private void onStarted(long nanos) {

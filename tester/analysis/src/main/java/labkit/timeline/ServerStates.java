@@ -46,13 +46,11 @@ public final class ServerStates {
     builders.put(id, new ServerStateBuilder(id, role, areLogLengthsKnown, snapshotIndexBySize));
   }
 
-  public List<Integer> ids() {
-    return timeline.servers();
-  }
-
   /** The servers whose groups have not been removed. */
   public List<Integer> remainingIds() {
-    return ids().stream().filter(id -> !removedGroups.contains(ServerId.groupOf(id))).toList();
+    return timeline.servers().stream()
+        .filter(id -> !removedGroups.contains(ServerId.groupOf(id)))
+        .toList();
   }
 
   public ServerState stateOf(int server) {

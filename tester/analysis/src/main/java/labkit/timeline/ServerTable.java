@@ -71,7 +71,7 @@ public final class ServerTable {
   public static boolean isSettled(Timeline timeline) {
     ServerStates servers = new ServerStates(timeline);
     timeline.untilFailure().forEach(servers::update);
-    List<ServerState> states = servers.ids().stream().map(servers::stateOf).toList();
+    List<ServerState> states = timeline.servers().stream().map(servers::stateOf).toList();
     return !states.isEmpty()
         && areAlike(states)
         && states.getFirst().applied() == states.getFirst().lastIndex();

@@ -3,6 +3,7 @@ package labkit.timeline;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
@@ -28,23 +29,20 @@ public record ShardStep(Kind kind, int shard, int group, int configNum) {
     }
   }
 
+  private static final Map<String, Kind> KINDS_BY_METHOD =
+      Map.of("freezeShard", Kind.FREEZE, "installShard", Kind.INSTALL, "deleteShard", Kind.DELETE);
+
   /** The lab's RPC methods that do not move shards. */
   private static final Set<String> CLIENT_METHODS = Set.of("get", "put");
 
   /** Parses a request, or returns empty if it is not a migration step. */
   public static Optional<ShardStep> of(Event.Sent sent) {
-    Optional<Kind> kind =
-        switch (methodName(sent)) {
-          case "freezeShard" -> Optional.of(Kind.FREEZE);
-          case "installShard" -> Optional.of(Kind.INSTALL);
-          case "deleteShard" -> Optional.of(Kind.DELETE);
-          default -> Optional.empty();
-        };
-    return kind.map(step -> {
-      MessageFields fields = MessageFields.of(sent.request());
-      int group = ServerId.groupOf(sent.to());
-      return new ShardStep(step, fields.number("shard"), group, fields.number("num"));
-    });
+    return Optional.ofNullable(KINDS_BY_METHOD.get(methodName(sent)))
+        .map(step -> {
+          MessageFields fields = MessageFields.of(sent.request());
+          int group = ServerId.groupOf(sent.to());
+          return new ShardStep(step, fields.number("shard"), group, fields.number("num"));
+        });
   }
 
   /**

@@ -1,10 +1,10 @@
 package labkit.timeline;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,8 @@ import labkit.events.Violation;
  * from this, including the HTML timeline.
  *
  * @param entries the recorded events; these are entries of the event log, not of a Raft log
- * @param operations the client operations by their number, in call order
+ * @param calls the client operations, in call order
+ * @param operations the same by their number
  * @param servers the IDs of all servers, in order. An event's {@code laneServer()} is one of them:
  *     the server in whose row the HTML timeline shows it.
  * @param partitionsEndedByCrash the event numbers for {@link #isPartitionEndedByCrash}
@@ -33,6 +34,7 @@ public record Timeline(
     RecordedRun recording,
     List<RecordedEvent> entries,
     RecordedRpcs rpcs,
+    List<ClientCall> calls,
     Map<Integer, ClientCall> operations,
     List<Integer> servers,
     Set<Long> partitionsEndedByCrash) {
@@ -40,33 +42,27 @@ public record Timeline(
   /** Limits the warnings to about one screen. The first ones matter most. */
   private static final int MAX_WARNINGS = 20;
 
-  private static final long RECENT_CALL_NANOS = 5_000_000_000L;
-
-  /** A client operation. {@code returned} is empty if it was still pending at the end. */
-  public record ClientCall(RecordedEvent entry, Event.Called called, Optional<Return> returned) {
-
-    public boolean isPendingAt(long nanos) {
-      return entry.nanos() <= nanos
-          && (returned.isEmpty() || returned.get().entry().nanos() > nanos);
-    }
-  }
-
-  public record Return(RecordedEvent entry, Event.Returned event) {}
+  /** An event is numbered first and timestamped afterward, so the two orders can differ. */
+  private static final Comparator<RecordedEvent> BY_TIME =
+      Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number);
 
   public static Timeline of(RecordedRun recording) {
     List<RecordedEvent> entries = new ArrayList<>(recording.log().entries());
-    // An event is numbered first and timestamped afterward, so the two orders can differ. Sort by
-    // time, because that is what reports show.
-    entries.sort(
-        Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number));
+    entries.sort(BY_TIME);
     RecordedRpcs rpcs = new RecordedRpcs(entries, recording.log().gaps());
+    Map<Integer, ClientCall> operations = ClientCall.assemble(entries, rpcs);
     return new Timeline(
         recording,
         entries,
         rpcs,
-        operations(entries),
+        List.copyOf(operations.values()),
+        operations,
         servers(entries),
         partitionsEndedByCrash(entries));
+  }
+
+  public int indexOf(RecordedEvent entry) {
+    return Collections.binarySearch(entries, entry, BY_TIME);
   }
 
   public long endNanos() {
@@ -113,22 +109,8 @@ public record Timeline(
 
   /** The events through the failure; later events belong to the test's cleanup. */
   public List<RecordedEvent> untilFailure() {
-    int end = failure().map(failure -> entries.indexOf(failure) + 1).orElse(entries.size());
+    int end = failure().map(failure -> indexOf(failure) + 1).orElse(entries.size());
     return entries.subList(0, end);
-  }
-
-  /**
-   * The operations that were called shortly before {@code cutoffNanos} and were still pending at
-   * the failure, as positions in call order rather than operation numbers.
-   */
-  public List<Integer> recentPendingCalls(long cutoffNanos, long failureNanos) {
-    List<ClientCall> calls = List.copyOf(operations.values());
-    return IntStream.range(0, calls.size())
-        .filter(i -> calls.get(i).isPendingAt(failureNanos))
-        .filter(i -> calls.get(i).entry().nanos() <= cutoffNanos)
-        .filter(i -> calls.get(i).entry().nanos() >= cutoffNanos - RECENT_CALL_NANOS)
-        .boxed()
-        .toList();
   }
 
   /**
@@ -201,26 +183,6 @@ public record Timeline(
       case Event.Step(String _, Event.StepResult result) -> result == Event.StepResult.FAILED;
       default -> false;
     };
-  }
-
-  private static Map<Integer, ClientCall> operations(List<RecordedEvent> entries) {
-    Map<Integer, ClientCall> operations = new LinkedHashMap<>();
-    for (RecordedEvent entry : entries) {
-      switch (entry.event()) {
-        case Event.Called called ->
-            operations.putIfAbsent(
-                called.operation(), new ClientCall(entry, called, Optional.empty()));
-        case Event.Returned returned -> {
-          ClientCall call = operations.get(returned.operation());
-          if (call != null && call.returned().isEmpty()) {
-            Optional<Return> end = Optional.of(new Return(entry, returned));
-            operations.put(returned.operation(), new ClientCall(call.entry(), call.called(), end));
-          }
-        }
-        default -> {}
-      }
-    }
-    return operations;
   }
 
   /** Assumes that a group has every server from 0 up to the highest one that an event mentions. */

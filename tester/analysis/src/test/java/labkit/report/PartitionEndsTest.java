@@ -3,13 +3,10 @@ package labkit.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Event;
-import labkit.timeline.EventFormatter;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class PartitionEndsTest {
 
@@ -17,17 +14,13 @@ class PartitionEndsTest {
       new SyntheticRun().start(3).partition(List.of(List.of(0, 1), List.of(2)));
 
   @Test
-  void aCrashOfTheIsolatedServerIsNotReportedAsHealing(@TempDir Path folder) throws IOException {
+  void aCrashOfTheIsolatedServerIsNotReportedAsHealing() throws IOException {
     script.add(new Event.ScriptLine(1, "crash S2")).add(new Event.Crashed(2));
     script.partition(List.of(List.of(0, 1)));
 
     assertThat(ScriptTranscript.of(script.recording()))
         .noneMatch(line -> line.contains("partition"));
-    Path log = folder.resolve("run.log");
-    TextLog.write(
-        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
-    assertThat(log)
-        .content()
+    assertThat(script.textLog(SyntheticRun.failed("no")))
         .contains("partition: S0 S1 | the other servers are down")
         .doesNotContain("no partition");
   }

@@ -4,24 +4,22 @@ import static labkit.timeline.SyntheticRun.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.StringWriter;
 import java.util.List;
 import labkit.GoldenFile;
 import labkit.events.Caller;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
+import labkit.events.MessageJson;
 import labkit.events.OneLine;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("golden")
 class TextLogTest {
-
-  @TempDir Path folder;
 
   private final SyntheticRun script = new SyntheticRun();
 
@@ -63,6 +61,14 @@ class TextLogTest {
   }
 
   @Test
+  void marksASnapshotIndexThatNoCallHasShown() throws IOException {
+    Event saved = new Event.Saved(0, 10, 50, true, 7, MessageJson.NONE);
+    assertThat(script.start(1).add(saved).textLog(PASSED)).contains("through inferred index 7");
+    script.add(new ContractEvent.SnapshotCalled(0, 7, 50, 7)).add(saved);
+    assertThat(written(PASSED).getLast()).contains("through index 7");
+  }
+
+  @Test
   void omitsRedundantGetStateResults() throws IOException {
     script.start(1).requestVote(0, 0, 7, 0);
     script.add(new Event.StateObserved(0, 7, false)).add(new Event.StateObserved(0, 7, true));
@@ -94,10 +100,9 @@ class TextLogTest {
     String data = "x".repeat(3000);
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
     assertThat(written(SyntheticRun.failed())).noneMatch(line -> line.contains(data));
-    Path file = folder.resolve("whole.log");
-    TextLog.write(
-        file, script.timeline(), SyntheticRun.failed(), EventFormatter.MessageDetail.WHOLE);
-    assertThat(Files.readAllLines(file)).anyMatch(line -> line.contains(data + "\"} -> S1 #1"));
+    StringWriter out = new StringWriter();
+    TextLog.write(out, script.timeline(), PASSED, EventFormatter.MessageDetail.WHOLE);
+    assertThat(out.toString()).contains(data + "\"} -> S1 #1");
   }
 
   @Test
@@ -136,8 +141,6 @@ class TextLogTest {
   }
 
   private List<String> written(RunSummary summary) throws IOException {
-    Path file = folder.resolve("test.log");
-    TextLog.write(file, script.timeline(), summary, EventFormatter.MessageDetail.SHORT);
-    return Files.readAllLines(file);
+    return script.textLog(summary).lines().toList();
   }
 }

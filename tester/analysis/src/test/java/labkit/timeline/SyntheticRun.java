@@ -1,10 +1,13 @@
 package labkit.timeline;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventListener;
@@ -12,9 +15,11 @@ import labkit.events.EventLog;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.ServerId;
 import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.events.TraceLevel;
+import labkit.report.TextLog;
 
 /**
  * Builds a run by hand, for tests. Each call adds an event one millisecond after the previous one.
@@ -65,6 +70,12 @@ public final class SyntheticRun {
     return Timeline.of(recording());
   }
 
+  public String textLog(RunSummary summary) throws IOException {
+    StringWriter out = new StringWriter();
+    TextLog.write(out, timeline(), summary, EventFormatter.MessageDetail.SHORT);
+    return out.toString();
+  }
+
   /** The server's inferred state after all events so far. */
   public ServerState state(int server) {
     Timeline timeline = timeline();
@@ -97,6 +108,14 @@ public final class SyntheticRun {
     for (int i = 0; i < servers; i++) {
       add(new Event.Started(i));
     }
+    return this;
+  }
+
+  /** Adds a group, and starts its three servers. */
+  @CanIgnoreReturnValue
+  public SyntheticRun startGroup(int group) {
+    add(new Event.GroupAdded(group, 3));
+    IntStream.range(0, 3).forEach(i -> add(new Event.Started(ServerId.of(group, i))));
     return this;
   }
 

@@ -14,7 +14,6 @@ import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.MessageJson;
-import labkit.events.ServerId;
 import labkit.script.Action;
 
 /**
@@ -127,11 +126,8 @@ public final class SyntheticRunParser {
     int group = Integer.parseInt(words[0]);
     if (words[1].equals("leaves")) {
       run.add(new Event.GroupRemoved(group));
-      return;
-    }
-    run.add(new Event.GroupAdded(group, 3));
-    for (int server = 0; server < 3; server++) {
-      run.add(new Event.Started(ServerId.of(group, server)));
+    } else {
+      run.startGroup(group);
     }
   }
 

@@ -38,14 +38,14 @@ final class ChainProof {
     used.add(confirmingGet);
     Proof proof =
         new Proof(kind(rejectedPuts, culprit, confirmingGet), used.toArray(new KeyOperation[0]));
-    proof.lines.add(headline(rejectedPuts));
+    proof.say("", headline(rejectedPuts), ":");
     String existed =
         "version %d existed by %s"
             .formatted(chain.firstProvenVersion().number, proof.returnTime(evidence));
     addStep(proof, existed, evidence);
     int skipped = Math.max(0, rejectedPuts.size() - MAX_PUTS_SHOWN);
     if (skipped > 0) {
-      proof.lines.add("  ... and so on through %d more rejected Puts;".formatted(skipped));
+      proof.say("  ", "... and so on through %d more rejected Puts".formatted(skipped), ";");
     }
     for (KeyOperation put : rejectedPuts.subList(skipped, rejectedPuts.size())) {
       String conclusion =
@@ -55,7 +55,7 @@ final class ChainProof {
     }
     addContradiction(proof, chain.contradictedVersion());
     if (confirmingGet != null) {
-      proof.lines.add("a Get later saw the value that this Put would have written:");
+      proof.say("", "a Get later saw the value that this Put would have written", ":");
       proof.lines.add(proof.line(confirmingGet));
     }
     return proof;
@@ -84,11 +84,11 @@ final class ChainProof {
 
   private static String headline(List<KeyOperation> rejectedPuts) {
     if (rejectedPuts.size() > 1) {
-      return "each step follows from the ones above it, but the last one contradicts them:";
+      return "each step follows from the ones above it, but the last one contradicts them";
     }
     KeyOperation put = rejectedPuts.getFirst();
     return ("a Put with version %d returned %s, but the other replies imply that the key"
-            + " was at version %d throughout the call:")
+            + " was at version %d throughout the call")
         .formatted(put.version(), put.describeResult(), put.version());
   }
 
@@ -96,8 +96,10 @@ final class ChainProof {
     // The version was created after this operation was called.
     KeyOperation witness = version.earliestCreationWitness();
     if (witness == null) {
-      proof.lines.add(
-          "  but version %d never existed: no Put could have created it".formatted(version.number));
+      proof.say(
+          "  ",
+          "but version %d never existed: no Put could have created it".formatted(version.number),
+          "");
     } else {
       String when =
           witness.equals(version.firstCandidatePut) ? ", when the first Put for it was called" : "";
@@ -109,6 +111,6 @@ final class ChainProof {
   }
 
   private static void addStep(Proof proof, String conclusion, KeyOperation operation) {
-    proof.lines.add("  " + conclusion + ": " + proof.line(operation).stripLeading());
+    proof.say("  ", conclusion, ": " + proof.line(operation).stripLeading());
   }
 }

@@ -16,13 +16,16 @@ public sealed interface CheckResult {
    *
    * @param form the violation's name, such as "stale read"
    * @param explanation a proof of the violation, in at most a dozen lines
+   * @param argument the explanation's reasoning alone, for a picture that shows the operations
    * @param operations the ids of the operations that the explanation mentions, ending with the one
    *     whose reply made the history illegal
    */
-  record Illegal(String form, List<String> explanation, List<Integer> operations)
+  record Illegal(
+      String form, List<String> explanation, List<String> argument, List<Integer> operations)
       implements CheckResult {
     public Illegal {
       explanation = List.copyOf(explanation);
+      argument = List.copyOf(argument);
       operations = List.copyOf(operations);
     }
   }

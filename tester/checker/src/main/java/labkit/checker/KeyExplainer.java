@@ -96,6 +96,7 @@ final class KeyExplainer {
     return new CheckResult.Illegal(
         proof.kind.label(),
         lines,
+        proof.argument,
         proof.operations.stream()
             .map(KeyOperation::id)
             .distinct()

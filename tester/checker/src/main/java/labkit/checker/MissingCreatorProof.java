@@ -56,10 +56,11 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
 
   private static Proof buildProof(
       Proof proof, KeyOperation evidence, String why, Suspicion suspicion) {
-    proof.lines.add("at %s %s,".formatted(proof.returnTime(evidence), evidence.describeEvidence()));
-    proof.lines.add(why);
+    String fact = "at %s %s,".formatted(proof.returnTime(evidence), evidence.describeEvidence());
+    proof.lines.addAll(List.of(fact, why));
+    proof.argument.add(fact + " " + why);
     if (!suspicion.hint.isEmpty()) {
-      proof.lines.add(suspicion.hint);
+      proof.say(suspicion.hint);
     }
     return proof.appendOperations();
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import labkit.checker.ModelSearch.DeadEnd;
 import labkit.events.OneLine;
@@ -36,27 +37,35 @@ final class ModelExplainer {
     O expected = model.stepTwice(end.state(), culprit.input()).output();
 
     List<String> lines = new ArrayList<>();
-    lines.add(
+    List<String> argument = new ArrayList<>();
+    BiConsumer<String, List<Operation<I, O>>> step =
+        (sentence, cited) -> {
+          argument.add(sentence);
+          lines.add(cited.isEmpty() ? sentence : sentence + ":");
+          cited.forEach(operation -> lines.add(line(formatter, operation)));
+        };
+    step.accept(
         "client %d's %s returned %s, which no order of the operations%s explains"
-            .formatted(culprit.client(), show(culprit.input()), show(found), in(end.partition())));
+            .formatted(culprit.client(), show(culprit.input()), show(found), in(end.partition())),
+        List.of());
     if (length > 0) {
-      lines.add(
-          "the longest legal order has %s before it%s:"
-              .formatted(count(length), length > MAX_PRECEDING ? ", ending with" : ""));
-      preceding.forEach(operation -> lines.add(line(formatter, operation)));
+      step.accept(
+          "the longest legal order has %s before it%s"
+              .formatted(count(length), length > MAX_PRECEDING ? ", ending with" : ""),
+          preceding);
     }
-    lines.add(
+    step.accept(
         (length > 0 ? "the model's state is then " : "the model's initial state is ")
-            + OneLine.of(text(end.state()), MAX_STATE_LENGTH));
-    lines.add(contrast(expected, found) + ":");
-    lines.add(line(formatter, culprit));
+            + OneLine.of(text(end.state()), MAX_STATE_LENGTH),
+        List.of());
+    step.accept(contrast(expected, found), List.of(culprit));
     if (!others.isEmpty()) {
-      lines.add(
-          "%s overlapped it, but cannot account for the difference:"
-              .formatted(count(overlapping.size())));
-      others.forEach(operation -> lines.add(line(formatter, operation)));
+      step.accept(
+          "%s overlapped it, but cannot account for the difference"
+              .formatted(count(overlapping.size())),
+          others);
     }
-    return new ModelVerdict.Illegal(lines, listed.stream().map(Operation::id).toList());
+    return new ModelVerdict.Illegal(lines, argument, listed.stream().map(Operation::id).toList());
   }
 
   static ModelVerdict.Undecided explainUndecided(Partition<?, ?> partition) {

@@ -76,18 +76,18 @@ final class PairProof {
             evidence,
             reader,
             rivalPut != null ? rivalPut : laterSighting);
-    proof.lines.add(
+    proof.say(
         "%s, but at %s %s"
             .formatted(
                 describeRead(proof, reader),
                 proof.returnTime(evidence),
                 evidence.describeEvidence()));
     if (rivalPut != null) {
-      proof.lines.add("another Put with version %d also succeeded".formatted(evidence.version()));
+      proof.say("another Put with version %d also succeeded".formatted(evidence.version()));
     } else if (laterSighting != null) {
-      proof.lines.add("version %d was not lost, because a later Get saw it".formatted(version));
+      proof.say("version %d was not lost, because a later Get saw it".formatted(version));
     } else if (!laterGets.isEmpty()) {
-      proof.lines.add("no later Get saw version %d, so it may have been lost".formatted(version));
+      proof.say("no later Get saw version %d, so it may have been lost".formatted(version));
     }
     return proof.appendOperations();
   }

@@ -16,6 +16,10 @@ final class Proof {
   final KeyViolationKind kind;
   final List<KeyOperation> operations;
   final List<String> lines = new ArrayList<>();
+
+  /** The sentences in {@link #lines}, without their layout and their operations. */
+  final List<String> argument = new ArrayList<>();
+
   private final HistoryFormatter formatter;
 
   Proof(KeyViolationKind kind, @Nullable KeyOperation... mentioned) {
@@ -28,8 +32,17 @@ final class Proof {
   /** Creates a one-sentence proof, followed by its operations. */
   static Proof of(KeyViolationKind kind, String sentence, KeyOperation... mentioned) {
     Proof proof = new Proof(kind, mentioned);
-    proof.lines.add(sentence);
+    proof.say(sentence);
     return proof.appendOperations();
+  }
+
+  void say(String sentence) {
+    say("", sentence, "");
+  }
+
+  void say(String indent, String sentence, String suffix) {
+    argument.add(sentence);
+    lines.add(indent + sentence + suffix);
   }
 
   /** Adds a line for each operation, in call order. */

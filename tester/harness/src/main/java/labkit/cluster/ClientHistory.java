@@ -108,9 +108,13 @@ public final class ClientHistory {
       int client, KvInput operation, Supplier<Optional<R>> call, Function<R, KvOutput> toOutput) {
     KvHistoryRecorder.Call recorded = recorder.call(client, operation);
     cluster.countOperation();
-    R reply = call.get().orElseThrow(() -> new NoAnswerException(client, operation));
-    recorded.returned(toOutput.apply(reply));
-    return reply;
+    Optional<R> reply = call.get();
+    if (reply.isEmpty()) {
+      recorded.abandon();
+      throw new NoAnswerException(client, operation);
+    }
+    recorded.returned(toOutput.apply(reply.get()));
+    return reply.get();
   }
 
   /** Builds the result of a Get, treating version 0 as a key that does not exist. */

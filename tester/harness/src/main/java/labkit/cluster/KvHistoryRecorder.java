@@ -49,7 +49,8 @@ public final class KvHistoryRecorder {
   @API(status = INTERNAL)
   public void recordViolation(CheckResult.Illegal illegal) {
     events.add(
-        new Event.NotLinearizable(illegal.form(), illegal.explanation(), illegal.operations()));
+        new Event.NotLinearizable(
+            illegal.form(), illegal.explanation(), illegal.argument(), illegal.operations()));
   }
 
   public final class Call {
@@ -58,6 +59,11 @@ public final class KvHistoryRecorder {
 
     private Call(History<KvInput, KvOutput>.Call call) {
       this.call = call;
+    }
+
+    /** The operation stays pending for the checker, but reports show that nobody waits for it. */
+    void abandon() {
+      events.add(new Event.Abandoned(call.id()));
     }
 
     public void returned(KvOutput output) {

@@ -157,11 +157,12 @@ public final class ModelHistory<I, O> {
     // An operation that is just being called may have no timeline id yet.
     List<Integer> ids =
         illegal.operations().stream().map(timelineIds::get).filter(Objects::nonNull).toList();
-    // Reports take the first line as a title, and the second as the claim that the rest proves.
+    // Reports take the first line as a title.
     Operation<I, O> culprit = history.operations().get(illegal.operations().getLast());
     List<String> lines = new ArrayList<>(illegal.explanation());
     lines.addFirst(OneLine.of(culprit.input() + " -> " + culprit.output().orElseThrow()));
-    events.add(new Event.NotLinearizable(ModelVerdict.Illegal.KIND, lines, ids));
+    events.add(
+        new Event.NotLinearizable(ModelVerdict.Illegal.KIND, lines, illegal.argument(), ids));
     events.setFailureHarm(Harm.DATA); // blame only causes of wrong data
   }
 }

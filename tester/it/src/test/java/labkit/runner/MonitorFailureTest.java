@@ -23,7 +23,11 @@ class MonitorFailureTest {
 
   private static void assertOnlyNoted(Child child) {
     child.assertFails().contains("--- PASS: TestPasses", "--- FAIL: TestFails", "the real reason");
-    assertThat(child.out().lines().filter(line -> line.startsWith(GuardedMonitors.NOTE_PREFIX)))
+    assertThat(
+            child
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("note: " + GuardedMonitors.NOTE_PREFIX)))
         .hasSize(2);
   }
 }

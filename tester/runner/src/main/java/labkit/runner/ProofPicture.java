@@ -48,7 +48,8 @@ final class ProofPicture {
     page.write(
         file,
         name,
-        new Event.NotLinearizable(illegal.form(), illegal.explanation(), illegal.operations()));
+        new Event.NotLinearizable(
+            illegal.form(), illegal.explanation(), illegal.argument(), illegal.operations()));
     return file;
   }
 

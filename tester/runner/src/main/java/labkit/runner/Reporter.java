@@ -8,10 +8,9 @@ import labkit.runner.workers.Worker;
 
 /**
  * Prints a command's results. A <i>run</i> is one test with one seed. {@link PerRunReport} reports
- * every run, and {@link SweepReport} summarizes each test's seeds. Thread-safe.
+ * every run, and {@link PerTestReport} summarizes each test's runs. Thread-safe.
  */
-abstract sealed class Reporter implements Worker.Listener
-    permits PerRunReport, SweepReport, ExplorationReport {
+abstract sealed class Reporter implements Worker.Listener permits PerRunReport, PerTestReport {
 
   final Flags flags;
   final Console console;

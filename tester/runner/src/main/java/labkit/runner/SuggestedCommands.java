@@ -40,7 +40,7 @@ final class SuggestedCommands {
         };
     return new ReplayLine(
         flags.launch.program(),
-        flags.replayTarget,
+        commandTail(),
         scriptCommands
             .computeIfAbsent(testPackage, it -> Optional.ofNullable(findScriptCommand(it)))
             .orElse(null),
@@ -57,9 +57,7 @@ final class SuggestedCommands {
     if (flags.replayTarget == null) {
       return null;
     }
-    // replayTarget is make variables followed by the lab, such as "SOLUTION=mine rsm1".
-    String makeVariables = flags.replayTarget.substring(0, flags.replayTarget.lastIndexOf(' ') + 1);
-    String races = flags.simulation.race ? "RACE=1 " : "";
+    String variables = (flags.simulation.race ? "RACE=1 " : "") + flags.targetVariables;
     try {
       return Lab.all(flags.launch.project()).stream()
           .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
@@ -67,7 +65,7 @@ final class SuggestedCommands {
           // A saved script would lack Lab 6's transfers and membership changes.
           .filter(lab -> !lab.testPackage().equals("production"))
           .findFirst()
-          .map(lab -> new ScriptCommand(flags.launch.program(), races + makeVariables, lab.name()))
+          .map(lab -> new ScriptCommand(flags.launch.program(), variables, lab.name()))
           .orElse(null);
     } catch (IOException _) {
       return null; // this folder has no list of labs
@@ -83,8 +81,12 @@ final class SuggestedCommands {
   String hunt(String test) {
     String run = "-failfast " + runFlags(test); // one failing seed is enough
     return new ReplayLine(
-            flags.launch.program(), flags.replayTarget, null, flags.testClass, List.of(), run)
+            flags.launch.program(), commandTail(), null, flags.testClass, List.of(), run)
         .withVariables(List.of("SEEDS=" + HUNT_SEEDS));
+  }
+
+  private @Nullable String commandTail() {
+    return flags.replayTarget == null ? null : flags.targetVariables + flags.replayTarget;
   }
 
   private String runFlags(String test) {

@@ -11,15 +11,15 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.events.Notice;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.lang3.Strings;
 
 /**
  * One test's results across many seeds. Failures with similar messages are grouped into a "kind".
- * Guarded by the {@link SweepReport} that owns it.
+ * Guarded by the {@link PerTestReport} that owns it.
  */
 final class TestTally {
 
@@ -31,9 +31,6 @@ final class TestTally {
   private static final int MAX_MESSAGES_SHOWN = 3;
   private static final int MAX_WARNING_LENGTH = 160;
   private static final int MAX_NOTE_LENGTH = 240;
-
-  /** Prefixes a warning that may be harmless. */
-  private static final String NOTE_PREFIX = "note: ";
 
   final TestMethod test;
   private final long seeds;
@@ -64,8 +61,10 @@ final class TestTally {
     private final NavigableSet<Long> seeds = new TreeSet<>();
     private List<String> lines = List.of();
     private long count;
+    private String label = "";
 
-    static void add(Map<String, Group> groups, String key, long seed, List<String> lines) {
+    static void add(
+        Map<String, Group> groups, String key, long seed, String label, List<String> lines) {
       if (!groups.containsKey(key) && groups.size() >= MAX_KINDS) {
         return;
       }
@@ -73,6 +72,7 @@ final class TestTally {
       group.count++;
       group.seeds.add(seed);
       if (group.lowestSeed() == seed) {
+        group.label = label;
         group.lines = lines;
       }
       if (group.seeds.size() > MAX_SEEDS_SHOWN) {
@@ -85,7 +85,8 @@ final class TestTally {
     }
 
     /** A line such as {@code warning for seed 3: ...}, with the message cut to a length. */
-    String summaryLine(String label, String message, int maxLength) {
+    String summaryLine(int maxLength) {
+      String message = lines.getFirst();
       String several = count == 1 ? "" : count + " seeds, starting with ";
       return "    %s for %sseed %s: %s"
           .formatted(label, several, lowestSeed(), StringUtils.abbreviate(message, maxLength));
@@ -118,23 +119,28 @@ final class TestTally {
       }
       case SKIPPED -> {
         skipped++;
-        addDistinct(Stream.ofNullable(result.skipReason()), seed, skipReasons);
+        String reason = result.skipReason();
+        if (reason != null) {
+          Group.add(skipReasons, Failure.groupingKey(reason), seed, "skipped", List.of(reason));
+        }
       }
       case FAILED, WORKER_EXITED -> {
         failedSeeds++;
         Failure failure = result.requireFailure();
-        Group.add(failures, failure.groupingKey(), seed, failure.headlines());
-        Stream<String> notes = result.warnings().stream().filter(it -> it.startsWith(NOTE_PREFIX));
+        Group.add(failures, failure.groupingKey(), seed, "failed", failure.headlines());
+        Stream<Notice> notes =
+            result.warnings().stream().filter(it -> it.level() == Notice.Level.NOTE);
         addDistinct(notes, seed, failureNotes);
       }
     }
   }
 
-  /** Adds a seed's lines to their groups. Similar lines count once per seed. */
-  private static void addDistinct(Stream<String> lines, long seed, Map<String, Group> groups) {
-    Map<String, String> byKind = new LinkedHashMap<>();
-    lines.forEach(line -> byKind.putIfAbsent(Failure.groupingKey(line), line));
-    byKind.forEach((kind, line) -> Group.add(groups, kind, seed, List.of(line)));
+  /** Adds a seed's notices to their groups. Similar ones count once per seed. */
+  private static void addDistinct(Stream<Notice> notices, long seed, Map<String, Group> groups) {
+    Map<String, Notice> byKind = new LinkedHashMap<>();
+    notices.forEach(it -> byKind.putIfAbsent(Failure.groupingKey(it.line()), it));
+    byKind.forEach(
+        (kind, it) -> Group.add(groups, kind, seed, it.level().label(), List.of(it.text())));
   }
 
   long finishedSeeds() {
@@ -202,7 +208,7 @@ final class TestTally {
     }
     failureNotes.values().stream()
         .filter(group -> group.count == failedSeeds)
-        .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE_PREFIX))
+        .map(group -> group.lines.getFirst())
         .sorted()
         .limit(MAX_MESSAGES_SHOWN)
         .map(note -> StringUtils.abbreviate(note, MAX_NOTE_LENGTH))
@@ -215,7 +221,7 @@ final class TestTally {
     return skipReasons.values().stream()
         .sorted(Comparator.comparingLong(Group::lowestSeed))
         .limit(MAX_MESSAGES_SHOWN)
-        .map(group -> group.summaryLine("skipped", group.lines.getFirst(), MAX_NOTE_LENGTH))
+        .map(group -> group.summaryLine(MAX_NOTE_LENGTH))
         .toList();
   }
 
@@ -228,12 +234,7 @@ final class TestTally {
                 .thenComparingLong(Group::lowestSeed)
                 .thenComparing(group -> group.lines.getFirst()))
         .limit(MAX_MESSAGES_SHOWN)
-        .forEach(group -> {
-          String line = group.lines.getFirst();
-          String label = line.startsWith(NOTE_PREFIX) ? "note" : "warning";
-          String message = Strings.CS.removeStart(line, NOTE_PREFIX);
-          lines.add(group.summaryLine(label, message, MAX_WARNING_LENGTH));
-        });
+        .forEach(group -> lines.add(group.summaryLine(MAX_WARNING_LENGTH)));
     if (warnings.size() > MAX_MESSAGES_SHOWN) {
       lines.add("    and other warnings");
     }

@@ -3,7 +3,9 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.events.Notice;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
 import labkit.events.WorkDone;
@@ -123,8 +125,13 @@ class TestTallyTest {
   @Test
   void showsANoteThatAllFailedSeedsHave() {
     Failure none = Failure.of(Failure.Kind.FATAL, "none");
-    ended(1, none, "note: Bad.lock cannot travel", "note: only once", "busy loop: S1");
-    ended(2, none, "note: Bad.lock cannot travel");
+    ended(
+        1,
+        none,
+        Notice.note(" Bad.lock cannot travel"),
+        Notice.note(" only once"),
+        Notice.warning("busy loop: S1"));
+    ended(2, none, Notice.note(" Bad.lock cannot travel"));
     pass(3);
 
     assertThat(tally.failureLines(COMMANDS))
@@ -136,10 +143,10 @@ class TestTallyTest {
   }
 
   private void pass(long seed, String... warnings) {
-    ended(seed, null, warnings);
+    ended(seed, null, Stream.of(warnings).map(Notice::warning).toArray(Notice[]::new));
   }
 
-  private void ended(long seed, @Nullable Failure failure, String... warnings) {
+  private void ended(long seed, @Nullable Failure failure, Notice... warnings) {
     tally.addResult(
         seed,
         new TaskResult(

@@ -3,6 +3,7 @@ package labkit.viewer;
 import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import labkit.timeline.LogCommands;
 import labkit.timeline.ServerRole;
 import org.jspecify.annotations.Nullable;
@@ -12,21 +13,17 @@ import org.jspecify.annotations.Nullable;
  * their logs at a chosen moment. Each {@code event} is an index into the run's events, which orders
  * changes that share a timestamp.
  *
- * @param logs the segments of all logs; {@link State#log} is an index into this list
- * @param calledEvents for each of {@link PageData#operations}, the event of its call
- * @param returnedEvents likewise, the event of its return; -1 if it never returned
+ * @param logs the segments of all logs, by ID
  * @param script null if the run is a test rather than a script
  * @param problem null if nothing is known to have gone wrong at a specific moment
  * @param areLogsReadable false if the solution's RPCs do not reveal what is in its logs
  */
 public record ClusterData(
     List<History> servers,
-    List<LinkedSegment> logs,
+    Map<Integer, LinkedSegment> logs,
     List<Commands> commands,
     List<Partition> partitions,
     List<Reach> reaches,
-    List<Integer> calledEvents,
-    List<Integer> returnedEvents,
     List<Step> steps,
     @Nullable ScriptOutline script,
     @Nullable Problem problem,
@@ -43,7 +40,7 @@ public record ClusterData(
    *
    * @param vote the server that it voted for
    * @param snapshot the last index that its snapshot covers; 0 if it has no snapshot
-   * @param log the index in {@link ClusterData#logs} of the log's last segment; -1 if it is empty
+   * @param log the ID of the log's last segment; -1 if it is empty
    * @param match a leader's matchIndex by follower; null for other roles
    */
   public record State(
@@ -62,11 +59,6 @@ public record ClusterData(
       return role == other.role && term == other.term;
     }
 
-    State withLog(int lastSegment) {
-      return new State(
-          event, atMicros, role, term, vote, snapshot, lastSegment, commit, applied, match);
-    }
-
     State withTime(int otherEvent, long micros) {
       return new State(otherEvent, micros, role, term, vote, snapshot, log, commit, applied, match);
     }
@@ -77,7 +69,7 @@ public record ClusterData(
    * share their common prefixes. To save space, each segment is serialized as an array.
    *
    * @param term 0 if it is unknown
-   * @param previous the index in {@link ClusterData#logs} of the preceding segment; -1 if none
+   * @param previous the ID of the preceding segment; -1 if none
    */
   public record LinkedSegment(int first, int last, int term, int previous) {
 
@@ -103,8 +95,17 @@ public record ClusterData(
    * @param event the last event of the step
    * @param atMicros when the step ended
    * @param line the script line, from 1; 0 for any other step
+   * @param isSetting whether that line only configures the cluster
+   * @param paused the servers that the script has paused by the end of the step
    */
-  public record Step(int event, long atMicros, long startMicros, int line, String text) {}
+  public record Step(
+      int event,
+      long atMicros,
+      long startMicros,
+      int line,
+      String text,
+      boolean isSetting,
+      Set<Integer> paused) {}
 
   /**
    * The first thing that went wrong.
@@ -120,7 +121,7 @@ public record ClusterData(
       long atMicros,
       String label,
       String headline,
-      String evidence,
+      List<String> evidence,
       List<Integer> servers,
       List<Integer> indexes,
       int shard,

@@ -36,10 +36,6 @@ final class ClusterHistory {
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
   private final List<ClusterData.Reach> clientReaches = new ArrayList<>();
 
-  // By operation number, the indexes of the events at which it was called and returned.
-  private final Map<Integer, Integer> callEvents = new HashMap<>();
-  private final Map<Integer, Integer> returnEvents = new HashMap<>();
-
   /** Lab 5 reuses group numbers, so each incarnation of a group has its own commands. */
   private record Incarnation(int group, int firstEvent, LogCommands commands) {}
 
@@ -54,7 +50,7 @@ final class ClusterHistory {
     this.timeline = timeline;
     this.servers = servers;
     steps = new ClusterSteps(timeline);
-    servers.ids().forEach(server -> states.put(server, new ArrayList<>()));
+    timeline.servers().forEach(server -> states.put(server, new ArrayList<>()));
   }
 
   void update(RecordedEvent entry) {
@@ -74,13 +70,11 @@ final class ClusterHistory {
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
         partitions.add(new ClusterData.Partition(eventIndex, entry.micros(), group, List.of()));
-        servers.ids().forEach(server -> recordState(server, entry.micros()));
+        timeline.servers().forEach(server -> recordState(server, entry.micros()));
       }
-      case Event.Called call -> callEvents.putIfAbsent(call.operation(), eventIndex);
-      case Event.Returned result -> returnEvents.putIfAbsent(result.operation(), eventIndex);
       case Event.ScriptLine line -> scriptedCommand = line.submittedCommand();
       case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
-          timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::onSent);
+          timeline.rpcs().of(sent).ifPresent(commandsOf(sent.to())::onSent);
       case Event.Applied applied -> commandsOf(applied.server()).onApplied(applied);
       case Event.Accepted accepted ->
           scriptedCommand.ifPresent(it -> commandsOf(accepted.server()).onAccepted(accepted, it));
@@ -112,7 +106,7 @@ final class ClusterHistory {
             now.knownCommit(),
             now.applied(),
             now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
-    List<State> history = Objects.requireNonNull(states.get(server));
+    List<State> history = statesOf(server);
     State last = history.isEmpty() ? null : history.getLast();
     if (last == null || !last.hasSameRoleAndTerm(state)) {
       steps.onRoleChanged(server, state, last);
@@ -141,56 +135,33 @@ final class ClusterHistory {
     return index;
   }
 
-  /** Renumbers the segments, leaving out any that no displayed state refers to. */
-  private static final class UsedSegments {
-    private final List<LinkedSegment> all;
-    private final List<LinkedSegment> kept = new ArrayList<>();
-    private final Map<Integer, Integer> newIndexes = new HashMap<>();
-
-    UsedSegments(List<LinkedSegment> all) {
-      this.all = all;
-      newIndexes.put(ClusterData.NO_SEGMENT, ClusterData.NO_SEGMENT);
-    }
-
-    /** Keeps a segment and its predecessors, and returns the segment's new index. */
-    int keep(int oldIndex) {
-      List<Integer> notYetKept = new ArrayList<>();
-      int ancestor = oldIndex;
-      while (!newIndexes.containsKey(ancestor)) {
-        notYetKept.add(ancestor);
-        ancestor = all.get(ancestor).previous();
-      }
-      int previous = Objects.requireNonNull(newIndexes.get(ancestor));
-      for (int old : notYetKept.reversed()) {
-        LinkedSegment segment = all.get(old);
-        kept.add(new LinkedSegment(segment.first(), segment.last(), segment.term(), previous));
-        previous = kept.size() - 1;
-        newIndexes.put(old, previous);
-      }
-      return previous;
-    }
+  List<State> statesOf(int server) {
+    return Objects.requireNonNull(states.get(server));
   }
 
   /** {@code thinning} drops some states to limit the page's size. */
   ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
-    List<Integer> operations = List.copyOf(timeline.operations().keySet());
-    UsedSegments used = new UsedSegments(List.copyOf(segmentIndexes.keySet()));
+    List<LinkedSegment> segments = List.copyOf(segmentIndexes.keySet());
+    Map<Integer, LinkedSegment> used = new TreeMap<>(); // only those of the states that are kept
     List<ClusterData.History> histories = new ArrayList<>();
     states.forEach((server, all) -> {
-      List<State> kept = new ArrayList<>();
-      thinning.thinStates(all).forEach(state -> kept.add(state.withLog(used.keep(state.log()))));
+      List<State> kept = thinning.thinStates(all);
+      for (State state : kept) {
+        int id = state.log();
+        while (id != ClusterData.NO_SEGMENT && used.put(id, segments.get(id)) == null) {
+          id = segments.get(id).previous();
+        }
+      }
       histories.add(new ClusterData.History(server, servers.hasLog(server), kept));
     });
     return new ClusterData(
         histories,
-        used.kept,
+        used,
         incarnations.stream()
             .map(it -> new ClusterData.Commands(it.group, it.firstEvent, it.commands.entries()))
             .toList(),
         partitions,
         clientReaches,
-        operations.stream().map(number -> callEvents.getOrDefault(number, -1)).toList(),
-        operations.stream().map(number -> returnEvents.getOrDefault(number, -1)).toList(),
         steps.toData(problem),
         steps.isScript() ? ScriptOutline.of(timeline.recording().log().script()) : null,
         problem.orElse(null),

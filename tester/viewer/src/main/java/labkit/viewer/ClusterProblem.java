@@ -13,10 +13,10 @@ import labkit.report.Cause;
 import labkit.report.ResultText;
 import labkit.timeline.Timeline;
 import labkit.viewer.ClusterData.Problem;
-import org.jspecify.annotations.Nullable;
 
 /** The servers and log entries that the cluster view highlights for a failure's cause. */
-final class ClusterProblem {
+record ClusterProblem(
+    String headline, List<String> evidence, List<Integer> servers, List<Integer> indexes) {
 
   /** The violations in which a server treats an uncommitted entry as committed. */
   private static final Set<ViolationKind> EARLY_COMMITS =
@@ -31,55 +31,57 @@ final class ClusterProblem {
   private static final int MAX_EVIDENCE_LINES = 4;
   private static final int MAX_TEXT_LENGTH = 600;
 
-  private final Timeline timeline;
-
-  private final long atMicros; // when something first went wrong
-
-  private ClusterProblem(Timeline timeline, long atMicros) {
-    this.timeline = timeline;
-    this.atMicros = atMicros;
+  /** {@code atMicros} is when the cause occurred; negative if that is unknown. */
+  static Optional<Problem> of(Timeline timeline, Cause cause, long atMicros) {
+    ClusterProblem problem =
+        switch (cause) {
+          case Cause.Violated it -> fromViolation(it.violation());
+          case Cause.Deadlock it -> fromDeadlock(it.warning());
+          case Cause.Thrown it ->
+              new ClusterProblem(it.label(), List.of(), List.of(it.event().server()), List.of());
+          case Cause.NotLinearizable it -> fromNonLinearizable(it.verdict(), it.wrongReply());
+          case Cause.Conflict it -> fromConflict(it.conflict().event());
+          case Cause.Unknown _ -> null;
+        };
+    return Optional.ofNullable(atMicros < 0 ? null : problem)
+        .map(it -> it.toData(timeline, cause, atMicros));
   }
 
-  static Optional<Problem> of(Timeline timeline, Cause cause, PageData.Focus focus) {
-    return focus.wrongMicros() < 0
-        ? Optional.empty()
-        : Optional.ofNullable(new ClusterProblem(timeline, focus.wrongMicros()).from(cause));
-  }
-
-  private @Nullable Problem from(Cause cause) {
-    return switch (cause) {
-      case Cause.Violated it -> fromViolation(it.violation());
-      case Cause.Deadlock it -> fromDeadlock(it.warning());
-      case Cause.Thrown it ->
-          testFailure("Exception", it.label(), "", List.of(it.event().server()), List.of());
-      case Cause.NotLinearizable it -> fromNonLinearizable(it.verdict());
-      case Cause.Conflict it -> fromConflict(it.conflict().event());
-      case Cause.Unknown _ -> null;
-    };
-  }
-
-  private Problem fromViolation(Violation violation) {
-    List<Integer> servers =
-        Stream.concat(violation.servers().stream(), violation.subjects().servers().stream())
-            .distinct()
-            .toList();
+  private Problem toData(Timeline timeline, Cause cause, long atMicros) {
+    Violation violation = cause instanceof Cause.Violated it ? it.violation() : null;
     // Show the logs just before a Log Matching violation. Once the follower has accepted the
     // request, its log is inferred to match the leader's, which hides the bug.
-    long nanos = violation.sinceNanos() - (violation.kind() == ViolationKind.LOG_MATCHING ? 1 : 0);
+    long nanos =
+        violation == null
+            ? atMicros * 1000 + 999 // the end of that microsecond
+            : violation.sinceNanos() - (violation.kind() == ViolationKind.LOG_MATCHING ? 1 : 0);
     return new Problem(
-        lastEventIndexAt(nanos),
+        (int) timeline.entries().stream().takeWhile(it -> it.nanos() <= nanos).count() - 1,
         atMicros,
-        violation.isSure() ? "First violation" : "Suspicious",
-        OneLine.of(violation.headline(), MAX_TEXT_LENGTH),
-        OneLine.of(violation.evidence(), MAX_TEXT_LENGTH),
+        switch (cause) {
+          case Cause.Deadlock _ -> "Deadlock";
+          case Cause.Thrown _ -> "Exception";
+          default -> violation == null || violation.isSure() ? "First violation" : "Suspicious";
+        },
+        OneLine.of(headline, MAX_TEXT_LENGTH),
+        evidence.stream()
+            .limit(MAX_EVIDENCE_LINES)
+            .map(it -> OneLine.of(it, MAX_TEXT_LENGTH))
+            .toList(),
         servers,
-        indexes(violation),
-        violation.shard(),
-        EARLY_COMMITS.contains(violation.kind()),
-        false); // a cause of the test's failure, not the failure itself
+        indexes,
+        violation == null ? Violation.NO_SHARD : violation.shard(),
+        violation != null && EARLY_COMMITS.contains(violation.kind()),
+        /* isFailure= */ violation == null && !(cause instanceof Cause.Conflict));
   }
 
-  private static List<Integer> indexes(Violation violation) {
+  private static ClusterProblem fromViolation(Violation it) {
+    List<Integer> servers =
+        Stream.concat(it.servers().stream(), it.subjects().servers().stream()).distinct().toList();
+    return new ClusterProblem(it.headline(), List.of(it.evidence()), servers, indexesOf(it));
+  }
+
+  private static List<Integer> indexesOf(Violation violation) {
     return violation.subjects().indexes().stream()
         .filter(index -> index > 0)
         .distinct()
@@ -87,73 +89,27 @@ final class ClusterProblem {
         .toList();
   }
 
-  private Problem fromDeadlock(Event.Warned warned) {
-    String evidence =
-        joinLines(ProblemMarks.detailsOrSummary(warned).stream().map(ThreadSentence::text));
-    return testFailure(
-        "Deadlock",
-        "threads wait for each other in a cycle",
-        evidence,
-        warned.servers(),
-        List.of());
+  private static ClusterProblem fromDeadlock(Event.Warned warned) {
+    List<String> waits =
+        ProblemMarks.detailsOrSummary(warned).stream().map(ThreadSentence::text).toList();
+    return new ClusterProblem(
+        "threads wait for each other in a cycle", waits, warned.servers(), List.of());
   }
 
-  private Problem fromNonLinearizable(Event.NotLinearizable result) {
-    // The monitors may have seen which server gave the impossible answer.
-    Optional<Violation> cause = timeline.topViolation().filter(Violation::explainsWrongAnswer);
-    return testFailure(
-        "First violation",
-        ResultText.describeNotLinearizable(result),
-        joinLines(cause.map(it -> List.of(it.text())).orElse(result.explanation()).stream()),
-        cause.map(Violation::servers).orElse(List.of()),
-        cause.map(ClusterProblem::indexes).orElse(List.of()));
+  private static ClusterProblem fromNonLinearizable(
+      Event.NotLinearizable verdict, Optional<Violation> wrongReply) {
+    String headline = ResultText.describeNotLinearizable(verdict);
+    return wrongReply
+        .map(it -> new ClusterProblem(headline, List.of(it.text()), it.servers(), indexesOf(it)))
+        .orElse(new ClusterProblem(headline, verdict.explanation(), List.of(), List.of()));
   }
 
-  private Problem fromConflict(Event.Conflict conflict) {
-    String other = conflict.first() == conflict.second() ? "before" : "S" + conflict.first();
-    return new Problem(
-        problemEventIndex(),
-        atMicros,
-        "First violation",
+  private static ClusterProblem fromConflict(Event.Conflict it) {
+    String headline =
         "S%d applies a different command at index %d than %s"
-            .formatted(conflict.second(), conflict.index(), other),
-        "",
-        List.of(conflict.first(), conflict.second()),
-        List.of(conflict.index()),
-        Violation.NO_SHARD,
-        false, // not an early commit
-        false); // a cause of the test's failure, not the failure itself
-  }
-
-  private Problem testFailure(
-      String label,
-      String headline,
-      String evidence,
-      List<Integer> servers,
-      List<Integer> indexes) {
-    return new Problem(
-        problemEventIndex(),
-        atMicros,
-        label,
-        OneLine.of(headline, MAX_TEXT_LENGTH),
-        evidence,
-        servers,
-        indexes,
-        Violation.NO_SHARD,
-        false, // not an early commit
-        true); // the test's failure itself
-  }
-
-  private static String joinLines(Stream<String> lines) {
-    return String.join(
-        "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_TEXT_LENGTH)).toList());
-  }
-
-  private int problemEventIndex() {
-    return lastEventIndexAt(atMicros * 1000 + 999); // the end of that microsecond
-  }
-
-  private int lastEventIndexAt(long nanos) {
-    return (int) timeline.entries().stream().takeWhile(it -> it.nanos() <= nanos).count() - 1;
+            .formatted(
+                it.second(), it.index(), it.first() == it.second() ? "before" : "S" + it.first());
+    return new ClusterProblem(
+        headline, List.of(), List.of(it.first(), it.second()), List.of(it.index()));
   }
 }

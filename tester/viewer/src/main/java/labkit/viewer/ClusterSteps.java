@@ -6,9 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.script.Action;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
@@ -27,9 +29,6 @@ final class ClusterSteps {
   private final Timeline timeline;
   private final EventFormatter formatter;
 
-  /** The start of each script line. Its end is not known until the next line starts. */
-  private final List<Step> lineStarts = new ArrayList<>();
-
   private final List<Step> notable = new ArrayList<>();
   private final Set<Integer> startedServers = new HashSet<>();
   private int lastPartitionEventIndex = -1;
@@ -41,9 +40,6 @@ final class ClusterSteps {
   }
 
   void update(int eventIndex, RecordedEvent entry) {
-    if (entry.event() instanceof Event.ScriptLine(int line, String text, _)) {
-      lineStarts.add(new Step(eventIndex, entry.micros(), entry.micros(), line, OneLine.of(text)));
-    }
     if (failure == null
         && (entry.event() instanceof Event.Failed
             || entry.event() instanceof Event.NotLinearizable)) {
@@ -106,11 +102,11 @@ final class ClusterSteps {
   }
 
   private static Step instantStep(int eventIndex, long atMicros, String text) {
-    return new Step(eventIndex, atMicros, atMicros, /* line= */ 0, text);
+    return new Step(eventIndex, atMicros, atMicros, /* line= */ 0, text, false, Set.of());
   }
 
   boolean isScript() {
-    return !lineStarts.isEmpty();
+    return timeline.events(Event.ScriptLine.class).findAny().isPresent();
   }
 
   List<Step> toData(Optional<ClusterData.Problem> problem) {
@@ -119,17 +115,34 @@ final class ClusterSteps {
 
   private List<Step> scriptSteps() {
     List<Step> lines = new ArrayList<>();
-    for (int i = 0; i < lineStarts.size(); i++) {
-      Step start = lineStarts.get(i);
-      boolean isLast = i + 1 == lineStarts.size();
-      int nextIndex = isLast ? timeline.entries().size() : lineStarts.get(i + 1).event();
-      long endMicros = isLast ? timeline.endMicros() : lineStarts.get(i + 1).atMicros();
-      lines.add(new Step(nextIndex - 1, endMicros, start.atMicros(), start.line(), start.text()));
+    List<RecordedEvent> starts =
+        timeline.entries().stream().filter(it -> it.event() instanceof Event.ScriptLine).toList();
+    Set<Integer> paused = new HashSet<>(); // a pause leaves no event of its own
+    for (int i = 0; i < starts.size(); i++) {
+      Event.ScriptLine line = (Event.ScriptLine) starts.get(i).event();
+      switch (line.action()) {
+        case Action.Pause it -> paused.add(it.server());
+        case Action.Resume it -> paused.remove(it.server());
+        case Action.Crash it -> paused.removeAll(it.servers());
+        case Action.Restart it -> paused.removeAll(it.servers());
+        case Action.ExpectAgreement _, Action.ExpectRecovery _ -> paused.clear();
+        case null, default -> {}
+      }
+      boolean isLast = i + 1 == starts.size();
+      lines.add(
+          new Step(
+              (isLast ? timeline.entries().size() : timeline.indexOf(starts.get(i + 1))) - 1,
+              isLast ? timeline.endMicros() : starts.get(i + 1).micros(),
+              starts.get(i).micros(),
+              line.line(),
+              OneLine.of(line.text()),
+              line.action() instanceof Action.Setting || line.action() instanceof Action.Latency,
+              new TreeSet<>(paused)));
     }
     // Add a step for the initial state, unless the first line takes no time and shows that state.
-    Step first = lineStarts.getFirst();
-    if (lines.getFirst().atMicros() - first.atMicros() >= SAME_INSTANT_MICROS) {
-      lines.addFirst(instantStep(first.event(), first.atMicros(), "start"));
+    RecordedEvent first = starts.getFirst();
+    if (lines.getFirst().atMicros() - first.micros() >= SAME_INSTANT_MICROS) {
+      lines.addFirst(instantStep(timeline.indexOf(first), first.micros(), "start"));
     }
     return lines;
   }

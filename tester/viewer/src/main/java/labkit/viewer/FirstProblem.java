@@ -13,7 +13,6 @@ import labkit.events.Violation;
 import labkit.report.Cause;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The first thing that went wrong in a run, as the timeline highlights it: an invariant violation,
@@ -21,19 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detectedNanos later than {@code sinceNanos} if it took time to show, as a stall does
  * @param isSure whether it is certainly a bug, rather than only suspicious
- * @param label a short description for the servers' lanes (timeline rows); empty for a deadlock
- * @param evidence the supporting details; may be empty
- * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
 record FirstProblem(
     long sinceNanos,
     long detectedNanos,
     boolean isSure,
-    String label,
-    String evidence,
     List<Integer> servers,
-    @Nullable Integer shard,
     Set<RecordedRpc> messages) {
 
   static FirstProblem of(Timeline timeline, Violation violation) {
@@ -50,22 +43,19 @@ record FirstProblem(
     Set<RecordedRpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
       // A suspicion is often raised by a timeout, and the RPCs at that moment are unrelated.
-      rpcOf(timeline, entry.event())
+      timeline
+          .rpcs()
+          .of(entry.event())
+          .filter(_ -> !(entry.event() instanceof Event.Lost))
           .filter(
               rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
           .ifPresent(rpc -> collectCauses(timeline, violation, rpc, messages));
       rpcAnnouncingCommit(timeline, entry).ifPresent(messages::add);
     }
-    String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.prefix;
+    List<Integer> servers =
+        (actors.isEmpty() ? violation.servers() : actors).stream().distinct().toList();
     return new FirstProblem(
-        violation.sinceNanos(),
-        violation.nanos(),
-        violation.isSure(),
-        prefix + violation.headline(),
-        violation.evidence(),
-        (actors.isEmpty() ? violation.servers() : actors).stream().distinct().toList(),
-        violation.kind().isAboutSharding() ? violation.shard() : null,
-        messages);
+        violation.sinceNanos(), violation.nanos(), violation.isSure(), servers, messages);
   }
 
   /** Whether this event is the arrival of the reply at which a suspected violation began. */
@@ -114,11 +104,6 @@ record FirstProblem(
             .noneMatch(known -> known != committing && known.sent().to() == rpc.sent().to());
   }
 
-  private static Optional<RecordedRpc> rpcOf(Timeline timeline, Event event) {
-    long number = event instanceof Event.Sent sent ? sent.rpc() : RecordedRpc.rpcNumberOf(event);
-    return timeline.rpcs().get(number).filter(_ -> !(event instanceof Event.Lost));
-  }
-
   /** The RPC that told a server that the entry it is applying was committed. */
   private static Optional<RecordedRpc> rpcAnnouncingCommit(Timeline timeline, RecordedEvent entry) {
     if (!(entry.event() instanceof Event.Applied(int server, int index, Object _))) {
@@ -143,7 +128,7 @@ record FirstProblem(
             .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
             .max()
             .orElseGet(() -> lastActivityNanos(timeline, cycle));
-    return new FirstProblem(cycleNanos, cycleNanos, true, "", "", deadlock.servers(), null, calls);
+    return new FirstProblem(cycleNanos, cycleNanos, true, deadlock.servers(), calls);
   }
 
   /** An uncaught exception and, if a handler threw it, its request. */
@@ -157,8 +142,7 @@ record FirstProblem(
             .reduce((_, later) -> later)
             .map(Set::of)
             .orElse(Set.of());
-    return new FirstProblem(
-        thrown.nanos(), thrown.nanos(), true, thrown.label(), "", List.of(server), null, request);
+    return new FirstProblem(thrown.nanos(), thrown.nanos(), true, List.of(server), request);
   }
 
   /** Each involved server's last restart before the problem. Initial starts do not count. */

@@ -7,43 +7,26 @@ import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
 import labkit.report.Cause;
-import labkit.timeline.ClientRequests;
+import labkit.timeline.ClientCall;
+import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 import labkit.timeline.service.Finding;
 
 /**
  * Chooses the operation whose story a failed run's page opens with. There is none if something else
  * went wrong first, such as an election, because the cluster diagram explains that better.
  */
-final class GuiltyOperation {
+record GuiltyOperation(Timeline timeline, List<Finding> findings) {
 
   /** Any test can fail while some call is under way, so only a long wait points to that call. */
   private static final long MIN_WAIT_NANOS = 900_000_000;
 
-  private final Timeline timeline;
-  private final ClientRequests requests;
-  private final List<ClientCall> calls;
-
-  /** The operations whose results disagree with the log. */
-  private final List<Integer> wrong;
-
-  private GuiltyOperation(Timeline timeline, ClientRequests requests, List<Finding> findings) {
-    this.timeline = timeline;
-    this.requests = requests;
-    calls = List.copyOf(timeline.operations().values());
-    wrong = findings.stream().map(Finding::operation).toList();
+  /** Only Gets, Puts and submits have a story to tell, unlike a lock's or a controller's calls. */
+  private static boolean hasStory(ClientCall call) {
+    return call.called.request().isReplicated();
   }
 
-  /** Returns its position in call order. */
-  static Optional<Integer> of(
-      Timeline timeline, Cause cause, ClientRequests requests, List<Finding> findings) {
-    return timeline.operations().isEmpty()
-        ? Optional.empty()
-        : new GuiltyOperation(timeline, requests, findings).find(cause);
-  }
-
-  private Optional<Integer> find(Cause cause) {
+  Optional<ClientCall> find(Cause cause) {
     return switch (cause) {
       case Cause.NotLinearizable _ -> lastOfProof();
       case Cause.Violated it when it.violation().kind() == ViolationKind.IMPOSSIBLE_RESULT ->
@@ -56,40 +39,34 @@ final class GuiltyOperation {
     };
   }
 
-  private Optional<Integer> lastOfProof() {
-    return timeline.nonLinearizableCalls().reversed().stream().findFirst().map(calls::indexOf);
+  private Optional<ClientCall> lastOfProof() {
+    return timeline.nonLinearizableCalls().reversed().stream().findFirst();
   }
 
-  private Optional<Integer> blamedBy(Cause.Violated cause) {
-    return cause
-        .event()
-        .flatMap(it -> operationEndedBy(it.event()))
-        .filter(it -> calls.get(it).called().request().isReplicated());
+  private Optional<ClientCall> blamedBy(Cause.Violated cause) {
+    return cause.event().flatMap(this::callEndedBy).filter(GuiltyOperation::hasStory);
   }
 
-  private Optional<Integer> operationEndedBy(Event event) {
-    return switch (event) {
-      case Event.Returned returned -> timeline.operation(returned.operation()).map(calls::indexOf);
-      case Event.Answered answered ->
-          timeline.rpcs().get(answered.rpc()).map(requests::operationIndexOf).filter(it -> it >= 0);
+  private Optional<ClientCall> callEndedBy(RecordedEvent entry) {
+    return switch (entry.event()) {
+      case Event.Returned returned -> timeline.operation(returned.operation());
+      case Event.Answered answered -> timeline.rpcs().of(answered).flatMap(RecordedRpc::call);
       default -> Optional.empty();
     };
   }
 
-  private Optional<Integer> firstWrong() {
-    return wrong.stream()
-        .min(
-            Comparator.comparingLong(it ->
-                calls.get(it).returned().map(end -> end.entry().nanos()).orElse(Long.MAX_VALUE)));
+  /** The first operation whose result disagrees with the log. */
+  private Optional<ClientCall> firstWrong() {
+    return findings.stream()
+        .map(it -> timeline.calls().get(it.operation()))
+        .min(Comparator.comparingLong(ClientCall::endNanos));
   }
 
-  /** Only Gets, Puts and submits have a story to tell, unlike a lock's or a controller's calls. */
-  private Optional<Integer> longestWaiting(RecordedEvent failure) {
-    return calls.stream()
+  private Optional<ClientCall> longestWaiting(RecordedEvent failure) {
+    return timeline.calls().stream()
         .filter(call -> call.isPendingAt(failure.nanos()))
-        .filter(call -> failure.nanos() - call.entry().nanos() >= MIN_WAIT_NANOS)
-        .filter(call -> call.called().request().isReplicated())
-        .findFirst()
-        .map(calls::indexOf);
+        .filter(call -> failure.nanos() - call.start.nanos() >= MIN_WAIT_NANOS)
+        .filter(GuiltyOperation::hasStory)
+        .findFirst();
   }
 }

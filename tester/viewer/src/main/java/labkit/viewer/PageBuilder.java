@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import labkit.events.Event;
 import labkit.events.OneLine;
+import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.report.Cause;
 import labkit.report.ReproScript;
 import labkit.report.ResultText;
-import labkit.timeline.ClientRequests;
+import labkit.timeline.ClientCall;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.RecordedRpc;
@@ -27,7 +29,6 @@ import labkit.timeline.service.ServiceHistory;
 import labkit.viewer.PageData.Check;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.Operation;
-import labkit.viewer.PageData.Outcome;
 import shardkv.ShardConfig;
 
 /** Builds the {@link PageData} for a run's HTML timeline, which has a lane (row) per server. */
@@ -48,25 +49,20 @@ final class PageBuilder {
       Optional<SimilarRun> similar,
       Optional<ReproScript> script) {
     PageServers servers = new PageServers(timeline);
-    ClientRequests requests = new ClientRequests(timeline);
-    ServiceHistory service = ServiceHistory.of(timeline, requests);
+    ServiceHistory service = ServiceHistory.of(timeline);
     Cause cause = Cause.of(timeline);
-    Optional<Integer> guilty = GuiltyOperation.of(timeline, cause, requests, service.findings());
-    PageFocus focus = new PageFocus(timeline, cause, servers, requests, guilty);
+    Optional<ClientCall> guilty = new GuiltyOperation(timeline, service.findings()).find(cause);
+    PageFocus focus = new PageFocus(timeline, cause, servers, guilty);
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
-        timeline.operations().values().stream()
-            .map(call -> operation(call, service.names()))
-            .toList();
+        timeline.calls().stream().map(call -> operation(timeline, call, service.names())).toList();
     List<Check> testSteps = testSteps(timeline);
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning = // limits the page's size by omitting the least important items
         new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
-    List<PageData.Server> lanes = thinning.thinLanes(servers.lanes());
     List<ShardOwners.Shard> shards =
         List.copyOf(ShardOwners.of(timeline, ShardConfig.SHARDS).values());
     List<RecordedRpc> rpcs = thinning.withoutOmitted(timeline.rpcs().all());
-    PageData.Focus initialFocus = focus.toData(rpcs);
     return new PageData(
         new PageData.Run(
             recording.test(),
@@ -75,19 +71,19 @@ final class PageBuilder {
             summary.replayCommand(),
             script.orElse(null)),
         PageVerdict.of(timeline, summary),
-        initialFocus,
+        focus.toData(rpcs),
         timeline.endMicros(),
-        lanes,
+        servers.lanes(),
         groups(timeline),
         shards,
         shards.isEmpty() ? Map.of() : shardsOfKeys(timeline),
         operations.stream().map(Operation::client).distinct().sorted().toList(),
         operations,
         thinning.withoutOmitted(marks),
-        new PageMessages(rpcs, requests, timeline).columns(),
+        new PageMessages(rpcs, timeline).columns(),
         PageBands.of(timeline),
         testSteps,
-        servers.history().toData(thinning, ClusterProblem.of(timeline, cause, initialFocus)),
+        servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
         PageService.toData(timeline, service, rpcs, guilty),
         FieldData.of(recording.log().fieldHistory()),
         thinning.notes(),
@@ -100,9 +96,7 @@ final class PageBuilder {
     RunSummary passed =
         new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
     return FirstDifference.of(timeline, other)
-        .map(it ->
-            new PageData.Comparison(
-                similar.label(), it.atMicros(), it.here(), it.there(), build(other, passed)));
+        .map(it -> new PageData.Comparison(similar.label(), it, build(other, passed)));
   }
 
   private static List<PageData.Group> groups(Timeline timeline) {
@@ -122,8 +116,8 @@ final class PageBuilder {
 
   private static Map<String, Integer> shardsOfKeys(Timeline timeline) {
     Map<String, Integer> shards = new TreeMap<>();
-    for (Timeline.ClientCall call : timeline.operations().values()) {
-      String key = call.called().key();
+    for (ClientCall call : timeline.calls()) {
+      String key = call.called.key();
       if (!key.isEmpty()) {
         shards.put(shortenKey(key), ShardConfig.shardOf(key));
       }
@@ -135,23 +129,22 @@ final class PageBuilder {
     return OneLine.of(key, MAX_KEY_LENGTH);
   }
 
-  private static Operation operation(Timeline.ClientCall call, ScriptedNames names) {
-    Event.Called called = call.called();
-    Optional<Event.Returned> answer = call.returned().map(Timeline.Return::event);
+  private static Operation operation(Timeline timeline, ClientCall call, ScriptedNames names) {
+    Event.Called called = call.called;
+    Function<Event.Returned, String> answer =
+        it -> called.request().isReplicated() ? names.describeResult(it.response()) : it.text();
     return new Operation(
         called.client(),
-        call.entry().micros(),
-        call.returned().map(returned -> returned.entry().micros()).orElse(null),
+        call.start.micros(),
+        call.end().map(RecordedEvent::micros).orElse(null),
+        timeline.indexOf(call.start),
+        call.end().map(timeline::indexOf).orElse(-1),
+        called.request() instanceof RecordValue ? called.target().orElseThrow() : null,
+        called.request().isPut(),
         shortenKey(called.key()),
         OneLine.of(names.describeCall(called)),
-        answer
-            .map(it ->
-                OneLine.of(
-                    called.request().isReplicated()
-                        ? names.describeResult(it.response())
-                        : it.text()))
-            .orElse(""),
-        answer.map(it -> Outcome.valueOf(it.answer().name())).orElse(Outcome.PENDING));
+        OneLine.of(call.result().map(answer).orElse("")),
+        call.result().map(it -> it.answer().name()).orElse("PENDING"));
   }
 
   /** The items in the test's own lane: its actions and checks, and any failure or violation. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.report.ReproScript;
+import labkit.timeline.FirstDifference;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
@@ -53,15 +54,8 @@ public record PageData(
               (JsonSerializer<ClusterData.LinkedSegment>) (it, _, _) -> it.toJson())
           .create();
 
-  /**
-   * A passing run that differs only slightly from this one.
-   *
-   * @param label describes the passing run in a few words
-   * @param atMicros the time of the first difference
-   * @param here what happens at that time in this run
-   * @param there what happens instead in the passing run, whose data is {@code run}
-   */
-  public record Comparison(String label, long atMicros, String here, String there, PageData run) {}
+  /** A passing run that differs only slightly from this one. The label says how. */
+  public record Comparison(String label, FirstDifference difference, PageData run) {}
 
   /**
    * Identifies the run. The seed is a string, because it may not fit in a JavaScript number, and
@@ -79,17 +73,19 @@ public record PageData(
    *
    * @param sentence what went wrong, in one line
    * @param lines the explanation, as printed by the runner
-   * @param found listed below the verdict: warnings, and the RPC counts if there were too many
+   * @param found the lines below the verdict: warnings, and the RPC counts if there were too many
+   * @param failedLine the line that a script could not get past; 0 if there is none
    */
   public record Verdict(
-      RunSummary.Result result, String sentence, List<String> lines, List<Finding> found) {}
-
-  public record Finding(String sentence, List<String> details) {}
+      RunSummary.Result result,
+      String sentence,
+      List<String> lines,
+      List<String> found,
+      int failedLine) {}
 
   /**
    * What the timeline shows and highlights when it opens.
    *
-   * @param wrongMicros when something first went wrong; -1 if unknown
    * @param operations the highlighted operations, as indexes into {@link PageData#operations}
    * @param waiting indexes of operations left pending at the failure: symptoms, not causes
    * @param key the key that the highlighted operations share; empty if there is none
@@ -100,7 +96,6 @@ public record PageData(
   public record Focus(
       long fromMicros,
       long toMicros,
-      long wrongMicros,
       List<Integer> operations,
       List<Integer> waiting,
       String key,
@@ -108,9 +103,8 @@ public record PageData(
       List<String> labels,
       boolean isAboutRpcs) {}
 
-  /** A server's lane: the changes to its role, its known commit index and its applied index. */
-  public record Server(
-      int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
+  /** A server's lane: the changes to its role. */
+  public record Server(int number, List<Phase> roles) {}
 
   /**
    * A server's role from some time on. The term is 0 if it is unknown, and {@code isCutOff} says
@@ -121,36 +115,30 @@ public record PageData(
   /** A shard group's lifetime. {@code toMicros} is null if the group was never removed. */
   public record Group(int number, long fromMicros, @Nullable Long toMicros) {}
 
-  /** A log index and the time at which it was reached. The index may be {@link #UNKNOWN}. */
-  public record Progress(long atMicros, int index) {
-    static final int UNKNOWN = -1;
-  }
-
   /**
    * A client operation.
    *
    * @param client the client's number; -1 for the test itself
    * @param toMicros when it returned; null if it did not
+   * @param toEvent the index of that event, as in {@link ClusterData}; -1 if there is none
+   * @param submittedTo the server, if the test called its submit()
    * @param key empty if it has none
    * @param what the call, such as {@code Put("a", version 4)}
    * @param answer its result as text; empty if there was none
+   * @param result the name of its {@link Event.Answer}, or PENDING
    */
   public record Operation(
       int client,
       long fromMicros,
       @Nullable Long toMicros,
+      int fromEvent,
+      int toEvent,
+      @Nullable Integer submittedTo,
+      boolean isPut,
       String key,
       String what,
       String answer,
-      Outcome result) {}
-
-  /** Whether an operation was executed, certainly was not, may have been, or never returned. */
-  public enum Outcome {
-    DONE,
-    REFUSED,
-    MAYBE,
-    PENDING
-  }
+      String result) {}
 
   /**
    * An instantaneous event in a server's lane, or in the test's lane if the server is -1.
@@ -171,10 +159,6 @@ public record PageData(
 
     public Mark(long atMicros, int server, MarkKind kind, String text) {
       this(atMicros, server, kind, text, "", null, null);
-    }
-
-    Mark withText(String newText) {
-      return new Mark(atMicros, server, kind, newText, code, more, shard);
     }
   }
 
@@ -233,29 +217,18 @@ public record PageData(
       String[] request,
       String[] reply) {}
 
-  /** An RPC method's name. {@code what} is the RPC from the Raft paper that it implements. */
-  public record MessageKind(String name, RaftMessage.Kind what) {}
+  /**
+   * An RPC method, and its name on the page. {@code what} is the paper's RPC that it implements.
+   */
+  public record MessageKind(String method, String name, RaftMessage.Kind what) {}
 
   /**
    * A period during which the network is partitioned, unreliable or otherwise faulty.
    *
    * @param toMicros null if it lasts until the end of the run
-   * @param sides the sides of a partition; otherwise empty
+   * @param kind PARTITION, or the name of a network mode
    */
-  public record Band(
-      long fromMicros,
-      @Nullable Long toMicros,
-      BandKind kind,
-      String text,
-      List<List<Integer>> sides) {}
-
-  public enum BandKind {
-    PARTITION,
-    UNRELIABLE,
-    LONG_REORDERING,
-    LONG_DELAYS,
-    DUPLICATING
-  }
+  public record Band(long fromMicros, @Nullable Long toMicros, String kind, String text) {}
 
   /** An action or check in the test's lane. {@code more} has further details, or is null. */
   public record Check(long atMicros, String text, Event.StepResult result, @Nullable String more) {}

@@ -1,26 +1,26 @@
 package labkit.viewer;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.report.Cause;
-import labkit.timeline.ClientRequests;
+import labkit.timeline.ClientCall;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 import labkit.viewer.PageData.Phase;
 
 /**
  * Chooses the time range that the timeline opens at and what it highlights: the cause of the
- * failure, as far as that is known. Below, {@code entry()} is a recorded event, not a log entry.
+ * failure, as far as that is known.
  */
 final class PageFocus {
 
@@ -44,10 +44,14 @@ final class PageFocus {
   private static final long MAX_CONFLICT_SPAN_NANOS = 10 * NANOS_PER_SECOND;
   private static final long MAX_LEAD_UP_NANOS = 2 * NANOS_PER_SECOND;
   private static final long MAX_AFTER_VIOLATION_NANOS = 500 * NANOS_PER_MILLISECOND;
+  private static final long RECENT_CALL_NANOS = 5 * NANOS_PER_SECOND;
   private static final long BEFORE_SUSPICION_NANOS = 1500 * NANOS_PER_MILLISECOND;
 
   /** If more operations are pending, their messages would overlap, so none are highlighted. */
   private static final int MAX_HIGHLIGHTED_CALLS = 2;
+
+  /** A client may retry many times, so only its latest RPCs are highlighted. */
+  private static final int MAX_RPCS_PER_CALL = 30;
 
   private static final int MAX_LABEL_LENGTH = 80;
   private static final int ELECTIONS_SHOWN = 3;
@@ -59,17 +63,12 @@ final class PageFocus {
   private static final long MAX_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
 
   private final Timeline timeline;
-  private final ClientRequests requests;
-  private final List<ClientCall> calls;
-
-  /** The operations that make the history non-linearizable, as indexes into {@link #calls}. */
-  private final List<Integer> nonLinearizable;
-
-  private final Optional<Integer> guilty;
+  private final List<ClientCall> nonLinearizable;
+  private final Optional<ClientCall> guilty;
 
   private long fromMicros;
   private long toMicros;
-  private List<Integer> blockedCalls = List.of(); // indexes of calls pending at the failure
+  private List<ClientCall> blockedCalls = List.of(); // pending at the failure
   private long causeMicros = NO_CAUSE;
   private String sharedKey = ""; // the key of the non-linearizable calls, if they all use one
 
@@ -77,18 +76,10 @@ final class PageFocus {
   private final Map<RecordedRpc, String> rpcLabels = new LinkedHashMap<>();
 
   /** {@code guilty} is the operation whose story the page opens with, if any. */
-  PageFocus(
-      Timeline timeline,
-      Cause cause,
-      PageServers servers,
-      ClientRequests requests,
-      Optional<Integer> guilty) {
+  PageFocus(Timeline timeline, Cause cause, PageServers servers, Optional<ClientCall> guilty) {
     this.guilty = guilty;
     this.timeline = timeline;
-    this.requests = requests;
-    calls = List.copyOf(timeline.operations().values());
-    nonLinearizable =
-        timeline.nonLinearizableCalls().stream().map(calls::indexOf).sorted().toList();
+    nonLinearizable = timeline.nonLinearizableCalls();
     if (!nonLinearizable.isEmpty()) {
       focusOnNonLinearizable();
     }
@@ -100,13 +91,10 @@ final class PageFocus {
       case Cause.NotLinearizable _ when !nonLinearizable.isEmpty() -> {}
       case Cause.NotLinearizable _, Cause.Unknown _ -> focusWithoutKnownCause(servers);
     }
-    guilty.map(calls::get).filter(call -> call.returned().isPresent()).ifPresent(this::include);
-  }
-
-  /** Widens the range to show the whole of an operation that has returned. */
-  private void include(ClientCall call) {
-    fromMicros = Math.min(fromMicros, call.entry().micros());
-    toMicros = Math.max(toMicros, call.returned().orElseThrow().entry().micros());
+    if (guilty.isPresent() && guilty.get().end().isPresent()) { // show the whole operation
+      fromMicros = Math.min(fromMicros, guilty.get().start.micros());
+      toMicros = Math.max(toMicros, guilty.get().endNanos() / NANOS_PER_MICRO);
+    }
   }
 
   private void focusWithoutKnownCause(PageServers servers) {
@@ -118,6 +106,11 @@ final class PageFocus {
     } else {
       focusBeforeFailure(failure.get().nanos(), servers);
     }
+  }
+
+  /** When something first went wrong; negative if that is unknown. */
+  long causeMicros() {
+    return causeMicros;
   }
 
   long fromMicros() {
@@ -140,32 +133,28 @@ final class PageFocus {
 
   /** Whether the RPC is highlighted, or is an attempt of an operation that the failure is about. */
   boolean isEvidence(RecordedRpc rpc) {
-    int operation = requests.operationIndexOf(rpc);
     return rpcLabels.containsKey(rpc)
-        || guilty.equals(Optional.of(operation))
-        || nonLinearizable.contains(operation);
+        || (guilty.isPresent() && guilty.equals(rpc.call()))
+        || rpc.call().filter(nonLinearizable::contains).isPresent();
   }
 
   /** {@code shown} lists the RPCs on the timeline, to which the result's indexes refer. */
   PageData.Focus toData(List<RecordedRpc> shown) {
-    List<Integer> messages = new ArrayList<>();
-    List<String> labels = new ArrayList<>();
-    for (int i = 0; i < shown.size(); i++) {
-      String label = rpcLabels.get(shown.get(i));
-      if (label != null) {
-        messages.add(i);
-        labels.add(OneLine.of(label, MAX_LABEL_LENGTH));
-      }
-    }
     return new PageData.Focus(
         fromMicros,
         toMicros,
-        causeMicros,
-        nonLinearizable,
-        blockedCalls,
+        nonLinearizable.stream().map(it -> it.position).sorted().toList(),
+        blockedCalls.stream().map(it -> it.position).toList(),
         sharedKey,
-        messages,
-        labels,
+        IntStream.range(0, shown.size())
+            .filter(i -> rpcLabels.containsKey(shown.get(i)))
+            .boxed()
+            .toList(),
+        shown.stream()
+            .map(rpcLabels::get)
+            .filter(Objects::nonNull)
+            .map(it -> OneLine.of(it, MAX_LABEL_LENGTH))
+            .toList(),
         RpcCounts.ifLimitExceeded(timeline).isPresent());
   }
 
@@ -210,7 +199,7 @@ final class PageFocus {
     causeMicros = nanos / NANOS_PER_MICRO;
     Optional<RecordedEvent> failure = timeline.failure();
     if (nonLinearizable.isEmpty() && failure.isPresent()) {
-      blockedCalls = timeline.recentPendingCalls(endNanos, failure.get().nanos());
+      blockedCalls = recentPendingCalls(endNanos, failure.get().nanos());
     }
   }
 
@@ -219,19 +208,25 @@ final class PageFocus {
   private void focusOnNonLinearizable() {
     long firstNanos = Long.MAX_VALUE;
     long lastNanos = 0;
-    for (int index : nonLinearizable) {
-      ClientCall call = calls.get(index);
-      RecordedEvent end = call.returned().map(Timeline.Return::entry).orElse(call.entry());
-      firstNanos = Math.min(firstNanos, call.entry().nanos());
-      lastNanos = Math.max(lastNanos, end.nanos());
-      requests.relevantRpcs(index).forEach(rpc -> rpcLabels.put(rpc, ""));
+    for (ClientCall call : nonLinearizable) {
+      firstNanos = Math.min(firstNanos, call.start.nanos());
+      lastNanos = Math.max(lastNanos, call.end().orElse(call.start).nanos());
+      highlightRpcsOf(call);
     }
     long marginNanos = marginNanos(lastNanos - firstNanos);
     setRange(firstNanos - marginNanos, lastNanos + marginNanos);
     causeMicros = lastNanos / NANOS_PER_MICRO;
-    List<String> keys =
-        nonLinearizable.stream().map(i -> calls.get(i).called().key()).distinct().toList();
+    List<String> keys = nonLinearizable.stream().map(it -> it.called.key()).distinct().toList();
     sharedKey = keys.size() == 1 ? PageBuilder.shortenKey(keys.getFirst()) : "";
+  }
+
+  /** Highlights the last RPC that got a reply, and any others that may have executed the call. */
+  private void highlightRpcsOf(ClientCall call) {
+    call.rpcs().reversed().stream()
+        .filter(
+            rpc -> (rpc.delivered().isPresent() && !rpc.isRejected()) || call.isLastReplied(rpc))
+        .limit(MAX_RPCS_PER_CALL)
+        .forEach(rpc -> rpcLabels.put(rpc, ""));
   }
 
   private static long marginNanos(long lengthNanos) {
@@ -262,14 +257,22 @@ final class PageFocus {
     long beginNanos =
         isStuck ? progressNanos - BEFORE_STALL_NANOS : leadUpStart(servers.lanes(), failureNanos);
     long endNanos = isStuck ? progressNanos + AFTER_STALL_NANOS : failureNanos;
-    blockedCalls = timeline.recentPendingCalls(endNanos, failureNanos);
-    for (int i : blockedCalls) {
-      beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
+    blockedCalls = recentPendingCalls(endNanos, failureNanos);
+    for (ClientCall call : blockedCalls) {
+      beginNanos = Math.min(beginNanos, call.start.nanos() - BEFORE_PENDING_CALL_NANOS);
       if (blockedCalls.size() <= MAX_HIGHLIGHTED_CALLS) {
-        requests.relevantRpcs(i).forEach(rpc -> rpcLabels.put(rpc, ""));
+        highlightRpcsOf(call);
       }
     }
     setRange(beginNanos, endNanos);
+  }
+
+  /** The calls that began shortly before the cutoff, and were still pending at the failure. */
+  private List<ClientCall> recentPendingCalls(long cutoffNanos, long failureNanos) {
+    return timeline.calls().stream()
+        .filter(it -> it.isPendingAt(failureNanos) && it.start.nanos() <= cutoffNanos)
+        .filter(it -> it.start.nanos() >= cutoffNanos - RECENT_CALL_NANOS)
+        .toList();
   }
 
   /** The range's start: shortly before the failure, or before the last few failed elections. */

@@ -1,8 +1,7 @@
 package labkit.viewer;
 
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
-import labkit.timeline.ClientRequests;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.ShardStep;
@@ -34,7 +32,6 @@ final class PageMessages {
   private static final long MAX_TOTAL_JSON_LENGTH = 8_000_000;
 
   private final List<RecordedRpc> rpcs;
-  private final ClientRequests requests;
 
   /** RPCs that advance a commit index, and so must not be hidden as heartbeats. */
   private final Set<RecordedRpc> commitAdvances;
@@ -42,10 +39,9 @@ final class PageMessages {
   private final int maxJsonLength;
 
   /** The RPCs must be in the order in which they were sent. */
-  PageMessages(List<RecordedRpc> rpcs, ClientRequests requests, Timeline timeline) {
+  PageMessages(List<RecordedRpc> rpcs, Timeline timeline) {
     this.rpcs = rpcs;
     this.commitAdvances = commitAdvances(timeline);
-    this.requests = requests;
     int length = MAX_JSON_LENGTH;
     while (length > MIN_JSON_LENGTH && totalJsonLength(length) > MAX_TOTAL_JSON_LENGTH) {
       length = length * 3 / 4;
@@ -55,13 +51,13 @@ final class PageMessages {
 
   /** The AppendEntries with a higher leaderCommit than their receiver had seen since it booted. */
   private static Set<RecordedRpc> commitAdvances(Timeline timeline) {
-    Set<RecordedRpc> advances = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<RecordedRpc> advances = new HashSet<>();
     Map<Integer, Integer> commitByServer = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
       if (entry.event() instanceof Event.Started(int server)) {
         commitByServer.remove(server);
-      } else if (entry.event() instanceof Event.Delivered(long number, int server)) {
-        RecordedRpc rpc = timeline.rpcs().get(number).orElse(null);
+      } else if (entry.event() instanceof Event.Delivered(long _, int server)) {
+        RecordedRpc rpc = timeline.rpcs().of(entry.event()).orElse(null);
         if (rpc != null
             && rpc.request().isAppend()
             && !rpc.isRejected()
@@ -91,7 +87,7 @@ final class PageMessages {
         times(RecordedRpc::answered), // the handler returned
         times(RecordedRpc::arrived), // the reply reached the caller
         times(RecordedRpc::lost),
-        ints(requests::operationIndexOf),
+        ints(rpc -> rpc.call().map(it -> it.position).orElse(UNKNOWN)),
         ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
         ints(rpc -> rpc.isAccepted() ? 1 : rpc.isRejected() ? 0 : UNKNOWN),
@@ -122,6 +118,7 @@ final class PageMessages {
   private static PageData.MessageKind kind(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
     return new PageData.MessageKind(
+        OneLine.of(request.methodName()),
         request.name(),
         request.isSnapshotChunk() ? RaftMessage.Kind.INSTALL_SNAPSHOT : request.kind);
   }

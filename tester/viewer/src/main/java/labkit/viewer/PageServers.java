@@ -8,14 +8,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.RecordedRpc;
-import labkit.timeline.RecordedRpcs;
 import labkit.timeline.Restart;
 import labkit.timeline.ServerRole;
 import labkit.timeline.ServerState;
@@ -24,22 +22,19 @@ import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.MarkKind;
 import labkit.viewer.PageData.Phase;
-import labkit.viewer.PageData.Progress;
 
 /** Builds each server's lane (its row in the timeline) and marks (the icons for its events). */
 final class PageServers {
 
-  private static final String STARTED = "started";
-
   private final ServerStates servers;
   private final ClusterHistory history;
-  private final RecordedRpcs rpcs;
+  private final Timeline timeline;
   private final EventFormatter formatter;
   private final Optional<CommandConflict> conflict; // two commands applied at the same index
   private final Map<Long, Restart> restarts; // by the number of their Started event
 
-  /** Servers whose start was evicted from the event log, so their lanes do not begin as down. */
-  private final Set<Integer> startEvicted;
+  /** By server, replaces the verb in the mark of its last start. */
+  private final Map<Integer, Consumer<String>> startRelabelers = new HashMap<>();
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
   private final List<Mark> marks = new ArrayList<>();
@@ -49,15 +44,12 @@ final class PageServers {
   PageServers(Timeline timeline) {
     servers = new ServerStates(timeline);
     history = new ClusterHistory(timeline, servers);
-    rpcs = timeline.rpcs();
+    this.timeline = timeline;
     formatter = new EventFormatter(timeline);
     conflict = CommandConflict.of(timeline);
     restarts = Restart.findAll(timeline);
-    startEvicted = serversWithEvictedStart(timeline);
-    for (int server : servers.ids()) {
-      lanes.put(
-          server,
-          new PageData.Server(server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+    for (int server : timeline.servers()) {
+      lanes.put(server, new PageData.Server(server, new ArrayList<>()));
     }
     timeline.entries().forEach(this::update);
   }
@@ -82,16 +74,13 @@ final class PageServers {
     return lastProgressNanos;
   }
 
-  private static Set<Integer> serversWithEvictedStart(Timeline timeline) {
-    Map<Integer, Event> firstEvents = new HashMap<>();
-    for (RecordedEvent entry : timeline.entries()) {
-      entry
-          .event()
-          .laneServer()
-          .ifPresent(server -> firstEvents.putIfAbsent(server, entry.event()));
-    }
-    firstEvents.values().removeIf(first -> first instanceof Event.Started);
-    return firstEvents.keySet();
+  /** If the event log has evicted a server's start, its lane does not begin as down. */
+  private boolean isStartEvicted(int server) {
+    return timeline
+        .events(Event.class)
+        .filter(it -> it.laneServer().equals(Optional.of(server)))
+        .limit(1)
+        .anyMatch(first -> !(first instanceof Event.Started));
   }
 
   private void update(RecordedEvent entry) {
@@ -104,7 +93,7 @@ final class PageServers {
     entry.event().laneServer().ifPresent(server -> updateLane(server, entry));
     if (entry.event() instanceof Event.PartitionChanged
         || entry.event() instanceof Event.GroupAdded) {
-      servers.ids().forEach(server -> updateLane(server, entry));
+      timeline.servers().forEach(server -> updateLane(server, entry));
     }
     addMarkIfShown(entry);
   }
@@ -119,9 +108,7 @@ final class PageServers {
           Event.SnapshotApplied _ ->
           true;
       case Event.Answered _, Event.Arrived _ ->
-          rpcs.get(RecordedRpc.rpcNumberOf(event))
-              .filter(rpc -> !rpc.request().isHeartbeat())
-              .isPresent();
+          timeline.rpcs().of(event).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
       default -> false;
     };
   }
@@ -138,7 +125,7 @@ final class PageServers {
     PageData.Server lane = Objects.requireNonNull(lanes.get(server));
     if (lane.roles().isEmpty()) {
       ServerRole ifUp = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
-      ServerRole first = startEvicted.contains(server) ? ifUp : ServerRole.DOWN;
+      ServerRole first = isStartEvicted(server) ? ifUp : ServerRole.DOWN;
       lane.roles().add(new Phase(0, first, 0, false));
     }
     Phase before = lane.roles().getLast();
@@ -154,42 +141,26 @@ final class PageServers {
         marks.add(new Mark(atMicros, server, MarkKind.ELECTION, state.roleAndTerm()));
       }
     }
-    if (servers.hasLog(server)) {
-      addIfChanged(lane.commit(), atMicros, state.knownCommit());
-      addIfChanged(lane.applied(), atMicros, state.applied());
-    }
   }
 
-  private static void addIfChanged(List<Progress> points, long atMicros, int index) {
-    int before = points.isEmpty() ? Progress.UNKNOWN : points.getLast().index();
-    int now = Math.max(index, Progress.UNKNOWN);
-    if (now != before) {
-      points.add(new Progress(atMicros, now));
-    }
-  }
-
-  /** In the mark of a server's last start, replaces "started" with what it found on its disk. */
-  private void addRestoredState(Event.StateRestored restored) {
-    for (int i = marks.size() - 1; i >= 0; i--) {
-      Mark start = marks.get(i);
-      if (start.server() == restored.server() && start.kind() == MarkKind.START) {
-        String found = describeRestored(restored, servers.stateOf(restored.server()));
-        marks.set(i, start.withText(found + start.text().substring(STARTED.length())));
-        return;
-      }
-    }
+  private Mark startMark(RecordedEvent entry, int server, String verb) {
+    Optional<Restart> restart = Optional.ofNullable(restarts.get(entry.number()));
+    String text = verb + restart.flatMap(Restart::describeChange).map(": "::concat).orElse("");
+    String details = restart.map(Restart::describeBeforeAndAfter).orElse(null);
+    return new Mark(entry.micros(), server, MarkKind.START, text, "", details, null);
   }
 
   private void addMarkIfShown(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Started(int server) -> {
-        Optional<Restart> restart = Optional.ofNullable(restarts.get(entry.number()));
-        String text =
-            STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse("");
-        String details = restart.map(Restart::describeBeforeAndAfter).orElse(null);
-        marks.add(new Mark(entry.micros(), server, MarkKind.START, text, "", details, null));
+        int position = marks.size();
+        marks.add(startMark(entry, server, "started"));
+        startRelabelers.put(server, verb -> marks.set(position, startMark(entry, server, verb)));
       }
-      case Event.StateRestored restored -> addRestoredState(restored);
+      case Event.StateRestored it when startRelabelers.containsKey(it.server()) ->
+          startRelabelers
+              .get(it.server())
+              .accept(describeRestored(it, servers.stateOf(it.server())));
       case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH);
       case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION);
       case Event.Saved saved -> {

@@ -10,13 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.ToLongFunction;
 import labkit.events.DroppedEvents;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
-import labkit.viewer.PageData.Progress;
 
 /**
  * Limits the size of the HTML timeline. It omits the least important kinds of item first, starting
@@ -28,11 +25,11 @@ final class PageThinning {
   /** A larger page is slow to open. */
   private static final int MAX_EVENTS = 100_000;
 
-  /** Roughly how many of a server's states, or points of a graph, are kept outside the focus. */
-  private static final int MAX_POINTS = 4000;
+  /** Roughly how many of a server's states are kept outside the focus. */
+  private static final int MAX_STATES = 4000;
 
   private static final String STATES_THINNED_NOTE =
-      "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
+      "away from where this page opens, logs and indexes may lag the cursor by a few entries to keep the file small";
 
   /** The kinds of item. Those with the lowest rank are omitted first. */
   private enum Kind {
@@ -90,46 +87,20 @@ final class PageThinning {
     return all.stream().filter(item -> !omitted.contains(item)).toList();
   }
 
-  /** Downsamples the commit and applied graphs in each server's lane (row), and notes any loss. */
-  List<PageData.Server> thinLanes(List<PageData.Server> all) {
-    List<PageData.Server> lanes = new ArrayList<>();
-    int omittedPoints = 0;
-    for (PageData.Server lane : all) {
-      List<Progress> commit = thinned(lane.commit(), Progress::atMicros, (_, _) -> false);
-      List<Progress> applied = thinned(lane.applied(), Progress::atMicros, (_, _) -> false);
-      lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied));
-      omittedPoints +=
-          lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
-    }
-    if (omittedPoints > 0) {
-      addNote(omittedPoints, "updates of commitIndex and lastApplied", 0);
-    }
-    return lanes;
-  }
-
-  /** Downsamples a long list of one server's states, but keeps every change of role or term. */
+  /** Keeps every nth state of a server, its last, those in the focus, and each new role or term. */
   List<ClusterData.State> thinStates(List<ClusterData.State> all) {
-    List<ClusterData.State> kept =
-        thinned(all, ClusterData.State::atMicros, (a, b) -> !a.hasSameRoleAndTerm(b));
+    int stride = Math.ceilDiv(all.size(), MAX_STATES);
+    List<ClusterData.State> kept = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      if (i % stride == 0
+          || i == all.size() - 1
+          || focus.distanceMicros(all.get(i).atMicros()) == 0
+          || !all.get(i).hasSameRoleAndTerm(all.get(i - 1))) {
+        kept.add(all.get(i));
+      }
+    }
     if (kept.size() < all.size() && !notes.contains(STATES_THINNED_NOTE)) {
       notes.add(STATES_THINNED_NOTE);
-    }
-    return kept;
-  }
-
-  // Keeps every nth point, the last one, those in the focus, and each major change.
-  private <T> List<T> thinned(
-      List<T> points, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
-    int stride = Math.ceilDiv(points.size(), MAX_POINTS);
-    List<T> kept = new ArrayList<>();
-    for (int i = 0; i < points.size(); i++) {
-      boolean isInFocus = focus.distanceMicros(microsOf.applyAsLong(points.get(i))) == 0;
-      if (i % stride == 0
-          || i == points.size() - 1
-          || isInFocus
-          || isMajorChange.test(points.get(i - 1), points.get(i))) {
-        kept.add(points.get(i));
-      }
     }
     return kept;
   }

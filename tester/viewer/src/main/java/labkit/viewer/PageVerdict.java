@@ -25,18 +25,19 @@ final class PageVerdict {
             .limit(MAX_LINES)
             .map(line -> OneLine.of(line.stripTrailing(), MAX_LINE_LENGTH))
             .toList();
-    List<PageData.Finding> findings = new ArrayList<>();
+    List<String> found = new ArrayList<>();
     RpcCounts.ifLimitExceeded(timeline)
-        .ifPresent(counts -> findings.add(new PageData.Finding(RpcCounts.HEADING, counts.lines())));
-    timeline.warnings().forEach(warned -> findings.add(finding(warned)));
+        .ifPresent(counts -> {
+          found.add(RpcCounts.HEADING);
+          counts.lines().forEach(it -> found.add("    " + it));
+        });
+    for (Event.Warned warned : timeline.warnings()) {
+      found.add(line(warned.summary()));
+      warned.details().stream().limit(MAX_DETAILS).forEach(it -> found.add("    " + line(it)));
+    }
+    int failedLine = timeline.recording().log().failedScriptLine();
     return new PageData.Verdict(
-        summary.result(), ResultText.sentence(timeline, summary), lines, findings);
-  }
-
-  private static PageData.Finding finding(Event.Warned warned) {
-    return new PageData.Finding(
-        line(warned.summary()),
-        warned.details().stream().limit(MAX_DETAILS).map(PageVerdict::line).toList());
+        summary.result(), ResultText.sentence(timeline, summary), lines, found, failedLine);
   }
 
   private static String line(ThreadSentence sentence) {

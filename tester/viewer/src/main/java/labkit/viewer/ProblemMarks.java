@@ -11,6 +11,7 @@ import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.ThreadSentence;
+import labkit.events.Violation;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.MarkKind;
@@ -46,14 +47,7 @@ final class ProblemMarks {
             .map(it -> FirstProblem.of(timeline, it).sinceNanos())
             .orElse(servers.lastProgressNanos());
     marks.addAll(warningMarks(timeline, stuckNanos / 1000));
-    timeline
-        .topViolation()
-        .map(it -> FirstProblem.of(timeline, it))
-        .ifPresent(violation ->
-            violation.servers().stream()
-                .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's row
-                .map(server -> mark(server, violation))
-                .forEach(marks::add));
+    timeline.topViolation().ifPresent(it -> marks.addAll(violationMarks(timeline, it)));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
     return marks;
   }
@@ -103,11 +97,14 @@ final class ProblemMarks {
     return new Mark(atMicros, server, MarkKind.ERROR, shown, "", extraDetails(text, shown), null);
   }
 
-  private static Mark mark(int server, FirstProblem violation) {
-    String shown = OneLine.of(violation.label());
+  private static List<Mark> violationMarks(Timeline timeline, Violation violation) {
+    String shown = OneLine.of(violation.isSure() ? violation.headline() : violation.title());
     String details = extraDetails(violation.evidence(), shown);
     long atMicros = violation.sinceNanos() / 1000;
-    return new Mark(
-        atMicros, server, MarkKind.ERROR, shown, /* code= */ "", details, violation.shard());
+    Integer shard = violation.kind().isAboutSharding() ? violation.shard() : null;
+    return FirstProblem.of(timeline, violation).servers().stream()
+        .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's row
+        .map(id -> new Mark(atMicros, id, MarkKind.ERROR, shown, /* code= */ "", details, shard))
+        .toList();
   }
 }

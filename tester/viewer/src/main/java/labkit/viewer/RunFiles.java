@@ -1,6 +1,7 @@
 package labkit.viewer;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +59,9 @@ public final class RunFiles {
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
     List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
-    TextLog.write(files.log(), timeline, summary.plusLines(scriptLine), messageDetail);
+    try (Writer out = Files.newBufferedWriter(files.log())) {
+      TextLog.write(out, timeline, summary.plusLines(scriptLine), messageDetail);
+    }
     generated.record(files.log());
     PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, reproScript));
     if (reproScript.isPresent()) {

@@ -1,6 +1,7 @@
 package labkit.viewer;
 
 import java.util.List;
+import labkit.timeline.service.Finding;
 import labkit.timeline.service.Restore;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownThrough the last log index up to which the service's state is known
  * @param attempts only those that a log entry or a wrong reply belongs to; the others are just RPCs
  * @param guilty the operation whose story the page opens with
- * @param proof the checker's argument that the history is not linearizable, without the lines that
- *     list {@link PageData.Focus#operations}
+ * @param proof the checker's argument that the history is not linearizable
  */
 public record ServiceData(
     List<Entry> entries,
@@ -29,6 +29,7 @@ public record ServiceData(
    * @param term 0 if it is unknown
    * @param version the version that a Put names; otherwise null
    * @param result what executing it returns; null if that is unknown
+   * @param readVersion the version that a successful Get returns; otherwise null
    * @param newVersion the key's version afterward, or Lab 4A's count; null if it changes nothing
    * @param value what a successful Put stores; otherwise null
    * @param settledMicros when an entry was first applied at this index
@@ -42,6 +43,7 @@ public record ServiceData(
       String key,
       @Nullable String version,
       @Nullable String result,
+      @Nullable Long readVersion,
       @Nullable Long newVersion,
       @Nullable String value,
       long seenMicros,
@@ -66,14 +68,4 @@ public record ServiceData(
       List<Integer> entries,
       boolean isMatched,
       boolean isWrong) {}
-
-  /**
-   * See {@link labkit.timeline.service.Finding}. {@code server} gave the wrong reply, if any did.
-   */
-  public record Finding(
-      int operation,
-      int server,
-      List<String> sentences,
-      List<Integer> indexes,
-      @Nullable Restore restore) {}
 }

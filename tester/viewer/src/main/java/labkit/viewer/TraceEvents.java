@@ -14,21 +14,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.zip.GZIPOutputStream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.report.ResultText;
+import labkit.timeline.ClientCall;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RaftReply;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
+import labkit.viewer.ClusterData.State;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.Phase;
-import labkit.viewer.PageData.Progress;
 
 /**
  * Writes a run as Chrome trace events, which Perfetto opens. There is a process for the servers,
@@ -101,7 +103,7 @@ final class TraceEvents {
     nameThread(NETWORK, "network");
     PageServers servers = new PageServers(timeline);
     for (PageData.Server server : servers.lanes()) {
-      writeServer(server);
+      writeServer(server, servers.history().statesOf(server.number()));
     }
     for (Mark mark : servers.marks()) {
       Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.withThread(mark.server());
@@ -119,23 +121,23 @@ final class TraceEvents {
     writeTestEvents();
   }
 
-  private void writeServer(PageData.Server server) throws IOException {
+  private void writeServer(PageData.Server server, List<State> states) throws IOException {
     Track track = SERVERS.withThread(server.number());
     String name = "S" + server.number();
     nameThread(track, name);
     List<Phase> roles = server.roles();
-    List<Progress> terms = new ArrayList<>(); // reuses Progress, with the term as its index
     for (int i = 0; i < roles.size(); i++) {
       Phase phase = roles.get(i);
       long untilMicros = i + 1 < roles.size() ? roles.get(i + 1).atMicros() : timeline.endMicros();
       String term = phase.term() > 0 && phase.role() != ServerRole.DOWN ? " t" + phase.term() : "";
       String role = phase.role().label() + term + (phase.isCutOff() ? ", isolated" : "");
       slice(track, phase.atMicros(), untilMicros, role);
-      terms.add(new Progress(phase.atMicros(), phase.term() > 0 ? phase.term() : Progress.UNKNOWN));
     }
-    counter(name + " term", terms);
-    counter(name + " commit", server.commit());
-    counter(name + " applied", server.applied());
+    counter(name + " term", states, State::term);
+    if (roles.stream().noneMatch(it -> it.role() == ServerRole.RUNNING)) {
+      counter(name + " commit", states, State::commit);
+      counter(name + " applied", states, State::applied);
+    }
   }
 
   private void writeRequest(RecordedRpc rpc) throws IOException {
@@ -185,10 +187,10 @@ final class TraceEvents {
     Map<Caller, List<Track>> tracksByClient = new HashMap<>();
     Map<Track, Long> busyUntilMicros = new HashMap<>();
     int nextSpareThread = FIRST_SPARE_THREAD;
-    for (Timeline.ClientCall call : timeline.operations().values()) {
-      Caller client = Caller.client(call.called().client());
-      long fromMicros = call.entry().micros();
-      long toMicros = call.returned().map(end -> end.entry().micros()).orElse(timeline.endMicros());
+    for (ClientCall call : timeline.calls()) {
+      Caller client = call.client();
+      long fromMicros = call.start.micros();
+      long toMicros = call.end().map(RecordedEvent::micros).orElse(timeline.endMicros());
       List<Track> tracks = tracksByClient.computeIfAbsent(client, _ -> new ArrayList<>());
       Track free =
           tracks.stream()
@@ -202,11 +204,10 @@ final class TraceEvents {
       }
       busyUntilMicros.put(free, toMicros);
       String answer =
-          call.returned()
-              .map(end -> EventFormatter.describeAnswer(end.event().answer(), end.event().text()))
+          call.result()
+              .map(end -> EventFormatter.describeAnswer(end.answer(), end.text()))
               .orElse("no reply");
-      String name =
-          "op%d %s: %s".formatted(call.called().operation(), call.called().text(), answer);
+      String name = "op%d %s: %s".formatted(call.called.operation(), call.called.text(), answer);
       slice(free, fromMicros, toMicros, name);
     }
   }
@@ -247,11 +248,15 @@ final class TraceEvents {
     beginEvent("i", name, track, atMicros).name("s").value("t").endObject(); // thread scope
   }
 
-  private void counter(String name, List<Progress> steps) throws IOException {
-    for (Progress step : steps) {
-      if (step.index() != Progress.UNKNOWN) {
-        beginEvent("C", name, SERVERS, step.atMicros());
-        out.name("args").beginObject().name("index").value(step.index()).endObject().endObject();
+  private void counter(String name, List<State> states, ToIntFunction<State> field)
+      throws IOException {
+    int last = -1;
+    for (State state : states) {
+      int value = field.applyAsInt(state);
+      if (value >= 0 && value != last) {
+        last = value;
+        beginEvent("C", name, SERVERS, state.atMicros());
+        out.name("args").beginObject().name("index").value(value).endObject().endObject();
       }
     }
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import labkit.RequiredTools;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,11 @@ abstract class BrowserTest {
     started.ifPresent(Chromium::close);
   }
 
+  @AfterEach
+  void assertNoScriptErrors() {
+    assertThat(browser().problems()).isEmpty();
+  }
+
   static Chromium browser() {
     return started.orElseThrow();
   }
@@ -60,8 +66,12 @@ abstract class BrowserTest {
     open(data, WIDTH, HEIGHT);
   }
 
+  void openCluster(PageData data) throws IOException {
+    browser().open(write(data), 1280, 720);
+  }
+
   void open(SyntheticRun failed) throws IOException {
-    open(PageBuilder.build(failed.timeline(), SyntheticRun.failed("wrong")));
+    open(SampleRuns.page(failed, "wrong"));
   }
 
   /** Evaluates a JavaScript expression in the page. */

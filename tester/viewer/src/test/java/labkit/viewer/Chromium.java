@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -262,23 +263,8 @@ final class Chromium implements AutoCloseable {
     JsonObject bounds = evaluate(element + ".getBoundingClientRect().toJSON()").getAsJsonObject();
     double x = bounds.get("x").getAsDouble() + bounds.get("width").getAsDouble() / 2;
     double y = bounds.get("y").getAsDouble() + bounds.get("height").getAsDouble() / 2;
-    for (String type : List.of("mousePressed", "mouseReleased")) {
-      send(
-          "Input.dispatchMouseEvent",
-          Map.of(
-              "type",
-              type,
-              "x",
-              x,
-              "y",
-              y,
-              "button",
-              "left",
-              "clickCount",
-              1,
-              "modifiers",
-              modifiers));
-    }
+    mouse("mousePressed", x, y, 1, modifiers);
+    mouse("mouseReleased", x, y, 0, modifiers);
     frame();
   }
 
@@ -288,7 +274,7 @@ final class Chromium implements AutoCloseable {
   }
 
   void move(double x, double y) {
-    mouse("mouseMoved", x, y, "none", 0);
+    mouse("mouseMoved", x, y, 0, 0);
     frame();
   }
 
@@ -297,13 +283,13 @@ final class Chromium implements AutoCloseable {
   }
 
   void drag(double x1, double y1, double x2, double y2) {
-    mouse("mouseMoved", x1, y1, "none", 0);
-    mouse("mousePressed", x1, y1, "left", 1);
+    mouse("mouseMoved", x1, y1, 0, 0);
+    mouse("mousePressed", x1, y1, 1, 0);
     if (x1 != x2 || y1 != y2) {
-      mouse("mouseMoved", (x1 + x2) / 2, (y1 + y2) / 2, "left", 1);
-      mouse("mouseMoved", x2, y2, "left", 1);
+      mouse("mouseMoved", (x1 + x2) / 2, (y1 + y2) / 2, 1, 0);
+      mouse("mouseMoved", x2, y2, 1, 0);
     }
-    mouse("mouseReleased", x2, y2, "left", 0);
+    mouse("mouseReleased", x2, y2, 0, 0);
     frame();
   }
 
@@ -314,11 +300,12 @@ final class Chromium implements AutoCloseable {
     frame();
   }
 
-  private void mouse(String type, double x, double y, String button, int buttons) {
-    send(
-        "Input.dispatchMouseEvent",
-        Map.of(
-            "type", type, "x", x, "y", y, "button", button, "buttons", buttons, "clickCount", 1));
+  private void mouse(String type, double x, double y, int buttons, int modifiers) {
+    String button = type.equals("mouseMoved") && buttons == 0 ? "none" : "left";
+    Map<String, Object> event = new HashMap<>(Map.of("type", type, "x", x, "y", y));
+    event.putAll(
+        Map.of("button", button, "buttons", buttons, "clickCount", 1, "modifiers", modifiers));
+    send("Input.dispatchMouseEvent", event);
   }
 
   /** Takes a screenshot. */

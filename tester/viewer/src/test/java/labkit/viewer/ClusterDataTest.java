@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import labkit.events.Event;
+import labkit.script.Action;
 import labkit.timeline.LogCommands;
 import labkit.timeline.LogSegment;
 import labkit.timeline.SyntheticRun;
@@ -28,7 +30,7 @@ class ClusterDataTest {
     List<LogSegment> log = new ArrayList<>();
     int position = cluster.servers().get(server).states().getLast().log();
     while (position != ClusterData.NO_SEGMENT) {
-      ClusterData.LinkedSegment run = cluster.logs().get(position);
+      ClusterData.LinkedSegment run = Objects.requireNonNull(cluster.logs().get(position));
       log.addFirst(new LogSegment(run.first(), run.last(), run.term()));
       position = run.previous();
     }
@@ -41,6 +43,15 @@ class ClusterDataTest {
     assertThat(steps).extracting(Step::line).containsExactly(0, 4, 5, 8, 9, 10);
     assertThat(steps.subList(3, 6)).extracting(Step::atMicros).containsOnly(1_000_000L);
     assertThat(steps).extracting(Step::event).isSorted().doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aPauseLastsUntilItsServerCrashes() {
+    SyntheticRun run =
+        new SyntheticRun().start(2).add(new Event.ScriptLine(1, "", new Action.Pause(1)));
+    List.of(0, 1)
+        .forEach(it -> run.add(new Event.ScriptLine(2, "", new Action.Crash(List.of(it)))));
+    assertThat(cluster(run).steps()).map(Step::paused).endsWith(Set.of(1), Set.of(1), Set.of());
   }
 
   @Test

@@ -6,17 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import labkit.events.Event;
 import labkit.timeline.SyntheticRun;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The cluster view of a saved run, in a browser. */
 class ClusterViewTest extends BrowserTest {
 
   private static final String HOSTILE = "</script><img src=x onerror=window.injected=1>";
-
-  private void openCluster(PageData run) throws IOException {
-    browser().open(write(run), 1280, 720);
-  }
 
   private void openStory() throws IOException {
     openCluster(ScriptedRuns.passed(ScriptedRuns.story("first")));
@@ -25,13 +20,7 @@ class ClusterViewTest extends BrowserTest {
   }
 
   private static PageData divergedLogs() {
-    return PageBuilder.build(
-        ScriptedRuns.divergedLogs().timeline(), SyntheticRun.failed("different"));
-  }
-
-  @AfterEach
-  void assertNoScriptErrors() {
-    assertThat(browser().problems()).isEmpty();
+    return SampleRuns.page(ScriptedRuns.divergedLogs(), "different");
   }
 
   @Test

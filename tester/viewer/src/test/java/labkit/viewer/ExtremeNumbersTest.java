@@ -3,18 +3,14 @@ package labkit.viewer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.monitors.ClusterMonitors;
 import labkit.monitors.Pace;
 import labkit.report.FailureSummary;
-import labkit.report.TextLog;
-import labkit.timeline.EventFormatter;
 import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -41,8 +37,6 @@ class ExtremeNumbersTest {
           "S2 sends S1 Raft.requestVote {'term':N,'candidateId':N,'lastLogIndex':N,"
               + "'lastLogTerm':N}: {'term':N,'voteGranted':true}");
 
-  @TempDir private Path folder;
-
   static Stream<String> steps() {
     return STEPS.stream()
         .flatMap(step ->
@@ -66,9 +60,6 @@ class ExtremeNumbersTest {
     assertThat(new FailureSummary(script.recording()).full()).isNotEmpty();
     assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).toJson())
         .isNotEmpty();
-    Path log = folder.resolve("run.log");
-    TextLog.write(
-        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
-    assertThat(log).isNotEmptyFile();
+    assertThat(script.textLog(SyntheticRun.failed("no"))).isNotEmpty();
   }
 }

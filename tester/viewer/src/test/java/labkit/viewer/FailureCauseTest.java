@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.events.Caller;
@@ -65,7 +66,7 @@ class FailureCauseTest {
     PageData page = build();
     String headline = ViolationKind.VOTED_TWICE.headline("S1", 3);
     assertThat(page.verdict().sentence()).startsWith("first wrong: 2.").contains(headline);
-    assertThat(page.focus().wrongMicros()).isBetween(2_000_000L, 2_100_000L);
+    assertThat(problemOf(page).atMicros()).isBetween(2_000_000L, 2_100_000L);
     assertThat(page.focus().fromMicros()).isBetween(1_700_000L, 2_000_000L);
     assertThat(page.focus().toMicros()).isLessThan(2_500_000);
     assertThat(page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR))
@@ -113,7 +114,7 @@ class FailureCauseTest {
     run.add(warning(Event.Warning.DEADLOCK, thread("raft", 0), " waits for ", thread("raft", 1)));
     run.fail("test took longer than 120 seconds");
     PageData page = build();
-    assertThat(page.focus().wrongMicros()).isEqualTo(4_001_000);
+    assertThat(problemOf(page).atMicros()).isEqualTo(4_001_000);
     assertThat(page.focus().fromMicros()).isGreaterThan(1_800_000).isLessThan(4_001_000);
     assertThat(page.focus().toMicros()).isBetween(4_001_000L, 5_000_000L);
     assertThat(page.focus().messages()).containsExactly(0, 1);
@@ -129,7 +130,7 @@ class FailureCauseTest {
         .fail("java.lang.NullPointerException: no leader");
     PageData page = build();
     assertThat(page.verdict().sentence()).isEqualTo("S1 threw " + exception);
-    assertThat(page.focus().wrongMicros()).isEqualTo(2_002_000);
+    assertThat(problemOf(page).atMicros()).isEqualTo(2_002_000);
     assertThat(page.focus().messages()).containsExactly(0);
     assertThat(page.marks())
         .filteredOn(mark -> mark.kind() == MarkKind.ERROR)
@@ -161,9 +162,7 @@ class FailureCauseTest {
     assertThat(page.focus().isAboutRpcs()).isTrue();
     assertThat(page.checks().getLast().text())
         .startsWith("too many RPCs (9) for 1 entries: appendEntries 9: S0->S1 5, S0->S2 4");
-    assertThat(page.verdict().found().getFirst().details())
-        .last()
-        .asString()
+    assertThat(page.verdict().found().getLast())
         .contains("1.0 s", "appendEntries 9: S0->S1 5, S0->S2 4");
   }
 
@@ -206,7 +205,7 @@ class FailureCauseTest {
     run.start(3).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
     run.appendEntries(0, 1, 1, 0, 3, 0).accept(1, 1).arrive(0);
     run.add(new Event.Applied(0, 1, "a")).add(new Event.Applied(0, 3, "c")).fail("wrong");
-    ClusterData.Problem problem = Optional.ofNullable(build().cluster().problem()).orElseThrow();
+    ClusterData.Problem problem = problemOf(build());
     assertThat(problem.servers()).containsExactly(0);
     assertThat(problem.indexes()).containsExactly(2, 3, 1);
   }
@@ -225,6 +224,10 @@ class FailureCauseTest {
     PageData.Comparison beside = Optional.ofNullable(page.beside()).orElseThrow();
     assertThat(beside.run().operations().getFirst().answer()).isEqualTo("OK");
     assertThat(FirstDifference.of(run.timeline(), run.timeline())).isEmpty();
+  }
+
+  private static ClusterData.Problem problemOf(PageData page) {
+    return Objects.requireNonNull(page.cluster().problem());
   }
 
   private PageData build() {

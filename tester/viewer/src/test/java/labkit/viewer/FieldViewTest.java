@@ -14,7 +14,6 @@ import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.events.RecordedEvent;
 import labkit.timeline.SyntheticRun;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The fields that {@code FIELD=} recorded, in a browser. */
@@ -63,11 +62,6 @@ class FieldViewTest extends BrowserTest {
     openRun("view=cluster&t=" + seconds, stoppedAtNanos);
     browser().clickOn("#ring [data-server='1']");
     return texts("#menu .field-value");
-  }
-
-  @AfterEach
-  void assertNoScriptErrors() {
-    assertThat(browser().problems()).isEmpty();
   }
 
   @Test

@@ -3,31 +3,21 @@ package labkit.viewer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import labkit.GoldenFile;
 import labkit.events.Event;
-import labkit.report.TextLog;
-import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerTable;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The reports of a run with several groups of servers. */
 @Tag("golden")
 class GroupsOfServersTest {
 
-  @TempDir Path folder;
-
   /** Group 0 has one server. In group 2, S201 leads and S200 is isolated. */
   static SyntheticRun run() {
-    SyntheticRun script = new SyntheticRun().start(1).add(new Event.GroupAdded(2, 3));
-    for (int server = 200; server < 203; server++) {
-      script.add(new Event.Started(server));
-    }
+    SyntheticRun script = new SyntheticRun().start(1).startGroup(2);
     script.requestVote(201, 202, 7, 11).vote(202, 7).arrive(201);
     script.appendEntries(201, 202, 7, 11, 3, 11).accept(202, 7).arrive(201);
     script.partition(List.of(List.of(200), List.of(201, 202)));
@@ -43,10 +33,7 @@ class GroupsOfServersTest {
   /** A new group elects its second server. */
   private static void elect(SyntheticRun script, int group) {
     int first = 100 * group;
-    script.add(new Event.GroupAdded(group, 3));
-    for (int server = first; server < first + 3; server++) {
-      script.add(new Event.Started(server));
-    }
+    script.startGroup(group);
     for (int other : new int[] {first, first + 2}) {
       script.requestVote(first + 1, other, 2, 0).vote(other, 2).arrive(first + 1);
     }
@@ -105,10 +92,7 @@ class GroupsOfServersTest {
 
   @Test
   void theLogNamesGroupsAndTheirServers() throws IOException {
-    Path log = folder.resolve("run.log");
     SyntheticRun script = run().partition(List.of(List.of(200, 201, 202)));
-    TextLog.write(
-        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
-    GoldenFile.assertMatches("text-log/groups", Files.readString(log));
+    GoldenFile.assertMatches("text-log/groups", script.textLog(SyntheticRun.failed("no")));
   }
 }

@@ -23,12 +23,9 @@ import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
 import labkit.timeline.SyntheticRun;
 import labkit.viewer.PageData.Band;
-import labkit.viewer.PageData.BandKind;
 import labkit.viewer.PageData.Check;
 import labkit.viewer.PageData.MarkKind;
-import labkit.viewer.PageData.Outcome;
 import labkit.viewer.PageData.Phase;
-import labkit.viewer.PageData.Progress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,11 +99,9 @@ class PageBuilderTest {
   void tracksCommitAndAppliedIndexes() {
     run.start(2).appendEntries(0, 1, 3, 0, 4, 3).accept(1, 3);
     run.add(new Event.Applied(1, 1, "")).add(new Event.Applied(1, 2, ""));
-    PageData.Server follower = passed().servers().get(1);
-    assertThat(follower.commit())
-        .containsExactly(new Progress(1000, 0), new Progress(5000, 1), new Progress(6000, 2));
-    assertThat(follower.applied())
-        .containsExactly(new Progress(1000, 0), new Progress(5000, 1), new Progress(6000, 2));
+    assertThat(passed().cluster().servers().get(1).states())
+        .extracting(it -> tuple(it.atMicros(), it.commit(), it.applied()))
+        .containsSubsequence(tuple(1000L, 0, 0), tuple(5000L, 1, 1), tuple(6000L, 2, 2));
   }
 
   @Test
@@ -116,8 +111,9 @@ class PageBuilderTest {
     PageData.Messages messages = passed().messages();
     assertThat(messages.kinds())
         .containsExactly(
-            new PageData.MessageKind("appendEntries", RaftMessage.Kind.APPEND_ENTRIES),
-            new PageData.MessageKind("requestVote", RaftMessage.Kind.REQUEST_VOTE));
+            new PageData.MessageKind(
+                "appendEntries", "appendEntries", RaftMessage.Kind.APPEND_ENTRIES),
+            new PageData.MessageKind("requestVote", "requestVote", RaftMessage.Kind.REQUEST_VOTE));
     assertThat(messages.parties()).containsExactly(Caller.server(0), Caller.server(1));
     assertThat(messages.kind()).containsExactly(0, 1);
     assertThat(messages.from()).containsExactly(0, 1);
@@ -146,13 +142,16 @@ class PageBuilderTest {
   @Test
   void listsClientOperations() {
     run.call(3, "Put(\"x\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
-    run.call(-1, "Get(\"x\")");
+    run.call(-1, "Get(\"x\")").call(3, "Get").add(new Event.Abandoned(3));
     PageData page = passed();
     assertThat(page.clients()).containsExactly(-1, 3);
     assertThat(page.operations())
+        .map(it ->
+            tuple(it.client(), it.fromMicros(), it.toMicros(), it.what(), it.answer(), it.result()))
         .containsExactly(
-            new PageData.Operation(3, 0, 1000L, "x", "Put(\"x\")", "ErrMaybe", Outcome.MAYBE),
-            new PageData.Operation(-1, 2000, null, "x", "Get(\"x\")", "", Outcome.PENDING));
+            tuple(3, 0L, 1000L, "Put(\"x\")", "ErrMaybe", "MAYBE"),
+            tuple(-1, 2000L, null, "Get(\"x\")", "", "PENDING"),
+            tuple(3, 3000L, 4000L, "Get", "no result", "MAYBE"));
   }
 
   @Test
@@ -165,9 +164,9 @@ class PageBuilderTest {
     run.partition(alone);
     assertThat(passed().bands())
         .containsExactly(
-            new Band(0, 4000L, BandKind.UNRELIABLE, "unreliable", List.of()),
-            new Band(1000, 3000L, BandKind.PARTITION, "partition S0 S1 | S2", sides),
-            new Band(5000, null, BandKind.PARTITION, "partition S0 | S1 | S2", alone));
+            new Band(0, 4000L, "UNRELIABLE", "unreliable"),
+            new Band(1000, 3000L, "PARTITION", "partition S0 S1 | S2"),
+            new Band(5000, null, "PARTITION", "partition S0 | S1 | S2"));
   }
 
   @Test
@@ -190,7 +189,7 @@ class PageBuilderTest {
     assertThat(new Gson().toJson(page.focus()))
         .isEqualTo(
             """
-            {"fromMicros":1700000,"toMicros":3300000,"wrongMicros":3000000,"operations":[1],\
+            {"fromMicros":1700000,"toMicros":3300000,"operations":[1],\
             "waiting":[],"key":"x","messages":[],"labels":[],"isAboutRpcs":false}\
             """);
     assertThat(page.verdict().sentence()).isEqualTo("history is not linearizable: stale read");
@@ -336,15 +335,12 @@ class PageBuilderTest {
     run.fail("test took longer than 120 seconds");
     PageData page = failed("Fatal: test took longer than 120 seconds");
     assertThat(page.verdict().found())
-        .extracting(PageData.Finding::sentence)
         .containsExactly(
             "deadlock: raft of server-0-0 waits for itself, in the end",
+            "    raft of server-0-0 waits for the reply of handler of server-0-1",
+            "    handler of server-0-1 waits for a lock",
             "busy loop in raft of server-0-2 and raft of server-0-77",
             "a lock is held across an RPC, not by server-0-1");
-    assertThat(page.verdict().found().getFirst().details())
-        .containsExactly(
-            "raft of server-0-0 waits for the reply of handler of server-0-1",
-            "handler of server-0-1 waits for a lock");
     assertThat(errors(page))
         .containsExactly(
             error(0, "raft waits for the reply of handler of S1"),
@@ -360,8 +356,7 @@ class PageBuilderTest {
     run.add(warning(Warning.BUSY_LOOP, "    busy loop: ", odd, " (server-9-0)"));
     PageData page = passed();
     assertThat(page.verdict().found())
-        .containsExactly(
-            new PageData.Finding("    busy loop: server-0-0 of Ann (server-9-0)", List.of()));
+        .containsExactly("    busy loop: server-0-0 of Ann (server-9-0)");
     assertThat(errors(page)).containsExactly(error(1, "    busy loop: server-0-0 (server-9-0)"));
   }
 
@@ -436,9 +431,9 @@ class PageBuilderTest {
 
     assertThat(page.notes())
         .anyMatch(note -> note.matches("[0-9,]+ heartbeats before [0-9.]+ s" + OMITTED))
-        .anyMatch(note -> note.matches("[0-9,]+ .*commitIndex.* before .*"));
+        .anyMatch(note -> note.contains("indexes may lag"));
     assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
-    assertThat(page.servers().getFirst().applied()).hasSizeLessThan(4600);
+    assertThat(page.cluster().servers().getFirst().states()).hasSizeLessThan(5000);
     // Near the failure nothing is missing.
     long fromMicros = page.focus().fromMicros();
     assertThat(Arrays.stream(page.messages().sentMicros()).filter(at -> at >= fromMicros))
@@ -492,7 +487,7 @@ class PageBuilderTest {
 
   private static PageData.Focus focusOf(long fromMicros, long toMicros, Integer... operations) {
     return new PageData.Focus(
-        fromMicros, toMicros, -1, List.of(), List.of(operations), "", List.of(), List.of(), false);
+        fromMicros, toMicros, List.of(), List.of(operations), "", List.of(), List.of(), false);
   }
 
   private static List<PageData.Mark> errors(PageData page) {

@@ -9,7 +9,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +25,6 @@ class PageControlsTest extends BrowserTest {
   @BeforeEach
   void openTheRun() throws IOException {
     open(RUN);
-  }
-
-  @AfterEach
-  void assertNoScriptErrors() {
-    assertThat(browser().problems()).isEmpty();
   }
 
   @Test

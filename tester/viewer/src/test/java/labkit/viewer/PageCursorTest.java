@@ -131,7 +131,6 @@ class PageCursorTest extends BrowserTest {
     assertThat(number("page.cursor.micros")).isEqualTo(295_000);
     press("b");
     assertThat(labels()).doesNotContain("≠");
-    assertThat(browser().problems()).isEmpty();
   }
 
   @Test
@@ -146,7 +145,6 @@ class PageCursorTest extends BrowserTest {
     browser().move(300, canvasTop() + 60);
     press("+", ".", "b");
     assertThat(isHidden("details")).isTrue();
-    assertThat(browser().problems()).isEmpty();
   }
 
   @Test
@@ -159,7 +157,6 @@ class PageCursorTest extends BrowserTest {
     assertThat(number(parsed + ".querySelectorAll('path, rect').length")).isGreaterThan(80);
     open(SampleRuns.hostile());
     assertThat(number(parsed + ".querySelectorAll('parsererror, script, img').length")).isZero();
-    assertThat(browser().problems()).isEmpty();
   }
 
   private String states() {

@@ -49,7 +49,6 @@ class PageWriterTest extends BrowserTest {
         .isGreaterThanOrEqualTo((double) Math.min(run.focus().toMicros(), run.endMicros()));
     press("t", "Home", "End");
     assertThat(count(".server")).isEqualTo(run.servers().size());
-    assertThat(browser().problems()).isEmpty();
   }
 
   @Test
@@ -174,6 +173,7 @@ class PageWriterTest extends BrowserTest {
     Files.writeString(page, Files.readString(page).replaceFirst("base64\">....", "base64\">AAAA"));
     browser().open(page, WIDTH, HEIGHT);
     assertThat(textOf("problem")).contains("TypeError");
+    open(SampleRuns.empty()); // a test must not end with a script error
   }
 
   // ---- Several groups of servers
@@ -191,10 +191,7 @@ class PageWriterTest extends BrowserTest {
   private static SyntheticRun groups() {
     SyntheticRun run = new SyntheticRun().start(1);
     for (int group = 1; group <= 3; group++) {
-      run.add(new Event.GroupAdded(group, 3));
-      for (int server = 0; server < 3; server++) {
-        run.add(new Event.Started(100 * group + server));
-      }
+      run.startGroup(group);
     }
     return run.add(new Event.GroupRemoved(3)).at(2);
   }
@@ -260,7 +257,6 @@ class PageWriterTest extends BrowserTest {
     assertThat(number("document.scripts.length")).isEqualTo(2);
     assertThat(textOf("test")).isEqualTo("</script><script>window.injected = 1</script>");
     assertThat(text("page.drawn.labels.join()")).doesNotContain("\n");
-    assertThat(browser().problems()).isEmpty();
   }
 
   @Test

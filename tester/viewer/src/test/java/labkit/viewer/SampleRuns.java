@@ -23,7 +23,7 @@ final class SampleRuns {
 
   private SampleRuns() {}
 
-  private static PageData page(SyntheticRun run, String... lines) {
+  static PageData page(SyntheticRun run, String... lines) {
     return page("TestSample", run, lines);
   }
 

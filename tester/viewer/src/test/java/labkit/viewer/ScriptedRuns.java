@@ -3,19 +3,15 @@ package labkit.viewer;
 import java.util.List;
 import labkit.events.Event;
 import labkit.script.Action;
-import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
 
 /** Synthetic runs for the cluster view. */
 final class ScriptedRuns {
 
-  private static final RunSummary PASSED =
-      new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true);
-
   private ScriptedRuns() {}
 
   static PageData passed(SyntheticRun run) {
-    return PageBuilder.build(run.timeline(), PASSED);
+    return PageBuilder.build(run.timeline(), SyntheticRun.PASSED);
   }
 
   /**

@@ -125,13 +125,7 @@ final class ServiceRun {
     it.apply(3, get(), 2);
     it.reply(rpc, 1, 2, "{'err':'OK','value':'a','version':1}");
     it.finish(get, Event.Answer.DONE, OperationText.value("a", 1));
-    List<String> explanation =
-        List.of(
-            "key \"k\": stale read",
-            "a Get returned version 1",
-            "  client 0  0.020 .. 0.030 s  Put(\"b\", version 1) -> OK",
-            "  client 1  0.040 .. 0.050 s  Get -> \"a\", version 1",
-            "common cause: a hint");
+    List<String> explanation = List.of("a Get returned version 1");
     it.run.add(new Event.NotLinearizable("stale read", explanation, List.of(missed, get)));
     return it;
   }

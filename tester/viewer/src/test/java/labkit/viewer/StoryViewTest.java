@@ -7,19 +7,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Event;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An operation's story, the replicas' values and the checker's proof, in a browser. */
 class StoryViewTest extends BrowserTest {
 
   private void openCluster(ServiceRun run) throws IOException {
-    browser().open(write(run.page()), 1280, 720);
-  }
-
-  @AfterEach
-  void assertNoScriptErrors() {
-    assertThat(browser().problems()).isEmpty();
+    openCluster(run.page());
   }
 
   @Test

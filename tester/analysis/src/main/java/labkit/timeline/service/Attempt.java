@@ -6,6 +6,7 @@ import java.util.Optional;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.Response;
+import labkit.timeline.ClientCall;
 import labkit.timeline.RecordedRpc;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +16,15 @@ public final class Attempt {
   /** The number of a copy that the network delivered late or twice. */
   static final int COPY = 0;
 
-  final int operation;
+  public final ClientCall call;
+  public final int server;
+  public final RecordedEvent delivered;
+
+  /** Empty for a call of submit(). */
+  public final Optional<RecordedRpc> rpc;
+
   final int number;
-  final int server;
   final Request request;
-  final RecordedEvent delivered;
-  private final @Nullable RecordedRpc rpc;
 
   /** When the server replied or crashed; null if it did neither. */
   @Nullable RecordedEvent ended;
@@ -35,42 +39,29 @@ public final class Attempt {
   final List<LoggedRequest> candidates = new ArrayList<>(1);
 
   boolean isMatched;
+  boolean isWrong;
 
   Attempt(
-      int operation,
+      ClientCall call,
       int number,
-      int server,
       Request request,
       RecordedEvent delivered,
-      @Nullable RecordedRpc rpc) {
-    this.operation = operation;
+      Optional<RecordedRpc> rpc) {
+    this.call = call;
     this.number = number;
-    this.server = server;
     this.request = request;
     this.delivered = delivered;
     this.rpc = rpc;
-  }
-
-  /** The position of its operation in call order. */
-  public int operation() {
-    return operation;
-  }
-
-  public int server() {
-    return server;
+    server = rpc.map(it -> it.sent().to()).or(call.called::target).orElseThrow();
   }
 
   public boolean isCopy() {
     return number == COPY;
   }
 
-  public long deliveredMicros() {
-    return delivered.micros();
-  }
-
-  /** Empty for a call of submit(). */
-  public Optional<RecordedRpc> rpc() {
-    return Optional.ofNullable(rpc);
+  /** Whether a {@link Finding} blames its reply. */
+  public boolean isWrong() {
+    return isWrong;
   }
 
   /** Its log entry if {@link #isMatched}, and otherwise all that it may have become. */

@@ -128,7 +128,7 @@ final class AttemptMatcher {
     attempt.candidates.add(logged);
     attempt.isMatched = true;
     logged.attempt = attempt;
-    logged.operation = attempt.operation;
+    logged.call = attempt.call;
   }
 
   /**
@@ -145,9 +145,9 @@ final class AttemptMatcher {
       if (logged.attempt != null) {
         continue;
       }
-      logged.operation = reader.onlyCallOf(logged.request()).orElse(null);
+      logged.call = reader.onlyCallOf(logged.request()).orElse(null);
       Entry entry = logged.entry();
-      if (logged.operation != null
+      if (logged.call != null
           && entry.leader != null
           && sources.getOrDefault(logged, List.of()).isEmpty()) {
         List<Attempt> early =

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
@@ -17,91 +16,85 @@ import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.Response;
 import labkit.events.Response.Code;
-import labkit.timeline.ClientRequests;
+import labkit.timeline.ClientCall;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 
 /** Collects the {@link Attempt}s of a run. */
 final class Attempts {
 
   private record Sending(Caller client, String json) {}
 
-  private final Timeline timeline;
-  private final List<ClientCall> calls;
   private final RequestReader reader;
   private final List<Attempt> attempts = new ArrayList<>();
-  private final Map<Integer, TreeMap<Long, RecordedEvent>> crashesByServer = new HashMap<>();
-  private final Map<Sending, Integer> latestOperations = new HashMap<>();
 
   /** A clerk's retries have the same JSON, so each is parsed once. */
   private final Map<String, List<Request>> parsed = new HashMap<>();
 
-  private Attempts(Timeline timeline, List<ClientCall> calls, RequestReader reader) {
-    this.timeline = timeline;
-    this.calls = calls;
+  private Attempts(RequestReader reader) {
     this.reader = reader;
   }
 
   /** The attempts that reached a server, in the order in which they did. */
-  static List<Attempt> of(
-      Timeline timeline, List<ClientCall> calls, ClientRequests requests, RequestReader reader) {
-    Attempts all = new Attempts(timeline, calls, reader);
-    all.addRpcs(requests);
-    for (int operation = 0; operation < calls.size(); operation++) {
-      all.addIfSubmit(operation);
-    }
-    all.attempts.forEach(all::endAtCrash);
+  static List<Attempt> of(Timeline timeline, RequestReader reader) {
+    Attempts all = new Attempts(reader);
+    timeline.calls().forEach(all::addAttemptsOf);
+    all.addCopies(timeline);
+    List<RecordedEvent> crashes =
+        timeline.entries().stream().filter(it -> it.event() instanceof Event.Crashed).toList();
+    all.attempts.stream().filter(it -> it.ended == null).forEach(it -> endAtCrash(it, crashes));
     all.attempts.sort(Comparator.comparingLong(it -> it.delivered.number()));
     return all.attempts;
   }
 
-  private void addRpcs(ClientRequests requests) {
-    int[] counts = new int[calls.size()];
-    Map<Integer, RecordedRpc> lastReplied = new HashMap<>(); // by operation
-    for (RecordedEvent entry : timeline.entries()) {
-      switch (entry.event()) {
-        case Event.Crashed(int server) ->
-            crashesByServer
-                .computeIfAbsent(server, _ -> new TreeMap<>())
-                .put(entry.number(), entry);
-        case Event.Sent sent when sent.from().server().isEmpty() -> {
-          RecordedRpc rpc = timeline.rpcs().get(sent.rpc()).orElseThrow();
-          int operation = requests.operationIndexOf(rpc);
-          if (operation >= 0) {
-            latestOperations.put(new Sending(sent.from(), sent.request().text()), operation);
-            add(operation, ++counts[operation], rpc, rpc.delivered());
-            rpc.arrived().ifPresent(_ -> lastReplied.put(operation, rpc));
-          }
-        }
-        case Event.Redelivered(Event.Sent copy) when copy.from().server().isEmpty() -> {
-          Integer operation = latestOperations.get(new Sending(copy.from(), copy.request().text()));
-          if (operation != null) {
-            RecordedRpc rpc = timeline.rpcs().get(copy.rpc()).orElseThrow();
-            add(operation, Attempt.COPY, rpc, Optional.of(entry));
-          }
-        }
-        default -> {}
+  private void addAttemptsOf(ClientCall call) {
+    for (int i = 0; i < call.rpcs().size(); i++) {
+      RecordedRpc rpc = call.rpcs().get(i);
+      if (rpc.delivered().isPresent()) {
+        add(call, i + 1, rpc, rpc.delivered().get());
       }
     }
-    attempts.forEach(it -> readResult(it, lastReplied.get(it.operation) == it.rpc().orElseThrow()));
+    if (call.called.request() instanceof RecordValue request) {
+      Attempt submit = new Attempt(call, 1, request, call.start, Optional.empty());
+      submit.ended = call.end().orElse(null);
+      submit.hasResult = call.hasAnswer(Event.Answer.DONE);
+      submit.result = submit.hasResult ? call.result().orElseThrow().response() : null;
+      attempts.add(submit);
+    }
   }
 
-  private void add(int operation, int number, RecordedRpc rpc, Optional<RecordedEvent> delivered) {
-    List<Request> requests = delivered.isEmpty() ? List.of() : requestsIn(rpc.sent());
-    if (requests.size() == 1) {
-      Attempt attempt =
-          new Attempt(
-              operation,
-              number,
-              rpc.sent().to(),
-              requests.getFirst(),
-              delivered.orElseThrow(),
-              rpc);
-      attempt.ended = rpc.answered().orElse(null);
-      attempts.add(attempt);
+  /** A late or duplicate request belongs to the last call that sent the same one. */
+  private void addCopies(Timeline timeline) {
+    Map<Sending, ClientCall> latestCalls = new HashMap<>();
+    for (RecordedEvent entry : timeline.entries()) {
+      if (entry.event() instanceof Event.Sent sent) {
+        Optional<ClientCall> call = timeline.rpcs().of(sent).flatMap(RecordedRpc::call);
+        call.ifPresent(it -> latestCalls.put(new Sending(sent.from(), sent.request().text()), it));
+      } else if (entry.event() instanceof Event.Redelivered(Event.Sent copy)) {
+        Optional.ofNullable(latestCalls.get(new Sending(copy.from(), copy.request().text())))
+            .ifPresent(it -> add(it, Attempt.COPY, timeline.rpcs().of(copy).orElseThrow(), entry));
+      }
     }
+  }
+
+  private void add(ClientCall call, int number, RecordedRpc rpc, RecordedEvent delivered) {
+    List<Request> requests = requestsIn(rpc.sent());
+    if (requests.size() != 1) {
+      return;
+    }
+    Attempt attempt = new Attempt(call, number, requests.getFirst(), delivered, Optional.of(rpc));
+    attempt.ended = rpc.answered().orElse(null);
+    attempt.result = rpc.replyPayload().flatMap(it -> resultIn(it, attempt.request)).orElse(null);
+    // A reply in a custom format counts as a result if the clerk returned after it.
+    boolean hasReturned = call.end().filter(it -> it.event() instanceof Event.Returned).isPresent();
+    attempt.hasResult =
+        attempt.result != null
+            || (hasReturned
+                && attempt.ended != null
+                && !rpc.isRejected()
+                && call.isLastReplied(rpc));
+    attempts.add(attempt);
   }
 
   private List<Request> requestsIn(Event.Sent sent) {
@@ -117,18 +110,6 @@ final class Attempts {
         });
   }
 
-  /** A reply in a custom format counts as a result if the clerk returned after it. */
-  private void readResult(Attempt attempt, boolean isLastReply) {
-    RecordedRpc rpc = attempt.rpc().orElseThrow();
-    attempt.result = rpc.replyPayload().flatMap(it -> resultIn(it, attempt.request)).orElse(null);
-    attempt.hasResult =
-        attempt.result != null
-            || (isLastReply
-                && !rpc.isRejected()
-                && attempt.ended != null
-                && calls.get(attempt.operation).returned().isPresent());
-  }
-
   private static Optional<Response> resultIn(MessageJson reply, Request request) {
     return RequestReader.readReply(MessageFields.of(reply), request)
         .filter(it ->
@@ -137,27 +118,12 @@ final class Attempts {
                 : !reply.isTruncated());
   }
 
-  private void addIfSubmit(int operation) {
-    ClientCall call = calls.get(operation);
-    if (call.called().request() instanceof RecordValue request) {
-      Attempt attempt =
-          new Attempt(
-              operation, 1, call.called().target().orElseThrow(), request, call.entry(), null);
-      call.returned()
-          .ifPresent(returned -> {
-            attempt.ended = returned.entry();
-            attempt.hasResult = returned.event().answer() == Event.Answer.DONE;
-            attempt.result = attempt.hasResult ? returned.event().response() : null;
-          });
-      attempts.add(attempt);
-    }
-  }
-
-  private void endAtCrash(Attempt attempt) {
-    TreeMap<Long, RecordedEvent> crashes = crashesByServer.get(attempt.server);
-    if (attempt.ended == null && crashes != null) {
-      var crash = crashes.higherEntry(attempt.delivered.number());
-      attempt.ended = crash == null ? null : crash.getValue();
-    }
+  private static void endAtCrash(Attempt attempt, List<RecordedEvent> crashes) {
+    attempt.ended =
+        crashes.stream()
+            .filter(it -> it.number() > attempt.delivered.number())
+            .filter(it -> it.event().equals(new Event.Crashed(attempt.server)))
+            .findFirst()
+            .orElse(null);
   }
 }

@@ -1,6 +1,7 @@
 package labkit.timeline.service;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,16 +11,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Assumption;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.KvOperation;
+import labkit.events.OneLine;
 import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.Response;
 import labkit.events.Response.Code;
-import labkit.timeline.Timeline.ClientCall;
+import labkit.timeline.ClientCall;
 import labkit.timeline.service.LoggedRequest.Effect;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ final class Diagnosis {
   private static final String SNAPSHOT_CONCLUSION =
       "Most likely, that snapshot lacks the write, or its state was not loaded, or was overwritten later.";
 
-  private final List<ClientCall> calls;
+  private static final int MAX_SENTENCE_LENGTH = 300;
   private final List<Restore> restores;
   private final ScriptedNames names;
   private final boolean areReadsLogged;
@@ -43,7 +44,7 @@ final class Diagnosis {
 
   private final Map<Request, List<LoggedRequest>> loggedByRequest = new HashMap<>();
 
-  private final Map<Integer, List<Attempt>> attemptsByOperation = new HashMap<>();
+  private final Map<ClientCall, List<Attempt>> attemptsByCall = new HashMap<>();
 
   /** By key, its successful Puts. The one at position v creates version v + 1. */
   private final Map<String, List<LoggedRequest>> writesByKey = new HashMap<>();
@@ -52,14 +53,12 @@ final class Diagnosis {
   private final Map<Integer, TreeMap<Long, Entry>> appliedByServer = new HashMap<>();
 
   Diagnosis(
-      List<ClientCall> calls,
       List<LoggedRequest> log,
       long knownUntil,
       List<Restore> restores,
       ScriptedNames names,
       EventLog events) {
     areReadsLogged = events.assumes(Assumption.LOGGED_READS);
-    this.calls = calls;
     this.knownUntil = knownUntil;
     this.restores = restores;
     this.names = names;
@@ -83,42 +82,47 @@ final class Diagnosis {
 
   /** At most one finding for each operation, in call order. */
   List<Finding> findings(List<Attempt> attempts) {
-    attemptsByOperation.putAll(
-        attempts.stream().collect(Collectors.groupingBy(Attempt::operation)));
-    Map<Integer, Finding> findings = new TreeMap<>();
-    Map<Integer, Attempt> lastWithResult = new HashMap<>();
+    attemptsByCall.putAll(attempts.stream().collect(Collectors.groupingBy(it -> it.call)));
+    return attemptsByCall.values().stream()
+        .flatMap(it -> checkCall(it).stream())
+        .map(Text::toFinding)
+        .sorted(Comparator.comparingInt(Finding::operation))
+        .toList();
+  }
+
+  /** Explains the last wrong reply to one call's attempts, or else the clerk's conclusion. */
+  private Optional<Text> checkCall(List<Attempt> attempts) {
     List<Attempt> answered = attempts.stream().filter(it -> it.hasResult && !it.isCopy()).toList();
-    answered.forEach(attempt -> lastWithResult.put(attempt.operation, attempt));
-    for (Attempt attempt : answered) {
-      resultOf(attempt, attempt.equals(lastWithResult.get(attempt.operation)))
-          .filter(_ -> attempt.endNumber() < knownUntil)
-          .flatMap(result -> checkReply(attempt, result))
-          .ifPresent(finding -> findings.put(attempt.operation, finding));
+    for (Attempt attempt : answered.reversed()) {
+      Optional<Text> text =
+          resultOf(attempt, attempt.equals(answered.getLast()))
+              .filter(_ -> attempt.endNumber() < knownUntil)
+              .flatMap(result -> checkReply(attempt, result));
+      if (text.isPresent()) {
+        attempt.isWrong = true;
+        return text;
+      }
     }
-    lastWithResult.forEach((operation, last) ->
-        checkRefusedPut(last).ifPresent(finding -> findings.putIfAbsent(operation, finding)));
-    return List.copyOf(findings.values());
+    return answered.isEmpty() ? Optional.empty() : checkRefusedPut(answered.getLast());
   }
 
   /** If the reply is unreadable, what the clerk made of it stands in, unless that is a refusal. */
-  private Optional<Response> resultOf(Attempt attempt, boolean isLast) {
-    ClientCall call = calls.get(attempt.operation);
-    boolean isPut = attempt.request.isPut();
-    return Optional.ofNullable(attempt.result)
-        .or(() ->
-            call.returned()
-                .map(returned -> returned.event())
-                .filter(_ -> isLast && call.called().request().equals(attempt.request))
-                .filter(it -> !isPut || it.answer() == Event.Answer.DONE)
-                .map(Event.Returned::response));
+  private static Optional<Response> resultOf(Attempt attempt, boolean isLast) {
+    ClientCall call = attempt.call;
+    if (attempt.result != null || !isLast || !call.called.request().equals(attempt.request)) {
+      return Optional.ofNullable(attempt.result);
+    }
+    return call.result()
+        .filter(it -> !attempt.request.isPut() || it.answer() == Event.Answer.DONE)
+        .map(Event.Returned::response);
   }
 
-  private Optional<Finding> checkReply(Attempt attempt, Response result) {
+  private Optional<Text> checkReply(Attempt attempt, Response result) {
     // A server may remember its reply, so the entry of an earlier attempt counts, too.
     Stream<LoggedRequest> acceptable =
         attempt.request.isPut()
             ? loggedByRequest.getOrDefault(attempt.request, List.of()).stream()
-            : attemptsByOperation.getOrDefault(attempt.operation, List.of()).stream()
+            : attemptsByCall.getOrDefault(attempt.call, List.of()).stream()
                 .flatMap(it -> it.candidates.stream());
     if (acceptable.anyMatch(
         it -> it.hasResult(result) && isSettledBefore(it, attempt.endNumber()))) {
@@ -133,7 +137,7 @@ final class Diagnosis {
     }
     // A server may turn down a Put, or serve a Get, without a log entry of its own.
     boolean needsEntry = attempt.request instanceof RecordValue || result.equals(Code.OK);
-    Optional<Finding> mixedUp = explainOverwritten(attempt, result);
+    Optional<Text> mixedUp = explainOverwritten(attempt, result);
     if (mixedUp.isPresent()) {
       return mixedUp;
     }
@@ -146,8 +150,7 @@ final class Diagnosis {
     return logged.entry().settled().filter(it -> it.number() < eventNumber).isPresent();
   }
 
-  private Finding explainWrongResult(
-      Attempt attempt, Response result, List<LoggedRequest> executed) {
+  private Text explainWrongResult(Attempt attempt, Response result, List<LoggedRequest> executed) {
     Text text = new Text(attempt);
     String expected =
         executed.stream()
@@ -166,7 +169,7 @@ final class Diagnosis {
     } else if (!explainSwappedResult(text, result)) {
       lastRestore(attempt, 0).ifPresent(restore -> text.addRestore("Before that", restore));
     }
-    return text.toFinding();
+    return text;
   }
 
   /** The first write that a server would have had to miss to give this result. */
@@ -187,7 +190,7 @@ final class Diagnosis {
     text.add(
         "That reply ignores every write from %s on, where %s created version %d.",
         text.index(write),
-        write.operation().map(it -> clientOf(it) + "'s Put").orElse("a Put"),
+        write.call().map(it -> it.client() + "'s Put").orElse("a Put"),
         write.effect().map(Effect::newVersion).orElseThrow());
     Attempt attempt = text.attempt;
     int index = write.entry().index();
@@ -244,7 +247,7 @@ final class Diagnosis {
     return other.isPresent();
   }
 
-  private Optional<Finding> explainOverwritten(Attempt attempt, Response result) {
+  private Optional<Text> explainOverwritten(Attempt attempt, Response result) {
     for (LoggedRequest own : attempt.candidates.reversed()) {
       Optional<Entry> replacement =
           own.entry().replacement().filter(_ -> isSettledBefore(own, attempt.endNumber()));
@@ -262,13 +265,13 @@ final class Diagnosis {
             others.stream().anyMatch(it -> it.hasResult(result))
                 ? "returned its result"
                 : "then replied");
-        return Optional.of(text.toFinding());
+        return Optional.of(text);
       }
     }
     return Optional.empty();
   }
 
-  private Finding explainUnexecuted(Attempt attempt, Response result) {
+  private Text explainUnexecuted(Attempt attempt, Response result) {
     Text text = new Text(attempt);
     text.add("%s, but it had not executed %s.", describeReply(attempt, result), subject(attempt));
     if (attempt.isMatched) {
@@ -276,51 +279,44 @@ final class Diagnosis {
       text.add("No server had applied its entry at %s yet.", text.index(own));
     }
     explainSwappedResult(text, result);
-    return text.toFinding();
+    return text;
   }
 
-  private Optional<Finding> explainStaleRead(Attempt attempt, Response result) {
-    long called = calls.get(attempt.operation).entry().number();
-    return firstMissedWrite(attempt.request, result)
-        .filter(write ->
-            write
-                .operation()
-                .flatMap(it -> calls.get(it).returned())
-                .filter(it -> it.entry().number() < called)
-                .filter(it -> it.event().answer() == Event.Answer.DONE)
-                .isPresent())
-        .map(write -> {
-          Text text = new Text(attempt);
-          String blame = areReadsLogged ? ", without putting the request in the log" : "";
-          text.add("%s%s.", describeReply(attempt, result), blame);
-          explainMissedWrite(text, write);
-          return text.toFinding();
-        });
+  private Optional<Text> explainStaleRead(Attempt attempt, Response result) {
+    Optional<LoggedRequest> write = firstMissedWrite(attempt.request, result);
+    Optional<RecordedEvent> confirmed =
+        write
+            .flatMap(LoggedRequest::call)
+            .filter(it -> it.hasAnswer(Event.Answer.DONE))
+            .flatMap(ClientCall::end);
+    if (confirmed.isEmpty() || confirmed.get().number() > attempt.call.start.number()) {
+      return Optional.empty();
+    }
+    Text text = new Text(attempt);
+    String blame = areReadsLogged ? ", without putting the request in the log" : "";
+    text.add("%s%s.", describeReply(attempt, result), blame);
+    explainMissedWrite(text, write.orElseThrow());
+    return Optional.of(text);
   }
 
   /** A clerk reports that a Put had no effect, although an earlier attempt was executed. */
-  private Optional<Finding> checkRefusedPut(Attempt last) {
-    Optional<Event.Returned> refusal =
-        calls
-            .get(last.operation)
-            .returned()
-            .map(returned -> returned.event())
-            .filter(it -> it.answer() == Event.Answer.REFUSED && last.request.isPut());
-    if (refusal.isEmpty()) {
+  private Optional<Text> checkRefusedPut(Attempt last) {
+    if (!last.request.isPut() || !last.call.hasAnswer(Event.Answer.REFUSED)) {
       return Optional.empty();
     }
     for (LoggedRequest logged : loggedByRequest.getOrDefault(last.request, List.of())) {
       Attempt first = logged.attempt;
       if (logged.hasResult(Code.OK)
-          && logged.operation().equals(Optional.of(last.operation))
+          && last.call.equals(logged.call)
           && (first == null || !(first.isCopy() || first.equals(last)))) {
-        return Optional.of(explainRefusedPut(last, logged, refusal.get().text()));
+        return Optional.of(
+            explainRefusedPut(last, logged, last.call.result().orElseThrow().text()));
       }
     }
     return Optional.empty();
   }
 
-  private Finding explainRefusedPut(Attempt last, LoggedRequest executed, String error) {
+  private Text explainRefusedPut(Attempt last, LoggedRequest executed, String error) {
     Text text = new Text(last);
     Attempt first = executed.attempt;
     text.add(
@@ -328,17 +324,17 @@ final class Diagnosis {
         error,
         first == null ? "an earlier attempt" : "attempt " + first.number,
         text.index(executed));
-    if (first != null && first.rpc().filter(it -> it.isRejected()).isPresent()) {
+    if (first != null && first.rpc.filter(it -> it.isRejected()).isPresent()) {
       text.add(
           "S%d answered that attempt with %s, but its entry was committed anyway.",
-          first.server, first.rpc().flatMap(it -> it.reply()).orElseThrow().describe());
-    } else if (first != null && first.rpc().flatMap(it -> it.arrived()).isEmpty()) {
+          first.server, first.rpc.flatMap(it -> it.reply()).orElseThrow().describe());
+    } else if (first != null && first.rpc.flatMap(it -> it.arrived()).isEmpty()) {
       text.add("The clerk got no reply to that attempt.");
     }
     text.add(
         "Attempt %d failed%s only because the Put itself had already changed the version.",
         last.number, last.isMatched ? " at " + text.index(last.candidates.getFirst()) : "");
-    return new Finding(last.operation, null, text.sentences, text.indexes, null);
+    return text;
   }
 
   private String describeReply(Attempt attempt, Response result) {
@@ -347,7 +343,7 @@ final class Diagnosis {
       return "submit(%s) on S%d returned %s".formatted(subject(attempt), attempt.server, shown);
     }
     return attempt.result == null
-        ? "%s got %s from S%d".formatted(clientOf(attempt.operation), shown, attempt.server)
+        ? "%s got %s from S%d".formatted(attempt.call.client(), shown, attempt.server)
         : "S%d replied %s".formatted(attempt.server, shown);
   }
 
@@ -359,10 +355,6 @@ final class Diagnosis {
 
   private String label(LoggedRequest logged) {
     return names.label(logged.request());
-  }
-
-  private String clientOf(int operation) {
-    return Caller.client(calls.get(operation).called().client()).toString();
   }
 
   /** The sentences about one attempt, and what they mention. */
@@ -377,7 +369,7 @@ final class Diagnosis {
     }
 
     void add(String format, Object... arguments) {
-      sentences.add(String.format(Locale.ROOT, format, arguments));
+      sentences.add(OneLine.of(String.format(Locale.ROOT, format, arguments), MAX_SENTENCE_LENGTH));
     }
 
     String index(LoggedRequest logged) {
@@ -399,7 +391,14 @@ final class Diagnosis {
     }
 
     Finding toFinding() {
-      return new Finding(attempt.operation, attempt, sentences, indexes, restore);
+      String reply =
+          switch (attempt.result) {
+            case Response.Found found -> "replied v" + found.version();
+            case Code code -> code.equals(Code.OK) ? "replied OK" : code.name();
+            case null, default -> "wrong reply";
+          };
+      int server = attempt.isWrong ? attempt.server : -1;
+      return new Finding(attempt.call.position, server, reply, sentences, indexes, restore);
     }
   }
 }

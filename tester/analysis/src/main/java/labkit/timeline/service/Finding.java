@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
  * Why an operation's result disagrees with the log.
  *
  * @param operation its position in call order
- * @param wrongAttempt the attempt whose reply is wrong; null if the replies are right but the clerk
- *     drew the wrong conclusion
+ * @param server the server that gave the wrong reply; -1 if the clerk drew the wrong conclusion
+ * @param reply that reply in a word or two
  * @param sentences what is wrong, and then why
  * @param indexes the log indexes that the sentences mention, most important first
  * @param restore the snapshot that the sentences mention, if any
  */
 public record Finding(
     int operation,
-    @Nullable Attempt wrongAttempt,
+    int server,
+    String reply,
     List<String> sentences,
     List<Integer> indexes,
     @Nullable Restore restore) {}

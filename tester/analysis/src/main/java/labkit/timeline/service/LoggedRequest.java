@@ -3,6 +3,7 @@ package labkit.timeline.service;
 import java.util.Optional;
 import labkit.events.Request;
 import labkit.events.Response;
+import labkit.timeline.ClientCall;
 import org.jspecify.annotations.Nullable;
 
 /** A request in a log entry. A service that batches its requests has several in one entry. */
@@ -26,7 +27,7 @@ public final class LoggedRequest {
 
   @Nullable Effect effect;
   @Nullable Attempt attempt;
-  @Nullable Integer operation;
+  @Nullable ClientCall call;
 
   LoggedRequest(Entry entry, Request request) {
     this.entry = entry;
@@ -46,9 +47,9 @@ public final class LoggedRequest {
     return Optional.ofNullable(effect);
   }
 
-  /** The position of the call that it came from; empty if several calls could be its source. */
-  public Optional<Integer> operation() {
-    return Optional.ofNullable(operation);
+  /** The call that it came from; empty if several calls could be its source. */
+  public Optional<ClientCall> call() {
+    return Optional.ofNullable(call);
   }
 
   boolean hasResult(Response result) {

@@ -25,10 +25,10 @@ import labkit.events.Request;
 import labkit.events.Response;
 import labkit.events.Response.Code;
 import labkit.events.ServerId;
+import labkit.timeline.ClientCall;
 import labkit.timeline.CommandReader;
 import labkit.timeline.MessageFields;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,21 +51,21 @@ public final class RequestReader {
     NONE
   }
 
-  /** The positions of the calls that made each request. */
-  private final Map<Request, List<Integer>> callsByRequest = new HashMap<>();
+  /** The calls that made each request. */
+  private final Map<Request, List<ClientCall>> callsByRequest = new HashMap<>();
 
   private final Set<String> keys = new HashSet<>();
   private final Map<String, Verb> verbsByName = new HashMap<>();
   private boolean hasSubmits;
 
   RequestReader(List<ClientCall> calls) {
-    for (int i = 0; i < calls.size(); i++) {
-      Request request = calls.get(i).called().request();
+    for (ClientCall call : calls) {
+      Request request = call.called.request();
       hasSubmits |= request instanceof RecordValue;
       if (request instanceof KvOperation) {
         keys.add(request.key());
       }
-      callsByRequest.computeIfAbsent(request, _ -> new ArrayList<>(1)).add(i);
+      callsByRequest.computeIfAbsent(request, _ -> new ArrayList<>(1)).add(call);
     }
   }
 
@@ -80,10 +80,9 @@ public final class RequestReader {
   public static Optional<String> noteIfUnreadable(Timeline timeline) {
     Predicate<Request> isWrite = it -> it.isPut() || it.equals(new RecordValue("Inc", Map.of()));
     boolean hasWritten =
-        timeline.operations().values().stream()
-            .filter(call -> isWrite.test(call.called().request()))
-            .flatMap(call -> call.returned().stream())
-            .anyMatch(it -> it.event().answer() == Event.Answer.DONE);
+        timeline.calls().stream()
+            .filter(call -> isWrite.test(call.called.request()))
+            .anyMatch(call -> call.hasAnswer(Event.Answer.DONE));
     List<Event.Applied> applied =
         timeline
             .events(Event.Applied.class)
@@ -154,9 +153,9 @@ public final class RequestReader {
     return callsByRequest.keySet().stream().anyMatch(Request::isPut);
   }
 
-  /** The position of the only call that made this request; empty if there are several. */
-  Optional<Integer> onlyCallOf(Request request) {
-    List<Integer> calls = callsByRequest.getOrDefault(request, List.of());
+  /** The only call that made this request; empty if there are several. */
+  Optional<ClientCall> onlyCallOf(Request request) {
+    List<ClientCall> calls = callsByRequest.getOrDefault(request, List.of());
     return calls.size() == 1 ? Optional.of(calls.getFirst()) : Optional.empty();
   }
 

@@ -7,12 +7,10 @@ import java.util.Map;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
-import labkit.timeline.ClientRequests;
 import labkit.timeline.LogSegment;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 
 /**
  * What became of a run's operations inside the service.
@@ -28,10 +26,10 @@ public record ServiceHistory(
     List<Finding> findings,
     ScriptedNames names) {
 
-  public static ServiceHistory of(Timeline timeline, ClientRequests requests) {
+  public static ServiceHistory of(Timeline timeline) {
     Builder builder = new Builder(timeline);
     timeline.entries().forEach(builder::update);
-    return builder.build(requests);
+    return builder.build();
   }
 
   private static final class Builder {
@@ -40,7 +38,6 @@ public record ServiceHistory(
 
     private final Timeline timeline;
     private final ServerStates servers;
-    private final List<ClientCall> calls;
     private final RequestReader reader;
     private final ScriptedNames names = new ScriptedNames();
     private final List<Restore> restores = new ArrayList<>();
@@ -56,28 +53,30 @@ public record ServiceHistory(
     Builder(Timeline timeline) {
       this.timeline = timeline;
       servers = new ServerStates(timeline);
-      calls = List.copyOf(timeline.operations().values());
-      reader = new RequestReader(calls);
+      reader = new RequestReader(timeline.calls());
     }
 
     void update(RecordedEvent entry) {
       servers.update(entry);
       names.update(entry.event());
+      RecordedRpc rpc = timeline.rpcs().of(entry.event()).orElse(null);
       switch (entry.event()) {
         case Event.GroupAdded(int group, int _) -> {
           isSharded |= group > 0;
           currentLogs.remove(group);
         }
-        case Event.Sent sent when sent.from().server().isPresent() ->
-            timeline.rpcs().get(sent.rpc()).ifPresent(rpc -> onSent(entry, rpc));
+        case Event.Sent sent when rpc != null && reader.hasRequests() ->
+            sent.from().server().ifPresent(sender -> logOf(sender).onSent(entry, rpc, sender));
         case Event.Applied applied -> {
           lastApplied.put(applied.server(), applied.index());
           if (reader.hasRequests()) {
             logOf(applied.server()).onApplied(entry, applied, () -> inferredTerm(applied));
           }
         }
-        case Event.Delivered(long rpc, int _) -> onDelivered(rpc);
-        case Event.Redelivered(Event.Sent copy) -> onDelivered(copy.rpc());
+        case Event.Delivered _, Event.Redelivered _
+            when rpc != null && rpc.request().isSnapshot() ->
+            senders.putIfAbsent(
+                new Snapshot(rpc.sent().to(), rpc.request().lastIndex), rpc.sent().from().number());
         case Event.Started(int server) -> senders.keySet().removeIf(it -> it.receiver == server);
         case Event.StateRestored(int server, int _, int snapshotBytes) when snapshotBytes > 0 ->
             addRestore(entry, server, servers.stateOf(server).snapshotIndex(), Restore.DISK);
@@ -87,24 +86,6 @@ public record ServiceHistory(
         }
         default -> {}
       }
-    }
-
-    private void onSent(RecordedEvent entry, RecordedRpc rpc) {
-      if (reader.hasRequests()) {
-        int sender = rpc.sent().from().number();
-        logOf(sender).onSent(entry, rpc, sender);
-      }
-    }
-
-    private void onDelivered(long number) {
-      timeline
-          .rpcs()
-          .get(number)
-          .filter(rpc -> rpc.request().isSnapshot())
-          .ifPresent(rpc ->
-              senders.putIfAbsent(
-                  new Snapshot(rpc.sent().to(), rpc.request().lastIndex),
-                  rpc.sent().from().number()));
     }
 
     private void addRestore(RecordedEvent entry, int server, int index, int sender) {
@@ -133,12 +114,12 @@ public record ServiceHistory(
           .orElse(Entry.UNKNOWN_TERM);
     }
 
-    ServiceHistory build(ClientRequests requests) {
+    ServiceHistory build() {
       List<LoggedRequest> log = logs.stream().flatMap(it -> it.requests().stream()).toList();
       if (log.isEmpty()) {
         return new ServiceHistory(log, 0, List.of(), restores, List.of(), names);
       }
-      List<Attempt> attempts = Attempts.of(timeline, calls, requests, reader);
+      List<Attempt> attempts = Attempts.of(timeline, reader);
       AttemptMatcher.match(attempts, log, reader);
       // A sharded store's results also depend on which shards a group owns, which is not modeled.
       if (isSharded || logs.size() > 1) {
@@ -149,7 +130,7 @@ public record ServiceHistory(
       List<Finding> findings =
           knownThrough == 0 && knownUntil != Long.MAX_VALUE
               ? List.of()
-              : new Diagnosis(calls, log, knownUntil, restores, names, timeline.recording().log())
+              : new Diagnosis(log, knownUntil, restores, names, timeline.recording().log())
                   .findings(attempts);
       return new ServiceHistory(log, knownThrough, attempts, restores, findings, names);
     }

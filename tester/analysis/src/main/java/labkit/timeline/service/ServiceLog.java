@@ -1,13 +1,13 @@
 package labkit.timeline.service;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
@@ -46,20 +46,10 @@ final class ServiceLog {
     if (message.isFromLeader() && message.term > 0) {
       leadersByTerm.putIfAbsent(message.term, new Leader(sender, event));
     }
-    if (!message.isAppend() || message.prevLogIndex < 0) {
-      return;
-    }
-    List<JsonObject> json = List.of(); // parsed only if an entry is new
-    for (int i = 0; i < message.entryCount(); i++) {
-      int index = message.prevLogIndex + 1 + i;
-      int term = message.termAt(index);
-      if (term > 0 && entriesAt(index).stream().noneMatch(it -> it.term == term)) {
-        json = json.isEmpty() ? LogCommands.entriesIn(rpc.sent().request()) : json;
-        if (i < json.size()) {
-          onEntrySent(event, index, term, json.get(i));
-        }
-      }
-    }
+    IntPredicate isNew =
+        at -> entriesAt(at).stream().noneMatch(it -> it.term == message.termAt(at));
+    LogCommands.newEntries(rpc, isNew)
+        .forEach((index, json) -> onEntrySent(event, index, message.termAt(index), json));
   }
 
   private void onEntrySent(RecordedEvent event, int index, int term, JsonElement json) {

@@ -15,6 +15,7 @@ import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
 import labkit.events.CodePosition;
 import labkit.events.Event;
+import labkit.events.Notice;
 import labkit.simulator.NotSimulatedException;
 import labkit.simulator.Simulation;
 import labrpc.NetworkClosedException;
@@ -49,8 +50,7 @@ public final class HiddenExceptions {
   private record Note(String firstText, int count) {
 
     String line() {
-      return "note: "
-          + firstText
+      return firstText
           + switch (count) {
             case 1 -> "";
             case 2 -> " (and one more time)";
@@ -99,7 +99,7 @@ public final class HiddenExceptions {
    * Returns a few notes about failed tasks, and about calls that the failure does not mention. If
    * the test passed ({@code failure} is null), notes only invalid and unsupported calls.
    */
-  synchronized List<String> notes(@Nullable Throwable failure) {
+  synchronized List<Notice> notes(@Nullable Throwable failure) {
     List<String> notes = new ArrayList<>();
     List<String> calls = new ArrayList<>(invalidRpcs);
     if (failure != null) {
@@ -114,8 +114,8 @@ public final class HiddenExceptions {
     calls.stream()
         .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
         .limit(MAX_NOTES)
-        .forEach(call -> notes.add("note: " + call));
-    return notes;
+        .forEach(notes::add);
+    return notes.stream().map(Notice::note).toList();
   }
 
   private static Throwable unwrapped(Throwable thrown) {

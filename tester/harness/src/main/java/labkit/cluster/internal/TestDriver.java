@@ -15,6 +15,7 @@ import labkit.cluster.environment.InFlightRpcs;
 import labkit.cluster.environment.StallWatch;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.Notice;
 import labkit.events.RecordedRun;
 import labkit.events.TestOutput;
 import labkit.simulator.SimulatedHost;
@@ -214,9 +215,9 @@ public final class TestDriver {
    * multi-seed runs count.
    */
   private void printSwallowedExceptions(@Nullable Throwable failure) {
-    for (String note : test.parts().hiddenExceptions().notes(failure)) {
+    for (Notice note : test.parts().hiddenExceptions().notes(failure)) {
       test.events().warn(note);
-      TestOutput.print(note);
+      TestOutput.print(note.line());
     }
   }
 

@@ -3,6 +3,7 @@ package labkit.runner.execution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
@@ -133,10 +134,11 @@ public final class FailureText {
    */
   private static String locationAndCaller(Throwable thrown) {
     String where = topLocation(thrown);
-    String file = StringUtils.substringBefore(where, ":") + ":";
+    String file =
+        preferredFrames(thrown).findFirst().map(StackTraceElement::getFileName).orElse(null);
     return preferredFrames(thrown)
+        .filter(frame -> !Objects.equals(frame.getFileName(), file))
         .map(UserCode::describeLocation)
-        .filter(place -> !place.startsWith(file))
         .findFirst()
         .map(caller -> where + ", called at " + caller)
         .orElse(where);

@@ -1,5 +1,6 @@
 package labkit.runner.execution;
 
+import labkit.events.Notice;
 import labkit.events.RecordedRun;
 import labkit.events.TestOutput;
 
@@ -9,8 +10,9 @@ final class RunNotes {
   private RunNotes() {}
 
   /** Prints the note, and adds it to the warnings that a multi-seed report summarizes. */
-  static void add(String note) {
+  static void add(String text) {
+    Notice note = Notice.note(text);
     RecordedRun.latest().ifPresent(run -> run.log().warn(note));
-    TestOutput.printNote(note);
+    TestOutput.printNote(note.line());
   }
 }

@@ -20,6 +20,7 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.environment.AttackPlan;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.Notice;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.RuleId;
@@ -149,11 +150,12 @@ record SimulatedReruns(
       }
     }
     before.restore();
-    String note =
-        "note: %s, but targeted fault injection did not turn this into a failure"
-            .formatted(violations.getFirst().headline());
+    Notice note =
+        Notice.note(
+            "%s, but targeted fault injection did not turn this into a failure"
+                .formatted(violations.getFirst().headline()));
     report.warn(note);
-    return note;
+    return note.line();
   }
 
   /**

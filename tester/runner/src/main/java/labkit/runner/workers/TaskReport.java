@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import labkit.events.EventLog;
+import labkit.events.Notice;
 import labkit.events.Screen;
 import labkit.events.TestOutput;
 import labkit.events.TraceLevel;
@@ -46,7 +47,7 @@ final class TaskReport {
   private final Task task;
   private final long startNanos = System.nanoTime();
   private final @Nullable CpuOverload overload; // null in simulation
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Notice> warnings = new ArrayList<>();
   private volatile int outputRows; // approximate, because printing must not take a lock
 
   private WorkDone work = WorkDone.NONE;
@@ -78,8 +79,8 @@ final class TaskReport {
     outputRows = Math.min(MAX_OUTPUT_ROWS, outputRows + Screen.rows(List.of(line)));
   }
 
-  void warn(String line) {
-    warnings.add(line);
+  void warn(Notice notice) {
+    warnings.add(notice);
   }
 
   void fail(Failure cause) {
@@ -131,11 +132,6 @@ final class TaskReport {
     }
     List<String> notes = TestOutput.explanation();
     lines.addAll(notes);
-    // The reason may already end with the most important note.
-    notes =
-        notes.stream()
-            .filter(it -> !cause.reason().endsWith(it.replaceFirst("^note: ", "; ")))
-            .toList();
     if (!replay.equals(replay())) {
       lines.add("original run: " + replay());
     }

@@ -3,6 +3,7 @@ package labkit.runner.workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import labkit.events.Notice;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public record TaskResult(
     @Nullable Failure failure,
     long nanos,
     @Nullable String hash,
-    List<String> warnings,
+    List<Notice> warnings,
     WorkDone work,
     Details details) {
 
@@ -130,6 +131,7 @@ public record TaskResult(
     return kind != null
         && work != null
         && details != null
+        && warnings.stream().allMatch(it -> it.level() != null && it.text() != null)
         && (isFailure() ? failure != null : failure == null);
   }
 

@@ -24,7 +24,7 @@ const serverName = (number) => 'S' + number;
 const groupOf = (number) => Math.floor(number / 100);
 
 /** The line at which the run on display failed; undefined if it got through the script. */
-const failedLine = () => Number(/\bscript:(\d+):/.exec(shown.problem[0] ?? '')?.[1]) || undefined;
+const failedLine = () => shown.data?.verdict.failedLine || undefined;
 
 /**
  * The script up to the cursor, and whether anything was cut off. Returns null, with a message, if
@@ -176,8 +176,8 @@ function clientActions({ number, name }) {
 /** A Put with the version that the key has at the cursor, as far as clients know. */
 function putLine(client) {
   const key = element('request-key').value;
-  const isDone = ({ key: its, answer, toMicros }) =>
-    its === key && answer === 'OK' && toMicros <= page.cursor.micros;
+  const isDone = ({ key: its, isPut, result, toMicros }) =>
+    its === key && isPut && result === 'DONE' && toMicros <= page.cursor.micros;
   const version = (shown.data?.operations ?? []).filter(isDone).length;
   return `put ${client} ${key} ${nextValue(element('script').value)} ${version}`;
 }
@@ -188,7 +188,7 @@ function messageActions(index, isReply) {
   const { kinds, parties, kind, from, to, sentMicros } = shown.data.messages;
   const party = ({ kind: what, number }) => (what === 'SERVER' ? 'S' : 'C') + number;
   const wordsOf = (i) =>
-    `${kinds[kind[i]].name.split(':')[0]} from ${party(parties[from[i]])} to ${party(parties[to[i]])}`;
+    `${kinds[kind[i]].method} from ${party(parties[from[i]])} to ${party(parties[to[i]])}`;
   if (parties[from[index]].number < 0) return []; // scripts cannot name the test's own requests
   const words = wordsOf(index);
   // A rule applies to the next matching request, and only a wait can be split to put it there.

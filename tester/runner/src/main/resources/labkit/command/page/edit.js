@@ -7,7 +7,6 @@ const COMMENT = /(^|\s)#.*/;
 export const WAIT = /^wait\s+(\d+(\.\d+)?)$/;
 
 const WAITING = /^(try )?(wait|await|expect(?! agreement))\b/;
-const SETTING = /^(servers|groups|maxraftstate|latency|skip if unreachable)\b/;
 const actionOf = (line) => line.replace(COMMENT, '').trim();
 
 /** The comment of a line, with the space before it; empty if there is none. */
@@ -58,7 +57,7 @@ export function scriptUntil(text, steps, { micros, event }, failedLine = Infinit
   const lines = linesOf(text);
   const ran = steps.filter(({ line }) => line > 0);
   const isDone = (step) => step.atMicros <= micros && step.event <= event && step.line < failedLine;
-  const firstAction = ran.find((step) => !SETTING.test(step.text))?.line ?? Infinity;
+  const firstAction = ran.find((step) => !step.isSetting)?.line ?? Infinity;
   const isAtTop = ({ line }) => line < firstAction;
   const next = ran.find((step) => !isDone(step) && !isAtTop(step));
   if (!next) return text;

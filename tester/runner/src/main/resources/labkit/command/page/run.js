@@ -6,7 +6,7 @@ import { commitTyping, keepHistory, travel } from './history.js';
 import { ask, showError } from './server.js';
 
 /** The run on display: its data, its script, why it failed, and the version of the solution. */
-export let shown = { data: null, text: '', problem: [], version: 0 };
+export let shown = { data: null, text: '', version: 0 };
 
 /** The number of the latest request for a run. Replies to earlier ones are ignored. */
 let latest = 0;
@@ -34,7 +34,7 @@ export async function run(place = 'end') {
   if (answer === null) return;
   const { version, problem, printed, data } = answer;
   if (data) showRun(data, place === 'same step' && text !== shown.text ? 'end' : place);
-  shown = data ? { data, text, problem, version } : { ...shown, version };
+  shown = data ? { data, text, version } : { ...shown, version };
   showError(data ? '' : problem.join('\n')); // otherwise the viewer shows the failure
   element('output').hidden = printed.length === 0;
   element('printed').textContent = printed.join('\n');

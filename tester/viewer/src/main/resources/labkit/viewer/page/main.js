@@ -2,7 +2,7 @@
 
 import { element } from './lib/dom.js';
 import { measureFlights } from './data/flights.js';
-import { canReach, groupsAt, indexNestedCalls, indexPauses } from './data/moment.js';
+import { canReach, groupsAt, indexNestedCalls } from './data/moment.js';
 import {
   hasLogs,
   hasProof,
@@ -83,7 +83,6 @@ function replaceRun(run) {
   fillHeader();
   indexSteps();
   rewindStepList();
-  indexPauses();
   indexNestedCalls();
   measureFlights();
   invalidateOverview();

@@ -1,6 +1,5 @@
 // The real values of the fields that FIELD= recorded; see FieldData.java.
 
-import { grouped } from '../lib/lists.js';
 import { hasHappened, lastPosition } from './moment.js';
 import { mainRun } from './run.js';
 
@@ -24,8 +23,8 @@ export function fieldsAt(server, moment) {
     return [{ ...field, title, value: values[position], previous: values[position - 1] }];
   });
   const lastChange = (object) => Math.max(...object.rows.map(({ value }) => value.event));
-  return [...grouped(rows, ({ type }) => type)].map(([type, ofType]) => {
-    const all = [...grouped(ofType, ({ title }) => title)]
+  return [...Map.groupBy(rows, ({ type }) => type)].map(([type, ofType]) => {
+    const all = [...Map.groupBy(ofType, ({ title }) => title)]
       .map(([title, own]) => ({ title, rows: own }))
       .sort((a, b) => lastChange(b) - lastChange(a));
     const objects = all.slice(0, MAX_OBJECTS_PER_CLASS);

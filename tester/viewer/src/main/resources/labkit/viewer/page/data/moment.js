@@ -63,24 +63,9 @@ function serverAt({ number, hasLog, states }, moment) {
   };
 }
 
-/** Only scripts pause servers, and a pause leaves no event of its own. */
 function isPausedAt(number, moment) {
-  const change = pauses.findLast(
-    (each) => hasHappened(each, moment) && (each.servers?.includes(number) ?? true),
-  );
-  return change?.isPause ?? false;
-}
-
-let pauses = [];
-
-export function indexPauses() {
-  pauses = mainRun.cluster.steps
-    .filter(({ text }) => /^(try )?(pause|resume|crash|restart|expect agreement)\b/.test(text))
-    .map((step) => ({
-      ...step,
-      isPause: /^(try )?pause/.test(step.text),
-      servers: step.text.match(/(?<=\bS)\d+/g)?.map(Number),
-    }));
+  const { steps } = mainRun.cluster;
+  return steps[lastPosition(steps, moment)]?.paused.includes(number) ?? false;
 }
 
 /** The groups that exist at a moment, each with its servers and the sides of its partition. */
@@ -130,22 +115,21 @@ export function commandAt(server, index, term) {
 /** An operation as it stands at a moment; null if it has not been called yet. */
 export function callAt(index, moment) {
   const operation = mainRun.operations[index];
-  const { calledEvents, returnedEvents } = mainRun.cluster;
-  const call = { atMicros: operation.fromMicros, event: calledEvents[index] };
-  const result = { atMicros: operation.toMicros ?? Infinity, event: returnedEvents[index] };
+  const call = { atMicros: operation.fromMicros, event: operation.fromEvent };
+  const result = { atMicros: operation.toMicros ?? Infinity, event: operation.toEvent };
   if (!hasHappened(call, moment)) return null;
   return { ...operation, index, isPending: !hasHappened(result, moment) };
 }
 
 /** Finds the calls on a key that are part of one without, as a lock's Gets and Puts are. */
 export function indexNestedCalls() {
-  const { operations, cluster } = mainRun;
+  const { operations } = mainRun;
   const outermost = new Map();
   operations.forEach((operation, i) => {
     const outer = outermost.get(operation.client);
-    const outerEnd = cluster.returnedEvents[outer];
+    const outerEnd = operations[outer]?.toEvent;
     if (operation.key === '') outermost.set(operation.client, i);
-    else if (outerEnd < 0 || outerEnd > cluster.calledEvents[i]) operation.outer = outer;
+    else if (outerEnd < 0 || outerEnd > operation.fromEvent) operation.outer = outer;
   });
 }
 

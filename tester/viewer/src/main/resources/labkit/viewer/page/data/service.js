@@ -1,6 +1,6 @@
 // Looks up what the kit has inferred about the replicated service; see ServiceData.java.
 
-import { firstAtLeast, grouped, placesOf } from '../lib/lists.js';
+import { firstAtLeast, placesOf } from '../lib/lists.js';
 import { groupOf, mainRun } from './run.js';
 
 /** @type {Map<string, ServiceEntry[]>} by group and index */
@@ -22,13 +22,13 @@ const UNSENT_MICROS = 1000;
 
 export function indexService() {
   const { entries, attempts, findings } = mainRun.service;
-  entriesByIndex = grouped(entries, ({ group, index }) => `${group}/${index}`);
-  writesByKey = grouped(
+  entriesByIndex = Map.groupBy(entries, ({ group, index }) => `${group}/${index}`);
+  writesByKey = Map.groupBy(
     entries.filter(({ newVersion }) => newVersion !== undefined),
     ({ key }) => key,
   );
-  attemptsByOperation = grouped(attempts, ({ operation }) => operation);
-  unsentByServer = grouped(
+  attemptsByOperation = Map.groupBy(attempts, ({ operation }) => operation);
+  unsentByServer = Map.groupBy(
     attempts
       .filter(({ isMatched }) => isMatched)
       .map((attempt) => ({ ...attempt, entry: entries[attempt.entries[0]] }))
@@ -127,10 +127,9 @@ export function attemptsOf(operation) {
     return { ...known, message, server, atMicros: messages.sentMicros[message] };
   });
   for (const other of logged) attempts.push({ ...other, atMicros: other.deliveredMicros });
-  const { what, fromMicros } = operations[operation];
-  const submittedTo = /^submit\(.*\) to S(\d+)$/.exec(what)?.[1];
-  if (submittedTo && attempts.length === 0) {
-    attempts.push({ message: -1, server: Number(submittedTo), atMicros: fromMicros });
+  const { submittedTo, fromMicros } = operations[operation];
+  if (submittedTo !== undefined && attempts.length === 0) {
+    attempts.push({ message: -1, server: submittedTo, atMicros: fromMicros });
   }
   let count = 0;
   return attempts

@@ -84,9 +84,3 @@ export function downloadSvg(text, name) {
 export function announce(text) {
   element('said').textContent = text;
 }
-
-export function withText(tag, text) {
-  const made = document.createElement(tag);
-  made.textContent = text;
-  return made;
-}

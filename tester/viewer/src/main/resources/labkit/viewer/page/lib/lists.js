@@ -26,16 +26,6 @@ export function begunAt(list, micros) {
   return one?.atMicros <= micros ? one : undefined;
 }
 
-export function grouped(list, keyOf) {
-  const groups = new Map();
-  for (const one of list) {
-    const key = keyOf(one);
-    if (groups.has(key)) groups.get(key).push(one);
-    else groups.set(key, [one]);
-  }
-  return groups;
-}
-
 export const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 
 /** The next or previous place in a ring; from -1, the first or the last one. */

@@ -30,6 +30,13 @@ export function setCursor(micros, event = Infinity, step = undefined) {
   redraw();
 }
 
+/** Goes to a moment that the user has asked for. */
+export function jumpTo(micros, event, step) {
+  stopPlaying();
+  setCursor(micros, event, step);
+  followCursor();
+}
+
 /** Pans the timeline if the cursor has left it. */
 export function followCursor() {
   if (view.scale === undefined) return;

@@ -125,14 +125,13 @@ export function isShardShown(number) {
   return shown.allShards || ofKey === undefined || number === ofKey;
 }
 
-export const isStepOfShown = (i) =>
-  pane.shardsOfSteps.has(i) && isShardShown(pane.shardsOfSteps.get(i));
+export const isStepOfShown = (i) => pane.shardMoves.has(i) && isShardShown(data.messages.shard[i]);
 
 /** Whether the failure is about this shard, or it is the only one that is shown. */
 export const isConcerned = (number, count) => count === 1 || concernedShards().has(number);
 
-/** A lab test's failure message is free text, so the shards in it can only be found by name. */
+/** The shards that an error is about, and those that no group has served for a long time at the end. */
 export function concernedShards() {
-  const named = [...data.verdict.sentence.matchAll(/\bshard (\d+)/g)].map(([, n]) => Number(n));
-  return new Set([...named, ...pane.errorMarks.flatMap((i) => data.marks[i].shard ?? [])]);
+  const stuck = data.shards.filter(({ phases }) => phases.at(-1)?.missing).map((it) => it.number);
+  return new Set([...stuck, ...pane.errorMarks.flatMap((i) => data.marks[i].shard ?? [])]);
 }

@@ -222,7 +222,7 @@ function operationFacts({ fromMicros, toMicros, key, result, client }) {
   ];
 }
 
-export function messageFacts(i) {
+function messageFacts(i) {
   const { kinds, kind, outcome } = data.messages;
   const { sentMicros, deliveredMicros, answeredMicros, arrivedMicros, lostMicros } = data.messages;
   const undelivered = lostMicros[i] < 0 ? 'not yet' : 'never';

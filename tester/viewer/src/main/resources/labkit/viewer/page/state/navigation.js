@@ -7,7 +7,7 @@ import { flightsAt, nextDepartureMicros, usualFlightMicros } from '../data/fligh
 import { lastPosition } from '../data/moment.js';
 import { isHistory, isScript, mainRun } from '../data/run.js';
 import { scenes, steps } from '../data/steps.js';
-import { cursor, followCursor, setCursor, statesInWords, stopPlaying } from './cursor.js';
+import { cursor, jumpTo, setCursor, statesInWords, stopPlaying } from './cursor.js';
 import { TYPES } from './items.js';
 import { data, pane } from './pane.js';
 import { selected } from './selection.js';
@@ -31,9 +31,7 @@ export const currentStep = (moment = cursor) =>
 
 export function goToStep(position) {
   const step = clamp(position, 0, steps.length - 1);
-  stopPlaying();
-  setCursor(steps[step].atMicros, steps[step].event, step);
-  followCursor();
+  jumpTo(steps[step].atMicros, steps[step].event, step);
   announce(`${stepCaption(step)}\n${statesInWords()}`);
 }
 
@@ -50,20 +48,16 @@ export function sceneBy(by) {
 export function goToProblem() {
   const { problem } = mainRun.cluster;
   if (!problem) return;
-  stopPlaying();
   if (mainRun.service.guilty >= 0 && !isHistory()) follow(mainRun.service.guilty);
-  setCursor(problem.atMicros, problem.event);
-  followCursor();
+  jumpTo(problem.atMicros, problem.event);
 }
 
 export function scrubTo(position) {
   const i = Math.floor(position);
   if (Math.abs(position - Math.round(position)) < 0.04) return goToStep(Math.round(position));
-  stopPlaying();
   const [from, to] = [steps[i].atMicros, steps[i + 1].atMicros];
-  if (from === to) setCursor(from, steps[i].event, i);
-  else setCursor(Math.round(from + (to - from) * (position - i)));
-  followCursor();
+  if (from === to) jumpTo(from, steps[i].event, i);
+  else jumpTo(Math.round(from + (to - from) * (position - i)));
 }
 
 const stepCaption = (i) => withoutEmpty([steps[i].scene?.caption ?? '', steps[i].text]).join(' ');
@@ -90,9 +84,7 @@ export function stepCursor(by, ofOne) {
       ? firstAtLeast(micros.length, (i) => micros[i], cursor.micros + 1)
       : firstAtLeast(micros.length, (i) => micros[i], cursor.micros) - 1;
   if (place < 0 || place >= micros.length) return;
-  stopPlaying();
-  setCursor(micros[place]);
-  followCursor();
+  jumpTo(micros[place]);
   announce(statesInWords());
 }
 

@@ -67,7 +67,7 @@ function newPane(run) {
   indexOperations();
   data.marks.forEach((mark, i) => (laneOf('server', mark.server) ?? lanes[0]).marks.push(i));
   indexMessages();
-  indexShardMoves();
+  pane.shardMoves = new Set(placesOf(run.messages.shard, (it) => it >= 0 && laneOf('shard', it)));
   // In order of time, for the keys n and p.
   pane.errors = inOrder([
     ...blamedOperations(run).map((i) => item('operation', i)),
@@ -95,8 +95,8 @@ function addLanes() {
       const phases = withEnds(groupPhases(servers));
       addLane('group', group, 'group ' + group, { lives: livesOf(group), phases });
     }
-    for (const { number, roles, commit, applied } of servers) {
-      const progress = withEnds(joined(commit, applied));
+    for (const { number, roles } of servers) {
+      const progress = withEnds(progressOf(number));
       addLane('server', number, 'S' + number, { phases: withEnds(roles), progress });
     }
   }
@@ -119,18 +119,17 @@ function clientNumbers() {
   return [...numbers].sort((a, b) => a - b);
 }
 
-/** Merges the steps of commit and applied into one list. */
-function joined(commit, applied) {
+/** The changes to a server's commit index and applied index. */
+function progressOf(server) {
+  const { hasLog, states } = data.cluster.servers.find(({ number }) => number === server);
   const text = (index) => (index < 0 ? '?' : index);
-  const all = [
-    ...commit.map(({ atMicros, index }) => ({ atMicros, commit: text(index) })),
-    ...applied.map(({ atMicros, index }) => ({ atMicros, applied: text(index) })),
-  ].sort((a, b) => a.atMicros - b.atMicros);
-  let last = { commit: 0, applied: 0 };
-  return all.map((step) => {
-    last = { ...last, ...step };
-    return last;
-  });
+  const changes = (now, i) =>
+    ['commit', 'applied'].some((it) => now[it] !== (states[i - 1]?.[it] ?? -1));
+  return (hasLog ? states.filter(changes) : []).map(({ atMicros, commit, applied }) => ({
+    atMicros,
+    commit: text(commit),
+    applied: text(applied),
+  }));
 }
 
 function indexOperations() {
@@ -162,13 +161,8 @@ function putInRows(lane) {
 
 /** For each place, the latest end up to there. These values grow, which allows binary search. */
 function latestEndsMicros(endsMicros) {
-  const latestMicros = new Float64Array(endsMicros.length);
   let mostMicros = -Infinity;
-  endsMicros.forEach((endMicros, i) => {
-    mostMicros = Math.max(mostMicros, endMicros);
-    latestMicros[i] = mostMicros;
-  });
-  return latestMicros;
+  return Float64Array.from(endsMicros, (micros) => (mostMicros = Math.max(mostMicros, micros)));
 }
 
 function indexMessages() {
@@ -219,12 +213,4 @@ function groupPhases(servers) {
     if (['leader', 'term', 'running'].some(isNews)) phases.push(phase);
   }
   return phases;
-}
-
-/** Maps the index of each request that moves a shard to that shard. */
-function indexShardMoves() {
-  pane.shardsOfSteps = new Map();
-  data.messages.shard.forEach((shard, i) => {
-    if (shard >= 0 && laneOf('shard', shard)) pane.shardsOfSteps.set(i, shard);
-  });
 }

@@ -50,6 +50,19 @@ export function* lastingInView(list) {
   for (let i = lastBegun(list, view.fromMicros); list[i]?.atMicros <= view.toMicros; i++) yield i;
 }
 
+/** The phases in view that are at least a pixel wide, as [place, x1, x2], within a span of time. */
+export function* phasesInView(phases, { fromMicros = -Infinity, toMicros = Infinity } = {}) {
+  let lastX = GUTTER;
+  for (const i of lastingInView(phases)) {
+    const x1 = Math.max(lastX, inPlot(xOf(Math.max(phases[i].atMicros, fromMicros))));
+    const x2 = inPlot(xOf(Math.min(phases[i].toMicros, toMicros)));
+    const left = x1 - lastX < 2 ? lastX : x1; // takes over the room of phases that were too short
+    if (x2 - left < 1) continue;
+    yield [i, left, x2];
+    lastX = x2;
+  }
+}
+
 export function show(fromMicros, toMicros) {
   const marginMicros = Math.max(500, data.endMicros * 0.02);
   const mostMicros = data.endMicros + 2 * marginMicros;

@@ -4,7 +4,7 @@ import { closestData, html } from '../lib/dom.js';
 import { at, oneLine } from '../lib/text.js';
 import { fieldsAt, hasFields } from '../data/fields.js';
 import { mainRun } from '../data/run.js';
-import { cursor, followCursor, setCursor, stopPlaying } from '../state/cursor.js';
+import { cursor, jumpTo } from '../state/cursor.js';
 
 /** Empty unless the run was recorded with FIELD=. */
 export function fieldParts(server) {
@@ -55,8 +55,6 @@ function fieldRow({ name, value, previous }) {
 export function goToClickedChange({ target }) {
   const { changeMicros, changeEvent } = closestData(target, '[data-change-event]');
   if (changeEvent === undefined) return false;
-  stopPlaying();
-  setCursor(Number(changeMicros), Number(changeEvent));
-  followCursor();
+  jumpTo(Number(changeMicros), Number(changeEvent));
   return true;
 }

@@ -29,9 +29,7 @@ export function fillHeader() {
   element('again').hidden = run.replay === '';
   element('notes').textContent = notes.map(oneLine).join('\n');
   element('lines').textContent = verdict.lines.join('\n');
-  element('found').textContent = verdict.found
-    .flatMap(({ sentence, details }) => [sentence, ...details.map((detail) => '    ' + detail)])
-    .join('\n');
+  element('found').textContent = verdict.found.join('\n');
   for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
   element('show-report').hidden = verdict.lines.length + verdict.found.length + notes.length === 0;
   element('lanes').setAttribute(
@@ -42,12 +40,9 @@ export function fillHeader() {
   fillScript(run.asScript);
 }
 
-/** A script's lines that only configure the cluster. */
-const SETTING = /^(format|servers|groups|maxraftstate|latency|skip if unreachable)\b/;
-
 const hasDoneNothing = () =>
   (isScript() || Boolean(playground.server)) &&
-  mainRun.cluster.steps.every(({ line, text }) => line === 0 || SETTING.test(text));
+  mainRun.cluster.steps.every(({ line, isSetting }) => line === 0 || isSetting);
 
 /** States the problem once. The symptom is added only if it says something else. */
 function fillVerdict() {
@@ -59,7 +54,7 @@ function fillVerdict() {
   const headline =
     problem?.headline ??
     finding?.sentences[0] ??
-    (isClean ? verdict.found[0]?.sentence : undefined) ??
+    (isClean ? verdict.found[0] : undefined) ??
     verdict.sentence;
   const isRepeated = problem?.isFailure || headline.includes(symptom) || symptom.includes(headline);
   element('verdict').hidden = isClean && verdict.found.length + notes.length === 0;
@@ -69,7 +64,7 @@ function fillVerdict() {
     ? `${problem.label} at ${at(problem.atMicros, 1000)}`
     : '';
   element('sentence').textContent = oneLine(headline);
-  element('evidence').textContent = (problem?.evidence ?? '').split('\n').map(oneLine).join('\n');
+  element('evidence').textContent = (problem?.evidence ?? []).map(oneLine).join('\n');
   // The story and the proof give the same evidence, with the log entries that it rests on.
   element('evidence').hidden = finding?.server >= 0 || (problem?.isFailure && isStoryOfProof());
   // A script's failure message numbers the operations that the finding calls by name.

@@ -3,13 +3,13 @@
 
 import { clamp, element, html } from '../lib/dom.js';
 import { following } from '../lib/lists.js';
-import { at, oneLine, pretty } from '../lib/text.js';
+import { at, oneLine } from '../lib/text.js';
 import { messageTitle } from '../data/flights.js';
 import { clientsAt, groupsAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { drawNow } from '../state/frames.js';
 import { cursor, onCursorMove, stopPlaying } from '../state/cursor.js';
-import { messageFacts } from '../state/items.js';
+import { TYPES } from '../state/items.js';
 import { playground, toggleServer } from '../state/mode.js';
 import { enter } from '../state/pane.js';
 import { panes } from '../state/panes.js';
@@ -96,15 +96,12 @@ function serverMenu(number) {
 }
 
 function messageMenu(index, isReply) {
-  const { request, reply, operation } = mainRun.messages;
+  const { operation } = mainRun.messages;
   enter(panes[0]);
   return {
     title: (isReply ? 'Reply to ' : '') + messageTitle(index),
-    facts: messageFacts(index).slice(1),
-    texts: [
-      ['Request', pretty(request[index])],
-      ['Reply', pretty(reply[index])],
-    ],
+    facts: TYPES.message.facts({ index }).slice(1),
+    texts: TYPES.message.texts({ index }),
     actions: [...(playground.message?.(index, isReply) ?? []), ...storyActions(operation[index])],
   };
 }

@@ -6,7 +6,7 @@ import { groupsAt, termColor } from '../data/moment.js';
 import { operationTitle } from '../data/names.js';
 import { hasLogs, mainRun } from '../data/run.js';
 import { hasService, isHeld, isUneventful, replacementsOf } from '../data/service.js';
-import { cursor, followCursor, setCursor, stopPlaying } from '../state/cursor.js';
+import { cursor, jumpTo } from '../state/cursor.js';
 import { outcomeSoFar } from '../state/progress.js';
 import {
   follow,
@@ -182,10 +182,7 @@ export function startStories() {
   element('stage').addEventListener('click', ({ target }) => {
     const { operation, micros } = closestData(target, '[data-operation], [data-micros]');
     if (operation !== undefined) openStory(Number(operation));
-    if (micros === undefined) return;
-    stopPlaying();
-    setCursor(Number(micros));
-    followCursor();
+    if (micros !== undefined) jumpTo(Number(micros));
   });
   element('close-story').onclick = () => follow(null);
 }

@@ -90,6 +90,9 @@ export function toggleMore({ currentTarget: button }) {
   redraw();
 }
 
+const exchange = (request, reply) =>
+  html('span', {}, html('bdi', {}, request), ' ', html('em', {}, '→ ', reply));
+
 export function drawCalls(calls) {
   const rows = calls.map((call) =>
     html(
@@ -106,13 +109,7 @@ export function drawCalls(calls) {
         'button',
         { 'data-operation': call.index },
         html('b', {}, call.isBlamed && '! ', clientName(call.client)),
-        html(
-          'span',
-          {},
-          html('bdi', {}, oneLine(call.what)),
-          ' ',
-          html('em', {}, '→ ', answerText(call)),
-        ),
+        exchange(oneLine(call.what), answerText(call)),
       ),
     ),
   );
@@ -195,13 +192,7 @@ function messageRow(copies, isBlamed) {
       },
       html('small', {}, (sentMicros[i] / 1e6).toFixed(3)),
       html('b', {}, isBlamed && '! ', `${placeName(parties[from[i]])}→${receivers.join(',')}`),
-      html(
-        'span',
-        {},
-        html('bdi', {}, beginning(what[i], 120)),
-        ' ',
-        html('em', {}, '→ ', beginning(outcomeSoFar(i), 80)),
-      ),
+      exchange(beginning(what[i], 120), beginning(outcomeSoFar(i), 80)),
     ),
   );
 }

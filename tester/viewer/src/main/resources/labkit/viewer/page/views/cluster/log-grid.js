@@ -242,7 +242,7 @@ function entryCell(server, cell, { isWrong, isWide, characters }) {
   if (isSingle) detail = oneLine(commandAt(server, first, terms[0]));
   if (isPartlyCommitted) detail = `≤${commit}✓`;
   let brief = first === last ? abbreviated(detail, characters) : detail;
-  if (requests[0]?.key && characters < 8) brief = detail.split(' ')[0];
+  if (requests[0]?.key && characters < 8) brief = requests[0].version ? 'Put' : 'Get';
   const isEarly = isWrong && isCommitted && isAtProblem() && mainRun.cluster.problem.isEarlyCommit;
   const isFollowed = requests.some(({ operation }) => operation === followed);
   const request = requests.find(({ operation }) => operation === followed) ?? requests[0];
@@ -288,16 +288,20 @@ function entryCell(server, cell, { isWrong, isWide, characters }) {
  *
  * @param {ServiceEntry} request
  */
-function outcomeText({ key, version, result, newVersion }, isCommitted, characters) {
-  const isNarrow = characters < (result?.startsWith('Err') ? 12 : 6);
+function outcomeText(
+  { key, version, result, readVersion: read, newVersion },
+  isCommitted,
+  characters,
+) {
+  const isError = key !== '' && result !== undefined && !read && !newVersion;
+  const isNarrow = characters < (isError ? 12 : 6);
   if (key === '')
     return isCommitted && newVersion !== undefined
       ? `${isNarrow ? '' : 'count '}${newVersion}`
       : '';
-  const read = /version (\d+)$/.exec(result ?? '')?.[1];
   const returned = isCommitted && result !== undefined ? `→ ${read ? 'v' + read : result}` : '';
   if (isNarrow && returned !== '' && !read) {
-    return `${version === undefined ? '' : 'v' + version}${result === 'OK' ? '✓' : '✗'}`;
+    return `${version === undefined ? '' : 'v' + version}${isError ? '✗' : '✓'}`;
   }
   return withoutEmpty([version === undefined ? '' : 'v' + version, returned]).join(' ');
 }

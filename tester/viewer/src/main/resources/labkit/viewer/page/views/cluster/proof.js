@@ -1,7 +1,7 @@
 // Why a history is not linearizable: the few operations in the checker's proof, as bars.
 
 import { classes, element, html, patch, shape } from '../../lib/dom.js';
-import { at, oneLine, withoutEmpty } from '../../lib/text.js';
+import { at, oneLine } from '../../lib/text.js';
 import { RESULTS, operationTitle } from '../../data/names.js';
 import { hasProof, mainRun } from '../../data/run.js';
 import { cursor } from '../../state/cursor.js';
@@ -21,8 +21,8 @@ export function isProofShown() {
 
 /** Only the order of calls and returns matters to the proof, so they are evenly spaced. */
 export function drawProof() {
-  const { focus, cluster, service, operations, servers } = mainRun;
-  const ends = (i) => [cluster.calledEvents[i], cluster.returnedEvents[i]];
+  const { focus, service, operations, servers } = mainRun;
+  const ends = (i) => [operations[i].fromEvent, operations[i].toEvent];
   const order = focus.operations
     .flatMap(ends)
     .filter((event) => event >= 0)
@@ -63,9 +63,7 @@ export function drawProof() {
     );
   });
   patch(element('proof-bars'), rows);
-  // The checker breaks a long sentence after a comma.
-  const sentences = withoutEmpty(service.proof.join('\n').replaceAll(',\n', ', ').split('\n'));
-  const [claim, ...reasons] = sentences.map((line) => html('p', {}, oneLine(line)));
+  const [claim, ...reasons] = service.proof.map((line) => html('p', {}, oneLine(line)));
   patch(element('proof-claim'), claim);
   patch(element('proof-steps'), reasons);
 }

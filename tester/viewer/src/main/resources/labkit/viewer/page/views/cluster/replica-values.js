@@ -9,7 +9,7 @@ import { cursor } from '../../state/cursor.js';
 import { shown } from '../../state/filters.js';
 import { redraw } from '../../state/frames.js';
 import { isAtProblem } from '../../state/progress.js';
-import { followed, followedAttempts, followedFinding } from '../../state/story.js';
+import { followed, followedFinding } from '../../state/story.js';
 
 /** The key that the user has picked; null until they pick one. */
 let pickedKey = null;
@@ -74,15 +74,6 @@ export function valueCell(server, key) {
     { class: classes('value', isWrong && 'wrong'), title: `${summary} ${detail}` },
     html('span', {}, summary),
     ' ',
-    html('small', {}, isWrong ? '✗ ' + wrongReplyText() : abbreviated(detail, 13)),
+    html('small', {}, isWrong ? '✗ ' + finding.reply : abbreviated(detail, 13)),
   );
-}
-
-function wrongReplyText() {
-  const { message } = followedAttempts.find(({ isWrong }) => isWrong) ?? {};
-  if (!(message >= 0)) return 'wrong reply';
-  const outcome = mainRun.messages.outcome[message];
-  const version = /version (\d+)\)?$/.exec(outcome)?.[1];
-  if (version) return 'replied v' + version;
-  return /\bErr\w+/.exec(outcome)?.[0] ?? (/\bOK\b/.test(outcome) ? 'replied OK' : 'wrong reply');
 }

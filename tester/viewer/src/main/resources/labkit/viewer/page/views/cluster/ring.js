@@ -35,45 +35,17 @@ export function drawRing(groups, clients) {
     ...arrows.map(({ head }) => ({ ...head, r: 10 })),
   ];
   ring.setAttribute('viewBox', `0 0 ${short(width)} ${short(height)}`);
-  patch(
-    ring,
-    shape(
-      'g',
-      {},
-      [...boxes].map(([number, box]) => groupBox(number, box, shards)),
-    ),
-    shape(
-      'g',
-      {},
-      groups.map((group) => sideShapes(group, places)),
-    ),
-    shape(
-      'g',
-      {},
-      groups.map((group) => links(group, places)),
-    ),
-    shape(
-      'g',
-      {},
-      placed.map((client) => clientLinks(client, places)),
-    ),
-    shape('g', {}, arrows.map(arrowShape)),
-    shape(
-      'g',
-      {},
-      servers.map((it) => serverShape(it, places.get(it.name), suspects)),
-    ),
-    shape(
-      'g',
-      {},
-      placed.map((client) => clientShape(client, places.get(client.name))),
-    ),
-    shape(
-      'g',
-      {},
-      flights.map((flight) => flightShape(flight, places, taken)),
-    ),
-  );
+  const layers = [
+    [...boxes].map(([number, box]) => groupBox(number, box, shards)),
+    groups.map((group) => sideShapes(group, places)),
+    groups.map((group) => links(group, places)),
+    placed.map((client) => clientLinks(client, places)),
+    arrows.map(arrowShape),
+    servers.map((it) => serverShape(it, places.get(it.name), suspects)),
+    placed.map((client) => clientShape(client, places.get(client.name))),
+    flights.map((flight) => flightShape(flight, places, taken)),
+  ].map((shapes) => shape('g', {}, shapes));
+  patch(ring, layers);
   drawNetworkStatus(groups, shards);
   drawRingLegend(flights, placed, arrows.length > 0 || suspects.length > 0);
 }

@@ -12,8 +12,9 @@ import { BOLD, line, pen, widthOf, writeLabel } from './paint.js';
 export function fillDifference(beside) {
   for (const id of ['beside', 'difference']) element(id).hidden = !beside;
   if (!beside) return;
+  const { here, there } = beside.difference;
   element('difference').textContent = oneLine(
-    `A nearly identical run ${beside.label}. First difference: in this run, ${beside.here}; in that run, ${beside.there}`,
+    `A nearly identical run ${beside.label}. First difference: in this run, ${here}; in that run, ${there}`,
   );
 }
 
@@ -21,13 +22,14 @@ export function fillDifference(beside) {
 export function drawDifference() {
   if (!isBeside) return;
   const { beside } = panes[0].data;
+  const { atMicros, here, there } = beside.difference;
   const isFailed = pane === panes[0];
-  const x = xOf(beside.atMicros);
+  const x = xOf(atMicros);
   if (isInPlot(x)) {
     pen.lineWidth = 2;
     line(colors.passed, x, AXIS, x, view.bottom);
     pen.lineWidth = 1;
-    const text = '≠ ' + (isFailed ? beside.here : beside.there);
+    const text = '≠ ' + (isFailed ? here : there);
     const width = Math.min(widthOf(text, BOLD) + 8, view.width - GUTTER - 4);
     const left = Math.max(GUTTER, Math.min(x, view.width - width));
     const y = lanes[0].y + lanes[0].height + 8;

@@ -143,7 +143,7 @@ export function showBeside(isWanted) {
   enter(panes[0]);
   if (!isBeside && selected && selectedIn !== pane) choose(null);
   if (isBeside) {
-    const { atMicros } = data.beside;
+    const { atMicros } = data.beside.difference;
     const halfMicros = Math.max(60_000, (view.toMicros - view.fromMicros) / 2);
     setCursor(atMicros);
     show(atMicros - halfMicros / 2, atMicros + halfMicros * 1.5);

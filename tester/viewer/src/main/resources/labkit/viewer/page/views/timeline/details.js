@@ -1,6 +1,6 @@
 // The panel with the details of the selected item.
 
-import { announce, element, html, patch, withText } from '../../lib/dom.js';
+import { announce, element, html, patch } from '../../lib/dom.js';
 import { operationTitle } from '../../data/names.js';
 import { redraw } from '../../state/frames.js';
 import { TYPES } from '../../state/items.js';
@@ -56,7 +56,7 @@ function fillDetails(one, hasStory) {
   const tagged = (pairs, nameTag, valueTag) =>
     pairs
       .filter(([, value]) => value !== '')
-      .flatMap(([name, value]) => [withText(nameTag, name), withText(valueTag, value)]);
+      .flatMap(([name, value]) => [html(nameTag, {}, name), html(valueTag, {}, value)]);
   element('facts').replaceChildren(...tagged(type.facts(one), 'dt', 'dd'));
   element('texts').replaceChildren(...tagged(type.texts(one), 'h3', 'pre'));
 }

@@ -5,7 +5,7 @@ import { groupText } from '../../data/names.js';
 import { isGroupOpen, showServer } from '../../state/filters.js';
 import { item } from '../../state/items.js';
 import { drawn, lanesOf, serversOf } from '../../state/pane.js';
-import { GUTTER, inPlot, lastingInView, xOf } from '../../state/viewport.js';
+import { GUTTER, phasesInView } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { fillBox, hatching, line, widthOf, write } from './paint.js';
 
@@ -13,15 +13,8 @@ export function drawGroup(lane) {
   const { phases, lives } = lane;
   const [y1, y2] = [lane.y + 2, lane.y + lane.height - 2];
   for (const life of lives) {
-    let lastX = GUTTER;
-    for (const i of lastingInView(phases)) {
-      const fromMicros = Math.max(phases[i].atMicros, life.fromMicros);
-      const toMicros = Math.min(phases[i].toMicros, life.toMicros ?? Infinity);
-      const [x1, x2] = [Math.max(lastX, inPlot(xOf(fromMicros))), inPlot(xOf(toMicros))];
-      if (x2 - x1 < 1) continue;
+    for (const [i, x1, x2] of phasesInView(phases, life))
       drawGroupPhase(lane, i, { x1, y1, x2, y2 });
-      lastX = x2;
-    }
   }
 }
 

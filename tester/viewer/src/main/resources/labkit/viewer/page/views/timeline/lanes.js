@@ -5,7 +5,15 @@ import { RESULTS, ROLES, inTerm, operationLine } from '../../data/names.js';
 import { isLaneShown, isOperationShown } from '../../state/filters.js';
 import { item } from '../../state/items.js';
 import { data, drawn, lanes, operationEndMicros, pane } from '../../state/pane.js';
-import { GUTTER, inPlot, isInPlot, lastingInView, view, xOf } from '../../state/viewport.js';
+import {
+  GUTTER,
+  inPlot,
+  isInPlot,
+  lastingInView,
+  phasesInView,
+  view,
+  xOf,
+} from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { drawLabel, isTaken, labelWidth, planLabel } from './labels.js';
 import { PROGRESS_NEEDS, operationBox, operationsInView, progressY, roleBar } from './layout.js';
@@ -188,14 +196,7 @@ function writeBeside(i, text, frame, width) {
 
 export function drawRoles(lane) {
   const bar = roleBar(lane);
-  let lastX = GUTTER;
-  for (const i of lastingInView(lane.phases)) {
-    const x2 = inPlot(xOf(lane.phases[i].toMicros));
-    if (x2 - lastX < 1) continue;
-    const x1 = Math.max(lastX, inPlot(xOf(lane.phases[i].atMicros)));
-    drawRole(lane, i, { ...bar, x1: x1 - lastX < 2 ? lastX : x1, x2 });
-    lastX = x2;
-  }
+  for (const [i, x1, x2] of phasesInView(lane.phases)) drawRole(lane, i, { ...bar, x1, x2 });
 }
 
 function drawRole(lane, i, { x1, y1, x2, y2 }) {

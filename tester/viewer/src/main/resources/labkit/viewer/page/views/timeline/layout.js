@@ -173,7 +173,7 @@ export const progressY = (lane) => roleBar(lane).y2 + (lane.height < PROGRESS_NE
 /** Whether a client moves a shown shard in the time in view. */
 function movesNow(lane) {
   const { from, lane: laneOfParty, sentMicros, endsMicros } = data.messages;
-  for (const i of pane.shardsOfSteps.keys()) {
+  for (const i of pane.shardMoves) {
     const isInView = endsMicros[i] >= view.fromMicros && sentMicros[i] <= view.toMicros;
     if (isInView && laneOfParty[from[i]] === lane && isStepOfShown(i)) return true;
   }

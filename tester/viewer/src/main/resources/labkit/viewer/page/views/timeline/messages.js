@@ -75,7 +75,7 @@ function chosen(inView) {
   const concerned = concernedShards();
   const isFirst = (shard) => concerned.has(shard) || shown.key !== '';
   const rank = (i) => {
-    if (isStepOfShown(i)) return isFirst(pane.shardsOfSteps.get(i)) ? 0 : 1;
+    if (isStepOfShown(i)) return isFirst(data.messages.shard[i]) ? 0 : 1;
     if (lane[from[i]].kind === 'client') return clients;
     return isRare[kind[i]] ? elections : 4;
   };
@@ -215,10 +215,7 @@ function textBox(text, { x1, y1, x2, y2 }) {
 
 /** Draws the messages that belong to the error in bold. */
 export function drawFocusedMessages(messages) {
-  for (const i of messages) {
-    drawBold(i, 'error', 2.5);
-    for (const way of legs(i)) drawn.segments.push({ index: i, ...way });
-  }
+  for (const i of messages) drawBold(i, 'error', 2.5);
   drawn.focusedMessages = messages.length;
 }
 
@@ -230,8 +227,6 @@ export function drawFollowedMessages() {
       : [];
   for (const attempt of attempts) {
     drawBold(attempt.message, 'accent', isUneventful(attempt) ? 0.7 : 2.5);
-    for (const way of legs(attempt.message))
-      drawn.segments.push({ index: attempt.message, ...way });
   }
   drawn.followedMessages = attempts.length;
 }
@@ -253,6 +248,7 @@ function drawBold(i, color, width) {
     if (way.end === 'cross') addCross(tip, way.x2, way.y2);
     pen.fill(tip);
     if (way.end === 'cross') pen.stroke(tip);
+    drawn.segments.push({ index: i, ...way });
   }
   pen.lineWidth = 1;
 }

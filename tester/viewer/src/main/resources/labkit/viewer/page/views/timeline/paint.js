@@ -1,5 +1,6 @@
 // The pen, and the drawing functions that all parts of the timeline use.
 
+import { firstAtLeast } from '../../lib/lists.js';
 import { oneLine, withoutHalf } from '../../lib/text.js';
 import { colors } from '../colors.js';
 
@@ -124,12 +125,7 @@ export function fit(text, width, font) {
   const most = Math.ceil(width / 3);
   const line = oneLine(text.slice(0, most));
   if (text.length <= most && widthOf(line, font) <= width) return line;
-  let low = 0;
-  let high = line.length;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (widthOf(line.slice(0, middle) + '…', font) <= width) low = middle;
-    else high = middle - 1;
-  }
-  return low === 0 ? '' : withoutHalf(line.slice(0, low)) + '…';
+  const overflows = (i) => Number(widthOf(line.slice(0, i + 1) + '…', font) > width);
+  const count = firstAtLeast(line.length, overflows, 1);
+  return count === 0 ? '' : withoutHalf(line.slice(0, count)) + '…';
 }

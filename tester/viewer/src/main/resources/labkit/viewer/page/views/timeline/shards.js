@@ -3,23 +3,15 @@
 import { phaseText } from '../../data/names.js';
 import { item } from '../../state/items.js';
 import { drawn } from '../../state/pane.js';
-import { GUTTER, inPlot, lastingInView, placesInView, xOf } from '../../state/viewport.js';
+import { inPlot, phasesInView, placesInView, xOf } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { SHARD_LANE_WITH_STEPS } from './layout.js';
 import { BOLD, fillBox, firstFitting, hatching, line, widthOf, write, writeOver } from './paint.js';
 
 export function drawShard(lane) {
-  const { phases } = lane;
   const hasSteps = lane.height >= SHARD_LANE_WITH_STEPS;
   const [y1, y2] = [lane.y + 1, lane.y + (hasSteps ? 17 : lane.height - 1)];
-  let lastX = GUTTER;
-  for (const i of lastingInView(phases)) {
-    const x1 = Math.max(lastX, inPlot(xOf(phases[i].atMicros)));
-    const x2 = inPlot(xOf(phases[i].toMicros));
-    if (x2 - lastX < 1) continue;
-    drawPhase(lane, i, { x1, y1, x2, y2 });
-    lastX = x2;
-  }
+  for (const [i, x1, x2] of phasesInView(lane.phases)) drawPhase(lane, i, { x1, y1, x2, y2 });
   if (hasSteps) drawMoveSteps(lane, y2 + 7);
 }
 

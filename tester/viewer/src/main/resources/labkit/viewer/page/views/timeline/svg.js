@@ -1,6 +1,6 @@
 // Exports the current view as SVG: the same drawing code with a context that writes SVG.
 
-import { downloadSvg, short } from '../../lib/dom.js';
+import { downloadSvg, shape, short } from '../../lib/dom.js';
 import { oneLine } from '../../lib/text.js';
 import { mainRun } from '../../data/run.js';
 import { redraw } from '../../state/frames.js';
@@ -8,7 +8,7 @@ import { data, enter } from '../../state/pane.js';
 import { panes } from '../../state/panes.js';
 import { view } from '../../state/viewport.js';
 import { colors } from '../colors.js';
-import { FONT, pen, usePen } from './paint.js';
+import { BOLD, FONT, pen, usePen } from './paint.js';
 import { drawTimeline } from './timeline.js';
 
 class SvgPath {
@@ -24,9 +24,6 @@ class SvgPath {
   }
 }
 
-/** Escapes texts of a run, which may contain anything. */
-const escaped = (text) => oneLine(text).replace(/[&<>"']/g, (odd) => `&#${odd.charCodeAt(0)};`);
-
 /** Implements the part of a canvas's context that the page uses. It is its own current path. */
 class SvgPen extends SvgPath {
   fillStyle = '#000';
@@ -35,7 +32,7 @@ class SvgPen extends SvgPath {
   globalAlpha = 1;
   font = FONT;
   dash = [];
-  parts = [];
+  panes = [];
   patterns = new Map();
 
   constructor(ruler) {
@@ -49,17 +46,17 @@ class SvgPen extends SvgPath {
 
   hatching(name, gap) {
     const id = `hatching-${name}-${gap}`;
-    this.patterns.set(id, { color: colors[name], gap });
+    const tile = { id, width: gap, height: gap, patternUnits: 'userSpaceOnUse' };
+    const stripe = shape('path', { d: `M0 ${gap}L${gap} 0`, stroke: colors[name] });
+    this.patterns.set(id, shape('pattern', tile, stripe));
     return `url(#${id})`;
   }
 
   openPane(top, width, height) {
-    this.parts.push(`<svg x="0" y="${top}" width="${width}" height="${height}">`);
+    this.panes.push(shape('svg', { y: top, width, height }));
   }
 
-  closePane() {
-    this.parts.push('</svg>');
-  }
+  closePane() {}
 
   setLineDash(dash) {
     this.dash = dash;
@@ -74,68 +71,57 @@ class SvgPen extends SvgPath {
     this.d = '';
   }
 
-  get alpha() {
-    return this.globalAlpha === 1 ? '' : ` opacity="${this.globalAlpha}"`;
+  add(tag, attributes, text) {
+    const opacity = this.globalAlpha !== 1 && this.globalAlpha;
+    this.panes.at(-1).append(shape(tag, { fill: this.fillStyle, opacity, ...attributes }, text));
   }
 
-  get strokes() {
-    const dash = this.dash.length > 0 ? ` stroke-dasharray="${this.dash.join(' ')}"` : '';
-    return `stroke="${this.strokeStyle}" stroke-width="${this.lineWidth}"${dash}${this.alpha}`;
+  get outline() {
+    const dash = { 'stroke-dasharray': this.dash.length > 0 && this.dash.join(' ') };
+    return { fill: 'none', stroke: this.strokeStyle, 'stroke-width': this.lineWidth, ...dash };
+  }
+
+  fill({ d }, paint) {
+    if (d !== '') this.add('path', { d, ...paint });
   }
 
   stroke(path = this) {
-    if (path.d !== '') this.parts.push(`<path d="${path.d}" fill="none" ${this.strokes}/>`);
+    this.fill(path, this.outline);
   }
 
-  fill(path) {
-    if (path.d === '') return;
-    this.parts.push(`<path d="${path.d}" fill="${this.fillStyle}"${this.alpha}/>`);
-  }
-
-  fillRect(x, y, width, height) {
-    this.rectangle(x, y, width, height, `fill="${this.fillStyle}"${this.alpha}`);
+  fillRect(x, y, width, height, paint) {
+    if (width > 0 && height > 0) this.add('rect', { x, y, width, height, ...paint });
   }
 
   strokeRect(x, y, width, height) {
-    this.rectangle(x, y, width, height, `fill="none" ${this.strokes}`);
+    this.fillRect(x, y, width, height, this.outline);
   }
 
-  rectangle(x, y, width, height, paint) {
-    if (!(width > 0 && height > 0)) return;
-    const [left, top, wide, high] = [x, y, width, height].map(short);
-    this.parts.push(`<rect x="${left}" y="${top}" width="${wide}" height="${high}" ${paint}/>`);
-  }
-
-  fillText(text, x, y) {
-    this.text(text, x, y, `fill="${this.fillStyle}"${this.alpha}`);
+  fillText(text, x, y, paint) {
+    this.add(
+      'text',
+      { x, y, 'font-weight': this.font === BOLD && 'bold', ...paint },
+      oneLine(text),
+    );
   }
 
   strokeText(text, x, y) {
-    this.text(text, x, y, `fill="none" ${this.strokes} stroke-linejoin="round"`);
-  }
-
-  text(text, x, y, paint) {
-    const weight = this.font.startsWith('bold') ? ' font-weight="bold"' : '';
-    this.parts.push(
-      `<text x="${short(x)}" y="${short(y)}"${weight} ${paint}>${escaped(text)}</text>`,
-    );
+    this.fillText(text, x, y, { ...this.outline, 'stroke-linejoin': 'round' });
   }
 
   /** The complete SVG document. */
   document(width, height) {
-    const patterns = [...this.patterns].map(
-      ([id, { color, gap }]) =>
-        `<pattern id="${id}" width="${gap}" height="${gap}" patternUnits="userSpaceOnUse">` +
-        `<path d="M0 ${gap}L${gap} 0" stroke="${color}"/></pattern>`,
-    );
-    return [
-      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"`,
-      ` font-family="system-ui, sans-serif" font-size="11" dominant-baseline="central" xml:space="preserve">`,
-      `<title>${escaped(`${data.run.test}, seed ${data.run.seed}: ${data.verdict.sentence}`)}</title>`,
-      `<defs>${patterns.join('')}</defs>`,
-      ...this.parts,
-      '</svg>',
-    ].join('\n');
+    const title = oneLine(`${data.run.test}, seed ${data.run.seed}: ${data.verdict.sentence}`);
+    const font = { 'font-family': 'system-ui, sans-serif', 'font-size': 11 };
+    const root = {
+      width,
+      height,
+      ...font,
+      'dominant-baseline': 'central',
+      'xml:space': 'preserve',
+    };
+    const head = [shape('title', {}, title), shape('defs', {}, [...this.patterns.values()])];
+    return new XMLSerializer().serializeToString(shape('svg', root, head, this.panes));
   }
 }
 

@@ -1,6 +1,6 @@
 // The timeline's tools: filters, search and zoom.
 
-import { element, withText } from '../../lib/dom.js';
+import { element, html } from '../../lib/dom.js';
 import { beginning, withoutEmpty } from '../../lib/text.js';
 import { MARKS, RESULTS } from '../../data/names.js';
 import { groupOf } from '../../data/run.js';
@@ -81,23 +81,18 @@ function fillClients() {
 
 /** Adds a check box with a name and an optional symbol to the element with this id. */
 function chip(id, name, isOn, change, picture) {
-  const label = document.createElement('label');
-  label.className = 'chip';
-  const box = document.createElement('input');
-  box.type = 'checkbox';
-  box.checked = isOn;
+  const box = html('input', { type: 'checkbox', checked: isOn && '' });
   box.onchange = () => {
     change(box.checked);
     redraw();
   };
-  label.append(box, ...(picture ? [picture] : []), beginning(name, 40));
-  element(id).append(label);
-  return label;
+  return element(id).appendChild(
+    html('label', { class: 'chip' }, box, picture, beginning(name, 40)),
+  );
 }
 
 function symbol(classes, color, sign = '') {
-  const made = withText('i', sign);
-  made.className = classes;
+  const made = html('i', { class: classes }, sign);
   made.style.color = `var(--${color})`;
   return made;
 }
@@ -105,12 +100,9 @@ function symbol(classes, color, sign = '') {
 // Fills the legend of the operations' colors.
 function fillResults() {
   for (const name of Object.values(RESULTS)) {
-    const label = document.createElement('span');
-    label.className = 'chip';
     const picture = symbol('box ' + name, 'ink');
     picture.style.backgroundColor = `var(--${name})`;
-    label.append(picture, name);
-    element('results').append(label);
+    element('results').append(html('span', { class: 'chip' }, picture, name));
   }
   element('results').hidden = data.operations.length === 0;
 }
