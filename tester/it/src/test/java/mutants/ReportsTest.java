@@ -54,6 +54,19 @@ class ReportsTest {
   }
 
   @Test
+  @Tag("soak")
+  void blamesRaftRatherThanSubmitForAnEntryThatItDeliversAgain() throws IOException {
+    Patch bug =
+        new Patch(
+            "raft/Raft.java",
+            "log.compact(index, log.termAt(index))",
+            "log.compact(index - 1, log.termAt(index - 1))");
+    List<String> log = probedLog(mutant(BaseSolution.REFERENCE, bug, "rsm1", "TestSnapshot4C"));
+
+    assertThat(causeIn(log)).isEqualTo(ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY);
+  }
+
+  @Test
   void blamesASubmitThatDisownsAnExecutedOperation() throws IOException {
     Patch bug =
         new Patch("rsm/Rsm.java", "waiter.id == op.id()", "waiter.id == op.id() && index != 3");
@@ -95,6 +108,25 @@ class ReportsTest {
   void savedScriptNamesTheLabOfAnIncludedTest() throws IOException {
     assertThat(probedLog(Catalog.mutant("given-up-means-done")))
         .anyMatch(it -> it.matches("# +script: .* rsm1"));
+  }
+
+  @ParameterizedTest
+  @Tag("soak")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          learners-commit | members: voters S0 S1 S2; learners S3 S4;
+          rpc-under-lock | waits for a lock that
+          two-votes | vote granted t8 -> S3
+          ids-from-zero | return op0
+          type-registered-too-late | Journal.recover(
+          """)
+  void showsTheEvidenceOnOneScreen(String title, String evidence) {
+    PatchedSolution mutant = Catalog.mutant(title);
+    List<String> report = report(mutant.compile(), mutant.detector());
+    assertThat(report).anyMatch(it -> it.contains(evidence));
+    assertThat(Screen.rows(report)).isLessThanOrEqualTo(Screen.ROWS);
   }
 
   @Test

@@ -258,7 +258,7 @@ final class RequestSuspicions {
       if (now.count >= REFUSALS_TO_REPORT && now.followers.size() + 1 >= facts.majority()) {
         reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callerDescription)
             .because(
-                "this happened %1$d times in term %3$d, starting at %2$.3f s; in %4$d of these cases, it applied an entry while the request was waiting",
+                "this happened at least %1$d times in term %3$d, starting at %2$.3f s; in %4$d of these cases, it applied an entry while the request was waiting",
                 now.count, now.sinceNanos / 1e9, request.term, now.afterApplyCount)
             .since(now.sinceNanos)
             .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership().term == request.term);

@@ -1,10 +1,13 @@
 package labkit.report;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.ContractEvent;
+import labkit.events.ContractEvent.StartReturned;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -13,6 +16,8 @@ import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RpcCounts;
+import labkit.timeline.ServerState;
+import labkit.timeline.ServerStates;
 import labkit.timeline.ServerTable;
 import labkit.timeline.Timeline;
 import labkit.timeline.UnrecognizedMessages;
@@ -42,7 +47,7 @@ public final class FailureSummary {
                 ServerTable.of(timeline),
                 rpcCounts(),
                 history(MAX_HISTORY_LINES),
-                lastEvents(MAX_EVENTS + 1))
+                section("last events", LastEvents.of(timeline, MAX_EVENTS)))
             .flatMap(List::stream)
             .toList());
   }
@@ -54,6 +59,7 @@ public final class FailureSummary {
     int room = rows - Screen.rows(indented(lines));
     lines.addAll(
         switch (cause) {
+          case Cause _ when !rpcCounts().isEmpty() -> List.of();
           case Cause.Violated it when it.violation().kind().isAboveRaft() -> {
             List<String> calls = contractCalls(it, room);
             boolean hasProof = timeline.linearizabilityViolation().isPresent();
@@ -76,7 +82,8 @@ public final class FailureSummary {
         cause instanceof Cause.Unknown
             && !timeline.calls().isEmpty()
             && ServerTable.isSettled(timeline);
-    if (isRaftFine || Screen.rows(indented(lines)) > rows) {
+    // The table shows the end of the run, which may be long after a violation.
+    if (isRaftFine || certainViolation().isPresent() || Screen.rows(indented(lines)) > rows) {
       lines.clear();
     }
     lines.addAll(lastEvents(rows - Screen.rows(indented(lines))));
@@ -88,11 +95,55 @@ public final class FailureSummary {
     List<String> lines = new ArrayList<>();
     if (cause instanceof Cause.Violated violated) {
       violated.event().map(RecordedEvent::position).ifPresent(it -> lines.add("where: " + it));
+      inferredIndexNote(violated.violation()).ifPresent(lines::add);
+    } else if (cause instanceof Cause.Unknown
+        && timeline.calls().stream().anyMatch(it -> it.called.target().isPresent())) {
+      abandonedSubmitNote().ifPresent(lines::add); // unlike a clerk's, the test's retries add up
     }
     Memberships.describe(timeline).ifPresent(lines::add);
     UnrecognizedMessages.note(timeline).ifPresent(it -> lines.add("note: " + it));
     RequestReader.noteIfUnreadable(timeline).ifPresent(it -> lines.add("note: " + it));
     return lines;
+  }
+
+  private Optional<String> inferredIndexNote(Violation violation) {
+    String note = "note: the snapshot index %d is inferred; Raft may have been given another one";
+    return violation.servers().stream()
+        .filter(timeline.servers()::contains)
+        .map(ServerStates.at(timeline, violation.nanos())::stateOf)
+        .filter(it -> !it.isSnapshotObserved())
+        .map(ServerState::snapshotIndex)
+        .filter(it -> it > 0 && violation.subjects().indexes().contains(it))
+        .findFirst()
+        .map(note::formatted);
+  }
+
+  /** The last submit() that gave up although its server went on leading. That can be legitimate. */
+  private Optional<String> abandonedSubmitNote() {
+    Map<List<Integer>, StartReturned> starts = new HashMap<>(); // by server and call
+    record Refusal(int lastCall, String note) {}
+    Map<Integer, Refusal> refusalsByTerm = new HashMap<>();
+    Map<Integer, Integer> lastCalls = new HashMap<>(); // by server
+    String last = null;
+    for (RecordedEvent entry : timeline.untilFailure()) {
+      if (entry.event() instanceof ContractEvent.SubmitCalled it) {
+        lastCalls.put(it.server(), it.call());
+      } else if (entry.event() instanceof StartReturned it) {
+        starts.put(List.of(it.server(), it.call()), it);
+        // Only the start() of a later call proves that the server had not stepped down.
+        Refusal refusal = it.index() > 0 ? refusalsByTerm.get(it.term()) : null;
+        last = refusal != null && refusal.lastCall < it.call() ? refusal.note : last;
+      } else if (entry.event() instanceof ContractEvent.SubmitRefused it
+          && starts.get(List.of(it.server(), it.call())) instanceof StartReturned start
+          && start.index() > 0) {
+        String note =
+            "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d"
+                .formatted(
+                    LogLine.seconds(entry.nanos()), it.server(), start.index(), start.term());
+        refusalsByTerm.put(start.term(), new Refusal(lastCalls.getOrDefault(it.server(), 0), note));
+      }
+    }
+    return Optional.ofNullable(last);
   }
 
   private List<String> history(int rows) {
@@ -132,9 +183,17 @@ public final class FailureSummary {
   }
 
   private List<String> lastEvents(int rows) {
-    return rows < MIN_SECTION_LINES
-        ? List.of()
-        : section("last events", LastEvents.of(timeline, Math.min(rows - 1, MAX_EVENTS)));
+    if (rows < MIN_SECTION_LINES) {
+      return List.of();
+    }
+    int count = Math.min(rows - 1, MAX_EVENTS);
+    return certainViolation()
+        .map(it -> section("last events up to the violation", LastEvents.upTo(it, timeline, count)))
+        .orElseGet(() -> section("last events", LastEvents.of(timeline, count)));
+  }
+
+  private Optional<Violation> certainViolation() {
+    return ResultText.certainViolation(timeline);
   }
 
   private List<String> rpcCounts() {

@@ -32,12 +32,16 @@ final class LastEvents {
 
   private static final int COLUMNS = 100;
 
+  /** A check on a result follows it within this time. */
+  private static final long JUST_NOW_NANOS = 1_000_000;
+
   /** If the operations involve more shards than this, no migrations are shown. */
   private static final int MAX_SHARDS = 2;
 
   /** A series of more than {@code maxLines} lines of the same kind is collapsed. */
   private enum Kind {
     ELECTION(3),
+    VOTE(3),
     LIFECYCLE(3),
     PARTITION(3),
     NETWORK(3),
@@ -66,7 +70,7 @@ final class LastEvents {
   private final Timeline timeline;
   private final TextLog log;
 
-  /** The non-linearizable operations, or else the pending ones, or else the last to return. */
+  /** The non-linearizable operations, or else the pending ones and perhaps the last to return. */
   private final Set<Integer> operations = new HashSet<>();
 
   /** The shards whose migrations are shown: the violation's shard, or the operations' shards. */
@@ -77,38 +81,63 @@ final class LastEvents {
 
   private final Optional<RepeatedRejections.Streak> rejections;
 
-  private LastEvents(Timeline timeline) {
+  private LastEvents(Timeline timeline, long endNanos) {
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
     rejections = new RepeatedRejections(timeline).longest();
     log = new TextLog(timeline, new EventFormatter(timeline));
-    chooseOperations();
+    chooseOperations(endNanos);
     chooseShards();
   }
 
   /** Returns at most {@code maxLines} lines from the events up to and including the failure. */
   static List<String> of(Timeline timeline, int maxLines) {
-    LastEvents events = new LastEvents(timeline);
+    long endNanos = timeline.failure().map(RecordedEvent::nanos).orElse(timeline.endNanos());
+    LastEvents events = new LastEvents(timeline, endNanos);
     List<Line> lines =
         timeline.untilFailure().stream().flatMap(it -> events.advanceTo(it).stream()).toList();
     return newest(collapseSeries(lines), maxLines);
   }
 
-  private void chooseOperations() {
-    timeline.linearizabilityViolation().ifPresent(it -> operations.addAll(it.operations()));
-    long end = timeline.failure().map(RecordedEvent::nanos).orElse(timeline.endNanos());
-    if (operations.isEmpty()) {
-      timeline.calls().stream()
-          .filter(call -> call.isPendingAt(end))
-          .forEach(call -> operations.add(call.called.operation()));
+  /** The same for what led to a violation on its servers, including their votes. */
+  static List<String> upTo(Violation violation, Timeline timeline, int maxLines) {
+    LastEvents events = new LastEvents(timeline, violation.nanos());
+    List<Integer> servers = violation.kind().isAboveRaft() ? List.of() : violation.servers();
+    List<Line> lines = new ArrayList<>();
+    for (RecordedEvent entry : timeline.untilFailure()) {
+      Optional<Line> line = events.advanceTo(entry);
+      boolean isInvolved =
+          servers.isEmpty() || entry.event().laneServer().map(servers::contains).orElse(true);
+      if (entry.number() == violation.eventNumber()) {
+        events.line(Kind.FAILURE, "failures", entry).ifPresent(lines::add);
+      } else if (isInvolved && entry.nanos() <= violation.nanos()) {
+        line.or(() -> events.voteLine(entry).filter(_ -> !servers.isEmpty())).ifPresent(lines::add);
+      }
     }
-    if (operations.isEmpty()) {
-      // No operation is pending, so the failed check was probably about the last one that returned.
+    return newest(collapseSeries(lines), maxLines);
+  }
+
+  private Optional<Line> voteLine(RecordedEvent entry) {
+    return timeline
+        .rpcs()
+        .of(entry.event())
+        .filter(it -> it.request().isRequestVote() && it.isAccepted())
+        .filter(_ -> entry.event() instanceof Event.Answered)
+        .flatMap(_ -> line(Kind.VOTE, "votes", entry));
+  }
+
+  private void chooseOperations(long end) {
+    List<ClientCall> calls = new ArrayList<>(timeline.nonLinearizableCalls());
+    if (calls.isEmpty()) {
+      timeline.calls().stream().filter(call -> call.isPendingAt(end)).forEach(calls::add);
+      // The failed check may have been about the last operation that returned.
       timeline.calls().stream()
           .filter(call -> call.endNanos() <= end)
           .max(Comparator.comparingInt(call -> timeline.indexOf(call.end().orElseThrow())))
-          .ifPresent(call -> operations.add(call.called.operation()));
+          .filter(call -> calls.isEmpty() || end - call.endNanos() < JUST_NOW_NANOS)
+          .ifPresent(calls::add);
     }
+    calls.forEach(call -> operations.add(call.called.operation()));
   }
 
   private void chooseShards() {
@@ -183,7 +212,8 @@ final class LastEvents {
       case Event.SnapshotApplied _ -> line(Kind.SNAPSHOT, "snapshots", entry);
       case Event.Annotated _ -> line(Kind.NOTE, "annotations", entry);
       case Event.PeriodicTaskFailed _, Event.Threw _ -> line(Kind.NOTE, "failures", entry);
-      case Event.Conflict _ -> line(Kind.FAILURE, "failures", entry);
+      // The report begins with the message.
+      case Event.Failed _ -> Optional.of(line(Kind.FAILURE, "failures", entry, "FAILED"));
       case Event event when Timeline.isFailure(event) -> line(Kind.FAILURE, "failures", entry);
       default -> Optional.empty();
     };

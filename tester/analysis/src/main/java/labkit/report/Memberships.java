@@ -14,7 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import labkit.events.Assumption;
+import labkit.events.Event;
 import labkit.events.MessageJson;
+import labkit.script.Action;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
@@ -42,6 +44,11 @@ final class Memberships {
     }
     Memberships members = new Memberships();
     timeline.servers().forEach(it -> members.statuses.put(it, EnumSet.of(Status.VOTER)));
+    for (Event.ScriptLine line : timeline.events(Event.ScriptLine.class).toList()) {
+      if (line.action() instanceof Action.Voters(int count)) {
+        members.setVoters(server -> server < count);
+      }
+    }
     timeline.rpcs().all().stream()
         .filter(it -> it.delivered().isPresent())
         .forEach(members::update);
@@ -77,10 +84,13 @@ final class Memberships {
         && !reply.isTruncated()
         && JsonParser.parseString(reply.text()) instanceof JsonObject object
         && object.get("voters") instanceof JsonArray voters) {
-      hasSeenCall = true;
-      statuses.replaceAll((server, _) ->
-          EnumSet.of(voters.contains(new JsonPrimitive(server)) ? Status.VOTER : Status.REMOVED));
+      setVoters(server -> voters.contains(new JsonPrimitive(server)));
     }
+  }
+
+  private void setVoters(Predicate<Integer> isVoter) {
+    hasSeenCall = true;
+    statuses.replaceAll((id, _) -> EnumSet.of(isVoter.test(id) ? Status.VOTER : Status.REMOVED));
   }
 
   private void change(RecordedRpc rpc, UnaryOperator<Status> effect) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
@@ -39,6 +40,13 @@ public final class ServerStates {
     for (EventLog.Gap gap : timeline.recording().log().gaps()) {
       keptFromNanos.put(gap.bufferId(), gap.keptFromNanos());
     }
+  }
+
+  /** The states at this time, or at the failure if that comes first. */
+  public static ServerStates at(Timeline timeline, long nanos) {
+    ServerStates states = new ServerStates(timeline);
+    timeline.untilFailure().stream().takeWhile(it -> it.nanos() <= nanos).forEach(states::update);
+    return states;
   }
 
   private void resetBuilder(int id) {
@@ -111,9 +119,11 @@ public final class ServerStates {
 
   private void updateCutOffServers(List<List<Integer>> sides, List<Integer> group) {
     group.forEach(server -> builderOf(server).isCutOff = false);
+    // If some servers may not vote, a small side may well have the majority.
+    boolean allVote = timeline.recording().log().assumes(Assumption.FIXED_MEMBERSHIP);
     for (List<Integer> side : sides) {
       // A single side holds all running servers, so even as a minority it is not cut off.
-      if (sides.size() > 1 && 2 * side.size() <= group.size()) {
+      if (sides.size() > 1 && side.size() <= (allVote ? group.size() / 2 : 1)) {
         side.forEach(server -> builderOf(server).isCutOff = true);
       }
     }

@@ -59,8 +59,7 @@ public final class ServerTable {
 
   /** Returns no lines if the servers have no logs and are all up and connected. */
   public static List<String> of(Timeline timeline) {
-    ServerStates servers = new ServerStates(timeline);
-    timeline.untilFailure().forEach(servers::update);
+    ServerStates servers = ServerStates.at(timeline, Long.MAX_VALUE);
     List<Integer> shown = servers.remainingIds();
     return shown.stream().noneMatch(servers::hasLog)
         ? tableWithoutLogs(servers, shown)
@@ -69,8 +68,7 @@ public final class ServerTable {
 
   /** Whether all servers follow one leader and have applied its whole log. */
   public static boolean isSettled(Timeline timeline) {
-    ServerStates servers = new ServerStates(timeline);
-    timeline.untilFailure().forEach(servers::update);
+    ServerStates servers = ServerStates.at(timeline, Long.MAX_VALUE);
     List<ServerState> states = timeline.servers().stream().map(servers::stateOf).toList();
     return !states.isEmpty()
         && areAlike(states)

@@ -8,6 +8,7 @@ import labkit.GoldenFile;
 import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.script.Action;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerTable;
 import labkit.timeline.SyntheticRun;
@@ -193,5 +194,25 @@ class FailureSummaryTest {
     run.step("C0 sends S0 Store.addLearner {'server':2}: delivered");
 
     assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief(0));
+  }
+
+  @Test
+  void mentionsASubmitThatGaveUpOnlyIfItsServerStillLed() {
+    SyntheticRunParser run = new SyntheticRunParser();
+    run.step("C0 calls submit(Inc[]) to S0; S0 rsm start 1 7 t1; S0 rsm refuse 1");
+    assertThat(new FailureSummary(run.run().recording()).brief(0)).isEmpty();
+    run.step("S0 rsm start 2 8 t1");
+    assertThat(new FailureSummary(run.run().recording()).brief(0))
+        .anyMatch(it -> it.contains("entry 7"));
+  }
+
+  @Test
+  void takesTheFirstVotersFromAScript() {
+    script.recording().log().waive(Assumption.FIXED_MEMBERSHIP);
+    script.start(5).add(new Event.ScriptLine(1, "voters 2", new Action.Voters(2)));
+    script.partition(List.of(List.of(0, 1), List.of(2, 3, 4))).fail("no");
+    assertThat(new FailureSummary(script.recording()).full())
+        .anyMatch(it -> it.contains("members: voters S0 S1;"))
+        .noneMatch(it -> it.contains("isolated"));
   }
 }

@@ -135,6 +135,7 @@ class KvCheckerTest {
         illegal("1 0-1 put a 0 OK; " + rejectedPuts + "8 1000-1001 get x 20");
 
     assertThat(verdict.explanation()).hasSize(10);
+    assertThat(verdict.argument()).hasSize(8).noneMatch(it -> it.contains("client"));
     GoldenFile.assertMatches("long-chain", String.join("\n", verdict.explanation()));
     assertThat(verdict.operations()).hasSize(22);
   }

@@ -56,7 +56,17 @@ final class CauseRanker {
         failureHarm == Harm.DATA
             ? byCertaintyAndTime
             : Comparator.comparing(Violation::isOver).thenComparing(byCertaintyAndTime);
-    return all.stream().filter(this::canExplainFailure).sorted(order).toList();
+    List<Violation> ranked = all.stream().filter(this::canExplainFailure).sorted(order).toList();
+    return ranked.stream()
+        .filter(it -> ranked.stream().noneMatch(other -> followsFrom(it, other)))
+        .toList();
+  }
+
+  /** Once a server has executed an entry twice, even a correct submit() returns wrong results. */
+  private static boolean followsFrom(Violation effect, Violation cause) {
+    return effect.kind() == ViolationKind.SUBMIT_RETURNED_WRONG_RESULT
+        && cause.kind() == ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY
+        && cause.nanos() <= effect.nanos();
   }
 
   /**

@@ -46,7 +46,7 @@ class TimelineOutputTest {
             "S2      down\n",
             "heard hello\n",
             "crashed\n",
-            "FAILED: it had to fail\n",
+            "FAILED\n",
             "replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'\n",
             "hunt: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
             "info: wrote history visualization to " + timeline(),

@@ -128,10 +128,10 @@ class TestTallyTest {
     ended(
         1,
         none,
-        Notice.note(" Bad.lock cannot travel"),
-        Notice.note(" only once"),
+        Notice.note("Bad.lock cannot travel"),
+        Notice.note("only once"),
         Notice.warning("busy loop: S1"));
-    ended(2, none, Notice.note(" Bad.lock cannot travel"));
+    ended(2, none, Notice.note("Bad.lock cannot travel"));
     pass(3);
 
     assertThat(tally.failureLines(COMMANDS))

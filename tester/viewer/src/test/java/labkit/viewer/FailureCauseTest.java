@@ -22,6 +22,7 @@ import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.monitors.ClusterMonitors;
 import labkit.monitors.Pace;
+import labkit.report.FailureSummary;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.LogSegment;
 import labkit.timeline.SyntheticRun;
@@ -146,6 +147,16 @@ class FailureCauseTest {
     PageData.Mark start =
         build().marks().stream().filter(mark -> mark.kind() == MarkKind.START).toList().getLast();
     GoldenFile.assertMatches("restart-mark", start.text() + "\n" + start.more());
+  }
+
+  @Test
+  void saysSoIfAViolationRestsOnAnInferredSnapshotIndex() {
+    run.start(1)
+        .add(new Event.Applied(0, 1, "a"))
+        .add(new Event.Saved(0, 9, 9, true, 1, MessageJson.NONE));
+    run.add(new Event.Crashed(0)).start(1).add(new Event.Applied(0, 1, "a")).fail("wrong");
+    assertThat(new FailureSummary(run.recording()).brief(0))
+        .anyMatch(it -> it.contains("index 1 is inferred"));
   }
 
   @Test

@@ -88,11 +88,14 @@ public final class ContractRules extends Monitor {
       case SubmitRefused refused when !refused.isInterrupted() -> onRefused(refused, server, calls);
       case SnapshotCalled(_, int index, _, int executed) when executed > 0 -> {
         calls.lastSnapshot = facts.event();
-        if (index < executed) {
+        if (index < executed
+            || (index > executed && calls.executionNanosByIndex.containsKey(index))) {
+          ViolationKind kind =
+              index < executed
+                  ? ViolationKind.SNAPSHOT_INDEX_BEHIND
+                  : ViolationKind.SNAPSHOT_STATE_OUTDATED;
           wrongSnapshots.putIfAbsent(
-              index,
-              evidenceAbout(server, ViolationKind.SNAPSHOT_INDEX_BEHIND, index, executed)
-                  .blaming(facts.event()));
+              index, evidenceAbout(server, kind, index, executed).blaming(facts.event()));
         }
       }
       case ContractEvent.Restored _ -> calls.unrestoredIndex = 0;

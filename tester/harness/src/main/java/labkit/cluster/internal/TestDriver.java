@@ -41,6 +41,9 @@ public final class TestDriver {
 
   private volatile Optional<String> scriptLine = Optional.empty();
 
+  /** What keeps the simulation from making progress. A failed check's message names it. */
+  private volatile Optional<Event.Warned> blamed = Optional.empty();
+
   public TestDriver(TestRun test) {
     this.test = test;
   }
@@ -84,12 +87,14 @@ public final class TestDriver {
 
   /** Describes why a simulation is stuck, if it is, and marks that as the failure's cause. */
   Optional<String> blameDeadlockIfAny() {
-    Optional<String> found =
-        isSimulated
-            ? Simulation.noProgressCause().map(why -> why.summary().text())
-            : Optional.empty();
-    found.ifPresent(_ -> test.events().markBlockedThreadsKnown());
-    return found;
+    blamed = isSimulated ? Simulation.noProgressCause() : Optional.empty();
+    blamed.ifPresent(_ -> test.events().markBlockedThreadsKnown());
+    return blamed.map(why -> why.summary().text());
+  }
+
+  /** A deadlock's warning lists its cycle, and the other blocked threads only follow from that. */
+  private boolean isDeadlockBlamed() {
+    return blamed.filter(it -> it.kind() == Event.Warning.DEADLOCK).isPresent();
   }
 
   /** The simulator's warnings about deadlocks, busy loops and races, whatever the verdict is. */
@@ -162,7 +167,10 @@ public final class TestDriver {
     test.parts().threads().markOver();
     printSwallowedExceptions(failure);
     if (failure != null) {
-      Simulation.blockers()
+      Optional<Event.Warned> named =
+          failure instanceof CheckFailedError ? blamed : Optional.empty();
+      Simulation.blockers().stream()
+          .filter(it -> !isDeadlockBlamed() && !named.equals(Optional.of(it)))
           .forEach(finding -> TestOutput.print("note: " + finding.summary().text()));
       throw failure;
     }
@@ -203,10 +211,13 @@ public final class TestDriver {
     lines.add(
         (TestRun.OUT_OF_TIME + "%d seconds%s")
             .formatted(test.settings().limit().toSeconds(), why.isEmpty() ? "" : "; " + why));
-    lines.add("where the threads are now:");
-    Stream.concat(
-            ServerThreads.describeWaiting(test).stream(), test.otherProcesses().describe().stream())
-        .forEach(line -> lines.add("  " + line));
+    if (!isDeadlockBlamed()) {
+      lines.add("where the threads are now:");
+      Stream.concat(
+              ServerThreads.describeWaiting(test).stream(),
+              test.otherProcesses().describe().stream())
+          .forEach(line -> lines.add("  " + line));
+    }
     return CheckFailedError.outOfTime(String.join("\n", lines), frames);
   }
 

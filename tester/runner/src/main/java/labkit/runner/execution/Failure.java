@@ -90,7 +90,7 @@ public record Failure(
     List<String> violationLines = new ArrayList<>(List.of(INDENT + first.line()));
     violations.stream()
         .skip(1)
-        .filter(Violation::isAboutRestart)
+        .filter(it -> it.isAboutRestart() && it.kind() != first.kind())
         .limit(1)
         .forEach(restart -> violationLines.add(INDENT + "also: " + restart.text()));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);

@@ -98,7 +98,8 @@ public final class FailureText {
     Throwable cause = thrown.getCause();
     for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
       addMessage(lines, "caused by: ", cause.toString());
-      lines.addAll(frames(cause));
+      // As in a Java stack trace, a cause omits the frames that are already listed.
+      lines.addAll(frames(cause).stream().filter(frame -> !lines.contains(frame)).toList());
       cause = cause.getCause();
     }
     // A test that failed for another reason carries its data races as a suppressed exception.
