@@ -67,6 +67,20 @@ class ReportsTest {
   }
 
   @Test
+  @Tag("soak")
+  void followsASnapshotThatRsmCopies() throws IOException {
+    Patch bug =
+        new Patch(
+            "rsm/Rsm.java",
+            "raft.snapshot(index, stateMachine.snapshot()",
+            "raft.snapshot(index - 1, stateMachine.snapshot().clone()");
+    List<String> log =
+        probedLog(mutant(BaseSolution.REFERENCE, bug, "rsm1", "TestScriptSkippedIndex4C"));
+
+    assertThat(causeIn(log)).isEqualTo(ViolationKind.SNAPSHOT_INDEX_BEHIND);
+  }
+
+  @Test
   void blamesASubmitThatDisownsAnExecutedOperation() throws IOException {
     Patch bug =
         new Patch("rsm/Rsm.java", "waiter.id == op.id()", "waiter.id == op.id() && index != 3");

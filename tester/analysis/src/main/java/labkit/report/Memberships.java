@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
 import labkit.script.Action;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RecordedRpc;
+import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /** Follows Lab 6's configuration through the test's calls to read and change it. */
@@ -49,9 +51,19 @@ final class Memberships {
         members.setVoters(server -> server < count);
       }
     }
-    timeline.rpcs().all().stream()
-        .filter(it -> it.delivered().isPresent())
-        .forEach(members::update);
+    ServerStates states = new ServerStates(timeline);
+    for (RecordedEvent entry : timeline.untilFailure()) {
+      states.update(entry);
+      if (entry.event() instanceof Event.Delivered it) {
+        boolean isLeader = states.stateOf(it.server()).isLeader();
+        // A deposed leader may have appended the change that it turns down, but a follower has not.
+        timeline
+            .rpcs()
+            .of(it)
+            .filter(rpc -> isLeader || !rpc.isRejected())
+            .ifPresent(members::update);
+      }
+    }
     String groups =
         members.list("voters", Set.of(Status.VOTER)::equals)
             + members.list("learners", Set.of(Status.LEARNER)::equals)

@@ -191,6 +191,7 @@ class FailureSummaryTest {
     run.step("C0 sends S0 Store.membership {}: {'voters':[0],'learners':[]}");
     run.step("C0 sends S0 Store.addLearner {'server':1}: {'outcome':'OK'}");
     run.step("C0 sends S0 Store.promote {'server':1}: {'outcome':'REFUSED'}");
+    run.step("C0 sends S1 Store.remove {'server':0}: {'outcome':'WRONG_LEADER'}");
     run.step("C0 sends S0 Store.addLearner {'server':2}: delivered");
 
     assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief(0));

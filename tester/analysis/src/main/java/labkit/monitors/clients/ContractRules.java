@@ -31,6 +31,7 @@ public final class ContractRules extends Monitor {
     final Map<Integer, Long> executionNanosByIndex = new HashMap<>();
     int lastCall;
     int loadedIndex; // of the last snapshot from its disk or its leader
+    boolean wasLoadedIndexWrong; // already when that snapshot was loaded
     int unrestoredIndex; // of a snapshot that Raft has delivered
     @Nullable Refusal refusal;
     @Nullable RecordedEvent lastSnapshot;
@@ -46,16 +47,17 @@ public final class ContractRules extends Monitor {
     switch (event) {
       case Event.Started(int server) -> callsByServer.remove(server);
       case Event.StateRestored(int server, _, _) when server >= 0 ->
-          callsOf(server).loadedIndex = facts.server(server).savedSnapshotIndex();
+          onLoaded(callsOf(server), facts.server(server).savedSnapshotIndex());
       case Event.SnapshotApplied(int server, int index) when server >= 0 -> {
-        callsOf(server).loadedIndex = index;
+        onLoaded(callsOf(server), index);
         if (facts.server(server).hasReceivedSnapshotSinceStart()
             && index > facts.server(server).lastApplied()) {
           callsOf(server).unrestoredIndex = index;
         }
       }
       case Event.Applied(int server, int index, _) -> {
-        boolean resumesFromSnapshot = callsOf(server).loadedIndex == index - 1 && index > 1;
+        boolean resumesFromSnapshot =
+            callsOf(server).loadedIndex == index - 1 && callsOf(server).wasLoadedIndexWrong;
         Evidence evidence = resumesFromSnapshot ? wrongSnapshots.remove(index - 1) : null;
         if (evidence != null) {
           reportViolation(evidence)
@@ -66,6 +68,11 @@ public final class ContractRules extends Monitor {
       case ContractEvent call -> check(call, callsOf(call.server()));
       default -> {}
     }
+  }
+
+  private void onLoaded(Calls calls, int index) {
+    calls.loadedIndex = index;
+    calls.wasLoadedIndexWrong = index > 0 && wrongSnapshots.containsKey(index);
   }
 
   private Calls callsOf(int server) {

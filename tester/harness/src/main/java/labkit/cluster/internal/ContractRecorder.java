@@ -57,6 +57,9 @@ final class ContractRecorder {
   private @Nullable Object snapshot;
   private int snapshotExecutedIndex = NONE;
 
+  /** The thread that has taken that snapshot, until the next doOp() or Raft's snapshot(). */
+  private long snapshotThread = NONE;
+
   ContractRecorder(int server, EventLog events) {
     this.server = server;
     this.events = events;
@@ -121,7 +124,10 @@ final class ContractRecorder {
       }
       case RAFT_SNAPSHOT -> {
         if (hasStateMachine) { // Lab 3's service records its own calls
-          int executed = argument == snapshot ? snapshotExecutedIndex : NONE;
+          // Rsm may wrap the service's bytes in its own.
+          boolean isLatest = argument == snapshot || snapshotThread == currentThread();
+          snapshotThread = NONE;
+          int executed = isLatest ? snapshotExecutedIndex : NONE;
           events.add(new ContractEvent.SnapshotCalled(server, index, sizeOf(argument), executed));
         }
       }
@@ -130,7 +136,10 @@ final class ContractRecorder {
         events.add(new ContractEvent.Restored(server, sizeOf(argument)));
       }
       case SERVICE_SNAPSHOT -> number = lastExecuted == null ? NONE : lastExecuted.index;
-      case DO_OP -> hasStateMachine = true;
+      case DO_OP -> {
+        hasStateMachine = true;
+        snapshotThread = NONE;
+      }
       case START -> {}
     }
     // An earlier call that is still open has thrown, or merely delegates to this one.
@@ -148,6 +157,7 @@ final class ContractRecorder {
           new ContractEvent.Executed(server, markExecuted(call.argument), call.argument, result));
     } else if (method == ContractMethod.SERVICE_SNAPSHOT) {
       snapshot = result;
+      snapshotThread = currentThread();
       snapshotExecutedIndex = call.number;
     } else if (submitCount > 0 && result instanceof StartResult started) {
       int index = started.isLeader() ? started.index() : NONE;

@@ -78,7 +78,7 @@ public final class TestThreads {
    */
   void addOrigin(Throwable failure) {
     Thread body = threads.peek();
-    if (failure instanceof CheckFailedError
+    if (failure instanceof AssertionError
         && Ownership.currentOwner() instanceof ServerInstance
         && !contains(Thread.currentThread())
         && body != null) {
