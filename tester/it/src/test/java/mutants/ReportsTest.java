@@ -153,7 +153,11 @@ class ReportsTest {
                     && it.detector().lab().part().matches("[34]"))
             .toList();
     List<PatchedSolution> sample =
-        IntStream.range(0, mutants.size() / 5).mapToObj(i -> mutants.get(5 * i)).toList();
+        IntStream.range(0, mutants.size() / 5)
+            .mapToObj(i -> mutants.get(5 * i))
+            // An exploration has its own report.
+            .filter(it -> !it.detector().test().startsWith("TestExplore"))
+            .toList();
 
     assertThat(sample)
         .isNotEmpty()

@@ -115,9 +115,13 @@ final class RequestSuspicions {
         }
         ViolationKind kind = diagnose(server, request);
         String advice =
-            kind == ViolationKind.NO_REPLY_AFTER_SNAPSHOT
-                ? "submit() returns even if a snapshot covers its index"
-                : "the service executes the operation and wakes the waiting handler";
+            switch (kind) {
+              case NO_REPLY_AFTER_SNAPSHOT ->
+                  "submit() returns even if a snapshot covers its index";
+              case NO_REPLY_AFTER_STEPPING_DOWN ->
+                  "submit() returns WrongLeader once the term changes";
+              default -> "the service executes the operation and wakes the waiting handler";
+            };
         reportSuspicion(server, kind, request.description)
             .because(
                 server.lastApplied() > request.lastApplied

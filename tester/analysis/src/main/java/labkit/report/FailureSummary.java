@@ -133,9 +133,11 @@ public final class FailureSummary {
         // Only the start() of a later call proves that the server had not stepped down.
         Refusal refusal = it.index() > 0 ? refusalsByTerm.get(it.term()) : null;
         last = refusal != null && refusal.lastCall < it.call() ? refusal.note : last;
-      } else if (entry.event() instanceof ContractEvent.SubmitRefused it
-          && starts.get(List.of(it.server(), it.call())) instanceof StartReturned start
-          && start.index() > 0) {
+      } else if (entry.event() instanceof ContractEvent.SubmitRefused it) {
+        StartReturned start = starts.get(List.of(it.server(), it.call()));
+        if (start == null || start.index() < 0) {
+          continue;
+        }
         String note =
             "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d"
                 .formatted(

@@ -75,10 +75,10 @@ final class ExplorationReport extends PerTestReport {
 
   @Override
   Optional<String> closingNote() {
-    String note =
-        "No bug was found in the combinations of scripts/%s/choices.txt. That is not a proof.";
     return hasPassedRun && !hasFailed
-        ? Optional.of(note.formatted(flags.packageName()))
+        ? Optional.of(
+            "No bug was found in the combinations of scripts/%s/choices.txt. That is not a proof."
+                .formatted(flags.packageName()))
         : Optional.empty();
   }
 }
