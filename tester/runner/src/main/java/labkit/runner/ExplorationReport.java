@@ -41,7 +41,7 @@ final class ExplorationReport extends PerTestReport {
 
   @Override
   String progressText(TestTally tally) {
-    return activity.isEmpty() ? tally.test.name() : activity;
+    return activity;
   }
 
   @Override

@@ -35,7 +35,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
 
   abstract List<String> summarize(TestTally tally, int nameWidth);
 
-  /** What the progress line says while this is the next test to be summarized. */
+  /** What the progress line says while this is the next test to be summarized; may be empty. */
   abstract String progressText(TestTally tally);
 
   abstract Optional<String> closingNote();
@@ -101,8 +101,9 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
   }
 
   final void showProgress() {
-    if (!unreported.isEmpty()) {
-      progressLine.show(progressText(unreported.firstEntry().getValue()));
+    String text = unreported.isEmpty() ? "" : progressText(unreported.firstEntry().getValue());
+    if (!text.isEmpty()) {
+      progressLine.show(text);
     }
   }
 
