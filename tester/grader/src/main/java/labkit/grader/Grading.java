@@ -79,7 +79,8 @@ final class Grading {
 
   private void grade(List<Submission> submissions) throws InterruptedException, IOException {
     summary.expect(submissions.size());
-    queue.run(submissions.stream().map(this::preparationJob).toList(), threads);
+    int threadsEach = Math.ceilDiv(threads, Math.max(1, submissions.size()));
+    queue.run(submissions.stream().map(it -> preparationJob(it, threadsEach)).toList(), threads);
     if (!unaudited.isEmpty() && !queue.isStopped()) {
       runAudits();
     }
@@ -105,9 +106,10 @@ final class Grading {
 
   // ---- Runs
 
-  private Job preparationJob(Submission submission) {
+  private Job preparationJob(Submission submission, int expectedThreads) {
     return runner -> {
-      SubmissionGrader grader = new SubmissionGrader(settings, submission, progress, threads);
+      SubmissionGrader grader =
+          new SubmissionGrader(settings, submission, progress, expectedThreads);
       for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
         System.err.println(submission.id() + ": " + problem);

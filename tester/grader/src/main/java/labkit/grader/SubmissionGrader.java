@@ -54,7 +54,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final GradingSettings settings;
   private final Submission submission;
   private final GradingProgress progress;
-  private final int gradingThreads;
+  private final int expectedThreads; // how many will probably share this submission
   private final Path folder;
   private final GradingIdentity inputHashes;
 
@@ -73,8 +73,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private long failedRunNanos;
 
   SubmissionGrader(
-      GradingSettings settings, Submission submission, GradingProgress progress, int threads) {
-    this.gradingThreads = threads;
+      GradingSettings settings,
+      Submission submission,
+      GradingProgress progress,
+      int expectedThreads) {
+    this.expectedThreads = expectedThreads;
     this.settings = settings;
     this.progress = progress;
     this.submission = submission;
@@ -245,7 +248,10 @@ final class SubmissionGrader implements WorkQueue.JobSource {
         Stream.concat(Stream.of(batch), waiting.stream())
             .mapToLong(it -> Jit.cost(it.test().seeds(), testClass(it)))
             .sum();
-    return Jit.forCost(Math.min(cost / gradingThreads, settings.plan().limits().runsPerWorker()));
+    return Jit.forCost(
+        Math.min(
+            cost / Math.max(expectedThreads, running.size()),
+            settings.plan().limits().runsPerWorker()));
   }
 
   private synchronized Claims claims(SeedBatch batch) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class WorkQueue {
   private final Queue<Job> initialJobs = new ArrayDeque<>();
   // Each active source, with the job to run once it is done.
   private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>();
+  // The source that each thread last worked on or added. Its worker is warm for that submission.
+  private final Map<Thread, JobSource> sourceByThread = new HashMap<>();
   private int runningJobCount;
   private boolean isStopped;
 
@@ -80,6 +83,7 @@ final class WorkQueue {
   /** Starts handing out a source's jobs. The final job runs once the source is done. */
   synchronized void add(JobSource source, Job finalJob) {
     finalJobBySource.put(source, finalJob);
+    sourceByThread.put(Thread.currentThread(), source);
     notifyAll();
   }
 
@@ -137,19 +141,36 @@ final class WorkQueue {
   }
 
   /**
-   * Prefers final jobs, then unclaimed tests, then the initial jobs, then helping other threads.
+   * Prefers final jobs, then this thread's own submission, then the initial jobs. A thread joins
+   * another's submission only after that, because it must start and warm up JVMs of its own.
    * Submissions with slow failures come last, so that they do not delay the rest.
    */
   private Optional<Job> takeMostUrgent() {
     Predicate<JobSource> isQuick =
         source -> source.failedRunTime().compareTo(SLOW_FAILURE_THRESHOLD) < 0;
+    JobSource own = sourceByThread.get(Thread.currentThread());
     return firstJob(
             JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
-        .or(() -> firstJob(isQuick, JobSource::claimJob))
+        .or(() -> firstJob(isQuick.and(source -> source.equals(own)), JobSource::claimJob))
         .or(() -> Optional.ofNullable(initialJobs.poll()))
-        .or(() -> firstJob(isQuick, JobSource::helpWithTest))
-        .or(() -> firstJob(_ -> true, JobSource::claimJob))
-        .or(() -> firstJob(_ -> true, JobSource::helpWithTest));
+        .or(() -> join(isQuick, JobSource::claimJob))
+        .or(() -> join(isQuick, JobSource::helpWithTest))
+        .or(() -> join(_ -> true, JobSource::claimJob))
+        .or(() -> join(_ -> true, JobSource::helpWithTest));
+  }
+
+  /** Like {@link #firstJob}, but also makes the job's source this thread's own. */
+  private Optional<Job> join(
+      Predicate<JobSource> isWanted, Function<JobSource, Optional<Job>> getJob) {
+    return firstJob(
+        isWanted,
+        source -> {
+          Optional<Job> job = getJob.apply(source);
+          if (job.isPresent()) {
+            sourceByThread.put(Thread.currentThread(), source);
+          }
+          return job;
+        });
   }
 
   private Optional<Job> firstJob(

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
@@ -94,6 +95,24 @@ class WorkQueueTest {
     queue.run(List.of(slow), 2);
 
     assertThat(done).containsExactly("prepares ada", "runs ada", "shares ada", "finishes ada");
+  }
+
+  @Test
+  void aThreadStartsANewSubmissionRatherThanJoinAnother() throws Exception {
+    CountDownLatch adaIsQueued = new CountDownLatch(1);
+    Job ada =
+        runner -> {
+          preparation("ada", 0).run(runner);
+          adaIsQueued.countDown();
+          await().until(() -> done.contains("runs bob")); // by the other thread
+        };
+    Job waits = _ -> await().until(() -> adaIsQueued.getCount() == 0);
+
+    queue.run(List.of(ada, waits, preparation("bob", 0)), 2);
+
+    assertThat(done)
+        .startsWith("prepares ada", "prepares bob", "runs bob")
+        .contains("finishes ada", "finishes bob");
   }
 
   @Test
