@@ -18,9 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkerPool implements TestPool {
 
+  private static final int TYPICAL_TESTS_PER_LAB = 30;
+
   private final Flags flags;
   private final List<String> workerCommand;
   private final Reporter reporter;
+  private final Jit firstJit;
   private final WorkerSlot firstSlot;
 
   // Guarded by this.
@@ -32,7 +35,26 @@ final class WorkerPool implements TestPool {
     this.flags = flags;
     this.workerCommand = workerCommand;
     this.reporter = reporter;
-    firstSlot = new WorkerSlot(flags, workerCommand, flags.workerSetup(), reporter);
+    firstJit = jitFor(expectedRuns(flags));
+    firstSlot =
+        new WorkerSlot(
+            flags, WorkerCommand.withJit(firstJit, workerCommand), flags.workerSetup(), reporter);
+  }
+
+  /**
+   * The first worker starts before the tests are known, since it is the one that lists them. If
+   * this estimate is too far off, it is replaced.
+   */
+  private static long expectedRuns(Flags flags) {
+    long seeds = flags.seeds == null ? 1 : Math.min(flags.seeds.count(), Integer.MAX_VALUE);
+    return flags.runFilter.toString().isEmpty() ? seeds * TYPICAL_TESTS_PER_LAB : seeds;
+  }
+
+  /** The more work each worker has, the more JIT optimization pays off. */
+  private Jit jitFor(long runs) {
+    return flags.isSweep()
+        ? Jit.forCost(Jit.cost(runs, flags.testClass) / flags.maxWorkers())
+        : Jit.QUICK;
   }
 
   @Override
@@ -48,10 +70,8 @@ final class WorkerPool implements TestPool {
   @Override
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
-    long costPerWorker = Jit.cost(runs.size(), flags.testClass) / flags.maxWorkers();
-    // The more work each worker has, the more JIT optimization pays off.
-    Jit jit = flags.isSweep() ? Jit.forCost(costPerWorker) : Jit.QUICK;
-    boolean isFirstReused = jit == Jit.QUICK; // other JIT options need a new JVM
+    Jit jit = jitFor(runs.size());
+    boolean isFirstReused = jit == firstJit; // other JIT options need a new JVM
     if (!isFirstReused) {
       firstSlot.close();
     }
