@@ -1,6 +1,6 @@
 # The benchmarks behind the figures in docs/performance.md. Their code is in tester/bench.
 
-BENCHMARKS := start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
+BENCHMARKS := targets-bench start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
   checker-bench model-bench words-bench parallel-bench serve-bench
 .PHONY: bench bench-classes $(BENCHMARKS)
 bench: $(filter-out $(if $(PORCUPINE),,model-bench),$(BENCHMARKS))
@@ -20,6 +20,12 @@ TEST_OF = $(shell awk '$$1 == "$(1)" { print $$3 }' build/labs)
 # Runs benchmark $(1) with JVM flags $(2), in a separate simulator process for each lab.
 IN_EACH_LAB = $(foreach lab,$(filter-out extension%,$(COURSE)),$(call IN_LAB,$(lab)) @build/sim.args $(2) \
   bench.$(1) $(lab) $(call TEST_OF,$(lab)) $(if $(filter $(firstword $(COURSE)),$(lab)),head) &&) true
+
+# Whole commands, with the reference or with STUDENT=DIR. BASELINE=DIR alternates with another checkout.
+# N is the number of rounds, and WITH selects the commands that contain a word, such as grade.
+targets-bench:
+	@$(BENCH) bench.TargetsBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)') \
+	  $(N:%=-rounds %) $(if $(WITH),-only '$(WITH)')
 
 # How long students wait for the first line of output. HANDOUTS lists the zips to compare, such as earlier releases.
 HANDOUTS ?= target/handout/raft-labs.zip
