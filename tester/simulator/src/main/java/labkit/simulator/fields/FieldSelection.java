@@ -34,7 +34,7 @@ public final class FieldSelection {
   }
 
   /**
-   * {@code term} means the server's term rather than that of every message, if there is a choice.
+   * {@code term} means the server's term rather than every message's term, if there is a choice.
    */
   private List<DeclaredField> resolve(Selector selector) {
     List<DeclaredField> named =
