@@ -109,6 +109,7 @@ public enum CodeOrigin {
           "labrpc.json.EncodedElements",
           "labrpc.json.Immutability",
           "labrpc.json.MemberHandles",
+          "labrpc.json.QuickWriter",
           "runner.");
 
   /** The kit's classes in packages that are otherwise the user's. */

@@ -56,7 +56,8 @@ final class SimulatedThreads {
   }
 
   @Nullable SimulatedThread twinOf(Thread platform) {
-    return twins.get(platform.threadId());
+    // The JDK asks about the carrier thread at every context switch.
+    return twins.isEmpty() ? null : twins.get(platform.threadId());
   }
 
   /** The threads that have neither ended nor crashed with their simulated machine. */

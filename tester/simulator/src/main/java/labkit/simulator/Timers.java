@@ -3,7 +3,6 @@ package labkit.simulator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.Delayed;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
   // Not zero, because code may use time 0 to mean "never".
   static final long START_NANOS = 1_000_000_000;
 
-  private final PriorityQueue<Timer> pending = new PriorityQueue<>();
+  private final PriorityQueue<Timer> pending = new PriorityQueue<>(Timer::compare);
   private final Scheduler scheduler;
   private long nowNanos = START_NANOS;
   private long nextSequence;
@@ -111,18 +110,58 @@ final class Timers extends ScheduledThreadPoolExecutor {
     pending.addAll(affected);
   }
 
-  private static final class Timer extends FutureTask<@Nullable Void>
-      implements ScheduledFuture<@Nullable Void> {
-
+  /** Not a FutureTask, whose atomic operations are too costly for every sleep and message. */
+  private static final class Timer implements ScheduledFuture<@Nullable Void> {
     private final long sequence;
     private final @Nullable SimulatedHost host;
     private long atNanos;
 
+    /** Null once the timer has fired or been canceled. */
+    private @Nullable Runnable command;
+
+    private boolean isCanceled;
+
     Timer(Runnable command, long atNanos, long sequence, @Nullable SimulatedHost host) {
-      super(command, null);
+      this.command = command;
       this.atNanos = atNanos;
       this.sequence = sequence;
       this.host = host;
+    }
+
+    static int compare(Timer a, Timer b) {
+      return a.atNanos == b.atNanos
+          ? Long.compare(a.sequence, b.sequence)
+          : Long.compare(a.atNanos, b.atNanos);
+    }
+
+    void run() {
+      Runnable due = command;
+      command = null;
+      if (due != null) {
+        due.run();
+      }
+    }
+
+    @Override
+    public boolean cancel(boolean mayInterruptIfRunning) {
+      isCanceled |= command != null;
+      command = null;
+      return isCanceled;
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return isCanceled;
+    }
+
+    @Override
+    public boolean isDone() {
+      return command == null;
+    }
+
+    @Override
+    public int compareTo(Delayed other) {
+      return compare(this, (Timer) other);
     }
 
     @Override
@@ -131,11 +170,13 @@ final class Timers extends ScheduledThreadPoolExecutor {
     }
 
     @Override
-    public int compareTo(Delayed other) {
-      Timer that = (Timer) other;
-      return atNanos == that.atNanos
-          ? Long.compare(sequence, that.sequence)
-          : Long.compare(atNanos, that.atNanos);
+    public @Nullable Void get() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public @Nullable Void get(long timeout, TimeUnit unit) {
+      throw new UnsupportedOperationException();
     }
   }
 }
