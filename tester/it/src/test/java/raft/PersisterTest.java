@@ -65,6 +65,23 @@ final class PersisterTest {
   }
 
   @Test
+  void overwritingTheStateLeavesEarlierCopiesIntact() {
+    Persister persister = new Persister();
+    byte[] first = bytes("a long state");
+    persister.save(first, bytes(""));
+    byte[] read = persister.readRaftState();
+    Persister copy = persister.copy();
+
+    persister.save(bytes("short"), bytes(""));
+
+    assertThat(persister.readRaftState()).isEqualTo(bytes("short"));
+    assertThat(bytes("a long state"))
+        .isEqualTo(first)
+        .isEqualTo(read)
+        .isEqualTo(copy.readRaftState());
+  }
+
+  @Test
   void copyIsIndependentOfTheOriginal() {
     Persister persister = new Persister();
     persister.save(bytes("state"), bytes("snapshot"));
