@@ -63,13 +63,22 @@ final class HttpApi implements Listener.Protocol {
       return;
     }
     try {
-      socket.setSoTimeout((int) MAX_IDLE_TIME.toMillis());
       HttpStream stream = new HttpStream(socket);
-      while (stream.awaitRequest()) {
+      while (awaitRequest(socket, stream)) {
         new Call(socket, stream).handle();
       }
     } finally {
       connections.release();
+    }
+  }
+
+  // Not a socket timeout, which would wake the JDK's timer thread for every request.
+  private boolean awaitRequest(Socket socket, HttpStream stream) throws IOException {
+    Deadline deadline = deadlines.after(MAX_IDLE_TIME, () -> Link.closeQuietly(socket));
+    try {
+      return stream.awaitRequest();
+    } finally {
+      deadline.cancel();
     }
   }
 
