@@ -125,8 +125,10 @@ final class ApplyRules {
       ServerFacts server = facts.server(suspect.server);
       int source = otherIndexOf(suspect.command, index);
       int term = server.log.termAt(index);
+      int otherSource = otherIndexOf(other.command, index);
+      // With the same off-by-one, the other server may have repeated its own command since.
       if (source == 0
-          || otherIndexOf(other.command, index) > 0
+          || (otherSource > 0 && (otherSource < index || source > index))
           || term <= 0
           || term != facts.server(other.server).log.termAt(index)
           || server.log.holdsReplacementAt(index)) {

@@ -1,7 +1,9 @@
 package labkit.monitors.clients;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import labkit.events.Assumption;
 import labkit.events.ContractEvent;
 import labkit.events.ContractEvent.Executed;
@@ -31,7 +33,7 @@ public final class ContractRules extends Monitor {
     final Map<Integer, Long> executionNanosByIndex = new HashMap<>();
     int lastCall;
     int loadedIndex; // of the last snapshot from its disk or its leader
-    boolean wasLoadedIndexWrong; // already when that snapshot was loaded
+    @Nullable Evidence wrongLoadedSnapshot;
     int unrestoredIndex; // of a snapshot that Raft has delivered
     @Nullable Refusal refusal;
     @Nullable RecordedEvent lastSnapshot;
@@ -39,27 +41,27 @@ public final class ContractRules extends Monitor {
 
   private final Map<Integer, Calls> callsByServer = new HashMap<>();
 
-  /** By the index that Raft was given. They do no harm until a server resumes from one. */
-  private final Map<Integer, Evidence> wrongSnapshots = new HashMap<>();
+  /** By index and server, what is wrong with each snapshot. It is harmless until it is loaded. */
+  private final Map<Integer, Map<Integer, Optional<Evidence>>> snapshots = new HashMap<>();
 
   @Override
   public void onEvent(Event event) {
     switch (event) {
       case Event.Started(int server) -> callsByServer.remove(server);
       case Event.StateRestored(int server, _, _) when server >= 0 ->
-          onLoaded(callsOf(server), facts.server(server).savedSnapshotIndex());
+          onLoaded(server, facts.server(server).savedSnapshotIndex());
       case Event.SnapshotApplied(int server, int index) when server >= 0 -> {
-        onLoaded(callsOf(server), index);
+        onLoaded(server, index);
         if (facts.server(server).hasReceivedSnapshotSinceStart()
             && index > facts.server(server).lastApplied()) {
           callsOf(server).unrestoredIndex = index;
         }
       }
       case Event.Applied(int server, int index, _) -> {
-        boolean resumesFromSnapshot =
-            callsOf(server).loadedIndex == index - 1 && callsOf(server).wasLoadedIndexWrong;
-        Evidence evidence = resumesFromSnapshot ? wrongSnapshots.remove(index - 1) : null;
-        if (evidence != null) {
+        Evidence evidence = callsOf(server).wrongLoadedSnapshot;
+        if (evidence != null
+            && callsOf(server).loadedIndex == index - 1
+            && snapshots.remove(index - 1) != null) {
           reportViolation(evidence)
               .because("S%d later resumes from that index", server)
               .lastsWhile(() -> true);
@@ -70,9 +72,16 @@ public final class ContractRules extends Monitor {
     }
   }
 
-  private void onLoaded(Calls calls, int index) {
-    calls.loadedIndex = index;
-    calls.wasLoadedIndexWrong = index > 0 && wrongSnapshots.containsKey(index);
+  /** Unless the server took a snapshot at this index itself, any other's may have reached it. */
+  private void onLoaded(int server, int index) {
+    Map<Integer, Optional<Evidence>> taken = index > 0 ? snapshotsAt(index) : Map.of();
+    Optional<Evidence> any = taken.values().stream().flatMap(Optional::stream).findFirst();
+    callsOf(server).loadedIndex = index;
+    callsOf(server).wrongLoadedSnapshot = taken.getOrDefault(server, any).orElse(null);
+  }
+
+  private Map<Integer, Optional<Evidence>> snapshotsAt(int index) {
+    return snapshots.computeIfAbsent(index, _ -> new LinkedHashMap<>());
   }
 
   private Calls callsOf(int server) {
@@ -95,15 +104,16 @@ public final class ContractRules extends Monitor {
       case SubmitRefused refused when !refused.isInterrupted() -> onRefused(refused, server, calls);
       case SnapshotCalled(_, int index, _, int executed) when executed > 0 -> {
         calls.lastSnapshot = facts.event();
-        if (index < executed
-            || (index > executed && calls.executionNanosByIndex.containsKey(index))) {
-          ViolationKind kind =
-              index < executed
-                  ? ViolationKind.SNAPSHOT_INDEX_BEHIND
-                  : ViolationKind.SNAPSHOT_STATE_OUTDATED;
-          wrongSnapshots.putIfAbsent(
-              index, evidenceAbout(server, kind, index, executed).blaming(facts.event()));
-        }
+        boolean isOutdated = index > executed && calls.executionNanosByIndex.containsKey(index);
+        ViolationKind kind =
+            isOutdated
+                ? ViolationKind.SNAPSHOT_STATE_OUTDATED
+                : ViolationKind.SNAPSHOT_INDEX_BEHIND;
+        Evidence wrong =
+            isOutdated || index < executed
+                ? evidenceAbout(server, kind, index, executed).blaming(facts.event())
+                : null;
+        snapshotsAt(index).putIfAbsent(server.id, Optional.ofNullable(wrong));
       }
       case ContractEvent.Restored _ -> calls.unrestoredIndex = 0;
       case Executed(_, int index, _, _) -> {
@@ -113,10 +123,9 @@ public final class ContractRules extends Monitor {
             && last.event() instanceof SnapshotCalled snapshot
             && snapshot.executedIndex() < index
             && index <= snapshot.index()) {
-          wrongSnapshots.putIfAbsent(
-              snapshot.index(),
-              evidenceAbout(server, ViolationKind.SNAPSHOT_INDEX_AHEAD, snapshot.index(), index)
-                  .blaming(last));
+          Evidence wrong =
+              evidenceAbout(server, ViolationKind.SNAPSHOT_INDEX_AHEAD, snapshot.index(), index);
+          snapshotsAt(snapshot.index()).put(server.id, Optional.of(wrong.blaming(last)));
         }
         // Only suspicious, because the snapshot may add nothing but no-op entries.
         if (0 < calls.unrestoredIndex && calls.unrestoredIndex < index) {
