@@ -71,12 +71,15 @@ final class JsonScanner {
     }
   }
 
-  void skipString() {
+  /** Returns the position just after the opening quote. */
+  int skipString() {
     consume('"');
+    int start = offset;
     while (byteAt(offset) != '"') {
       offset += bytes[offset] == '\\' ? 2 : 1;
     }
     offset++;
+    return start;
   }
 
   void skipValue() {

@@ -2,12 +2,15 @@ package labkit.timeline;
 
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.events.MessageJson;
+import org.apache.commons.lang3.math.NumberUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the fields of a JSON message, up to any truncation. Students choose the field names, so
@@ -20,47 +23,29 @@ public final class MessageFields {
   public static final int UNKNOWN = -1;
 
   private static final int[] EMPTY = {};
-  private static final int NOT_FOUND = -1;
-
-  /**
-   * Each field has four byte offsets in {@link #offsets}: the start and end of its name, and of its
-   * value. A field is identified by the array index of its first offset.
-   */
-  private static final int OFFSETS_PER_FIELD = 4;
-
-  private static final int NAME_END = 1;
-  private static final int VALUE_START = 2;
-  private static final int VALUE_END = 3;
-
   private static final int MAX_FIELDS = 64;
   private static final int MAX_WRAPPER_DEPTH = 2;
 
+  /** Byte offsets into the JSON, whose end may cut the last field's value short. */
+  private record Field(int nameFrom, int nameTo, int from, int to, boolean isTruncated) {}
+
   private final JsonScanner in;
-  private int[] offsets = new int[8 * OFFSETS_PER_FIELD];
-  private int offsetCount;
+  private final List<Field> fields = new ArrayList<>();
   private int[] entryTerms = EMPTY;
   private int[] commandHashes = EMPTY;
   private boolean hasAllEntries;
 
-  /** The field whose value is cut short by the end of the JSON, if any. */
-  private int truncatedField = NOT_FOUND;
-
   private MessageFields(byte[] json) {
     in = new JsonScanner(json);
-  }
-
-  public static MessageFields of(MessageJson message) {
-    return of(message.bytes());
-  }
-
-  private static MessageFields of(byte[] json) {
-    MessageFields fields = new MessageFields(json);
     try {
-      fields.read();
+      read();
     } catch (JsonScanner.EndOfJsonException _) {
       // The fields read so far are still valid.
     }
-    return fields;
+  }
+
+  public static MessageFields of(MessageJson message) {
+    return new MessageFields(message.bytes());
   }
 
   /** Lowercases a field or method name, and removes its underscores. */
@@ -70,47 +55,36 @@ public final class MessageFields {
 
   /** The normalized names of all fields except arrays. */
   public Stream<String> names() {
-    return IntStream.range(0, offsetCount / OFFSETS_PER_FIELD)
-        .map(i -> i * OFFSETS_PER_FIELD)
-        .mapToObj(field -> normalize(in.text(offsets[field], offsets[field + NAME_END])));
+    return fields.stream().map(field -> normalize(in.text(field.nameFrom, field.nameTo)));
   }
 
   /** A number, which may be written as a string; {@link #UNKNOWN} if it is missing or negative. */
   public int number(String name) {
-    int field = find(name);
-    if (field == NOT_FOUND || field == truncatedField) {
+    Field field = find(name);
+    if (field == null || field.isTruncated) {
       return UNKNOWN;
     }
-    int quote = in.byteAt(offsets[field + VALUE_START]) == '"' ? 1 : 0;
-    return in.parseInt(offsets[field + VALUE_START] + quote, offsets[field + VALUE_END] - quote);
+    int quote = in.byteAt(field.from) == '"' ? 1 : 0;
+    return in.parseInt(field.from + quote, field.to - quote);
   }
 
   /** Like {@link #number}, for values that may not fit in an int. */
   public long largeNumber(String name) {
     int small = number(name);
-    int field = find(name);
-    if (small != UNKNOWN || field == NOT_FOUND || field == truncatedField) {
+    Field field = find(name);
+    if (small != UNKNOWN || field == null || field.isTruncated) {
       return small;
     }
-    try {
-      String digits = in.text(offsets[field + VALUE_START], offsets[field + VALUE_END]);
-      return Math.max(UNKNOWN, Long.parseLong(digits.replace("\"", "")));
-    } catch (NumberFormatException _) {
-      return UNKNOWN;
-    }
+    String digits = in.text(field.from, field.to).replace("\"", "");
+    return Math.max(UNKNOWN, NumberUtils.toLong(digits, UNKNOWN));
   }
 
   /** Guesses a log index: the highest number in any field but a term, or {@link #UNKNOWN}. */
   int highestIndex() {
-    int highest = UNKNOWN;
-    for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {
-      if (field != truncatedField && !in.endsWithTerm(offsets[field], offsets[field + NAME_END])) {
-        highest =
-            Math.max(
-                highest, in.parseInt(offsets[field + VALUE_START], offsets[field + VALUE_END]));
-      }
-    }
-    return highest;
+    return fields.stream()
+        .filter(field -> !field.isTruncated && !in.endsWithTerm(field.nameFrom, field.nameTo))
+        .mapToInt(field -> in.parseInt(field.from, field.to))
+        .reduce(UNKNOWN, Math::max);
   }
 
   /** Whether the field is true. If it is missing, neither this nor {@link #isFalse} holds. */
@@ -122,22 +96,22 @@ public final class MessageFields {
     return valueStartsWith(find(name), 'f');
   }
 
-  private boolean valueStartsWith(int field, char first) {
-    return field != NOT_FOUND && in.byteAt(offsets[field + VALUE_START]) == first;
+  private boolean valueStartsWith(@Nullable Field field, char first) {
+    return field != null && in.byteAt(field.from) == first;
   }
 
   /** A string, which may be truncated, or a number as it was written. */
   public Optional<String> text(String name) {
-    int field = find(name);
-    if (field == NOT_FOUND) {
+    Field field = find(name);
+    if (field == null) {
       return Optional.empty();
     }
-    String text = in.text(offsets[field + VALUE_START], offsets[field + VALUE_END]);
+    String text = in.text(field.from, field.to);
     if (!text.startsWith("\"")) {
       char first = text.charAt(0);
       return Character.isDigit(first) || first == '-' ? Optional.of(text) : Optional.empty();
     }
-    String quoted = field == truncatedField ? text + '"' : text;
+    String quoted = field.isTruncated ? text + '"' : text;
     try {
       return Optional.of(
           quoted.indexOf('\\') < 0
@@ -149,25 +123,25 @@ public final class MessageFields {
   }
 
   Optional<MessageFields> nested(String name) {
-    int field = find(name);
-    return valueStartsWith(field, '{')
-        ? Optional.of(of(in.slice(offsets[field + VALUE_START], offsets[field + VALUE_END])))
+    return objectIn(find(name));
+  }
+
+  private Optional<MessageFields> objectIn(@Nullable Field field) {
+    return field != null && valueStartsWith(field, '{')
+        ? Optional.of(new MessageFields(in.slice(field.from, field.to)))
         : Optional.empty();
   }
 
   /** Whether the message has the field, with any value but an array. */
   boolean has(String name) {
-    return find(name) != NOT_FOUND;
+    return find(name) != null;
   }
 
   /** Strips wrapper objects that have a single field, as in {@code {"m":{"Vote":{...}}}}. */
   MessageFields unwrapped() {
     MessageFields message = this;
-    for (int depth = 0; depth < MAX_WRAPPER_DEPTH; depth++) {
-      if (message.offsetCount != OFFSETS_PER_FIELD || !message.valueStartsWith(0, '{')) {
-        return message;
-      }
-      message = of(message.in.slice(message.offsets[VALUE_START], message.offsets[VALUE_END]));
+    for (int depth = 0; depth < MAX_WRAPPER_DEPTH && message.fields.size() == 1; depth++) {
+      message = message.objectIn(message.fields.getFirst()).orElse(message);
     }
     return message;
   }
@@ -187,13 +161,13 @@ public final class MessageFields {
     return hasAllEntries;
   }
 
-  private int find(String name) {
-    for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {
-      if (in.nameEquals(offsets[field], offsets[field + NAME_END], name)) {
+  private @Nullable Field find(String name) {
+    for (Field field : fields) {
+      if (in.nameEquals(field.nameFrom, field.nameTo, name)) {
         return field;
       }
     }
-    return NOT_FOUND;
+    return null;
   }
 
   private void read() {
@@ -203,10 +177,8 @@ public final class MessageFields {
     }
     boolean hasSeenArray = false;
     in.consume('{');
-    while (!in.tryConsume('}') && offsetCount < MAX_FIELDS * OFFSETS_PER_FIELD) {
-      in.peek();
-      int nameFrom = in.position() + 1;
-      in.skipString();
+    while (!in.tryConsume('}') && fields.size() < MAX_FIELDS) {
+      int nameFrom = in.skipString();
       int nameTo = in.position() - 1;
       in.consume(':');
       if (in.peek() != '[') {
@@ -231,31 +203,17 @@ public final class MessageFields {
     byte first = in.peek();
     try {
       in.skipValue();
-      add(nameFrom, nameTo, valueFrom, in.position());
+      fields.add(new Field(nameFrom, nameTo, valueFrom, in.position(), /* isTruncated= */ false));
     } catch (JsonScanner.EndOfJsonException e) {
       if (first == '"' || first == '{') { // a truncated number would have the wrong value
-        truncatedField = offsetCount;
-        add(nameFrom, nameTo, valueFrom, in.length());
+        fields.add(new Field(nameFrom, nameTo, valueFrom, in.length(), /* isTruncated= */ true));
       }
       throw e;
     }
   }
 
-  private void add(int nameFrom, int nameTo, int valueFrom, int valueTo) {
-    if (offsetCount == offsets.length) {
-      offsets = Arrays.copyOf(offsets, 2 * offsetCount);
-    }
-    offsets[offsetCount] = nameFrom;
-    offsets[offsetCount + NAME_END] = nameTo;
-    offsets[offsetCount + VALUE_START] = valueFrom;
-    offsets[offsetCount + VALUE_END] = valueTo;
-    offsetCount += OFFSETS_PER_FIELD;
-  }
-
   /** Reads the log entries: the array named entries or log, or else the first array. */
   private void readEntries() {
-    entryTerms = EMPTY;
-    commandHashes = EMPTY;
     int[] terms = new int[4];
     int[] hashes = new int[4];
     int count = 0;
@@ -287,9 +245,7 @@ public final class MessageFields {
     int otherFields = 0;
     int commandHash = 0;
     while (!in.tryConsume('}')) {
-      in.peek();
-      int nameFrom = in.position() + 1;
-      in.skipString();
+      int nameFrom = in.skipString();
       int nameTo = in.position() - 1;
       in.consume(':');
       in.peek();

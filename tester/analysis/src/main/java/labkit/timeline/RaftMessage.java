@@ -273,10 +273,10 @@ public class RaftMessage {
 
   /** The request in one line: {@code appendEntries t7 [12..14] commit 11}. */
   public final String describe() {
-    return describe(MAX_JSON_LENGTH);
+    return describe(MAX_JSON_LENGTH, /* prev= */ "");
   }
 
-  private String describe(int maxJsonLength) {
+  private String describe(int maxJsonLength, String prev) {
     if (!hasTerm() && !(isPreVote() && term >= 0)) {
       Optional<String> call = kind == Kind.CLIENT ? describeClientCall() : Optional.empty();
       return name() + " " + call.orElseGet(() -> OneLine.of(displayJson.text(), maxJsonLength));
@@ -286,7 +286,7 @@ public class RaftMessage {
           case REQUEST_VOTE, PRE_VOTE -> describeEntry(" last ", lastIndex, lastTerm);
           case INSTALL_SNAPSHOT -> formatIfKnown(" up to ", lastIndex, "");
           case SNAPSHOT_CHUNK -> formatIfKnown(" up to ", lastIndex, "") + ", not done";
-          default -> describeRange() + formatIfKnown(" commit ", leaderCommit, "");
+          default -> prev + describeRange() + formatIfKnown(" commit ", leaderCommit, "");
         };
     return name() + " t" + term + details;
   }
@@ -302,12 +302,7 @@ public class RaftMessage {
   }
 
   final String describeFully(int maxJsonLength) {
-    if (!isAppend() || term < 0) {
-      return describe(maxJsonLength);
-    }
-    String prev = describeEntry(" prev ", prevLogIndex, prevLogTerm);
-    String commit = formatIfKnown(" commit ", leaderCommit, "");
-    return name() + " t" + term + prev + describeRange() + commit;
+    return describe(maxJsonLength, describeEntry(" prev ", prevLogIndex, prevLogTerm));
   }
 
   private static String describeEntry(String label, int index, int term) {

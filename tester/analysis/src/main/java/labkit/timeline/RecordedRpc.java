@@ -157,11 +157,9 @@ public final class RecordedRpc {
   void add(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Delivered _ -> delivered = Objects.requireNonNullElse(delivered, entry);
-      case Event.Answered(long _, int _, MessageJson payload) -> {
-        if (answered == null) {
-          answered = entry;
-          reply = RaftReply.of(request, payload);
-        }
+      case Event.Answered it -> {
+        answered = Objects.requireNonNullElse(answered, entry);
+        reply = reply == null ? RaftReply.of(request, it.reply()) : reply;
       }
       case Event.Arrived _ -> arrived = Objects.requireNonNullElse(arrived, entry);
       case Event.Lost _ -> lost = Objects.requireNonNullElse(lost, entry);

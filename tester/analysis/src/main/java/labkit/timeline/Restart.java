@@ -20,8 +20,7 @@ public final class Restart {
   // The first values that the server reveals after the restart.
   private int term = UNKNOWN;
   private int lastIndex = UNKNOWN;
-  private int firstApplied = UNKNOWN;
-  private int firstSnapshot = UNKNOWN;
+  private String firstApply = "";
 
   /** Once true, the log may differ from what was restored, so {@link #lastIndex} is left as is. */
   private boolean hasHeardFromLeader;
@@ -60,17 +59,15 @@ public final class Restart {
   }
 
   private void update(Event event, RecordedRpcs rpcs) {
-    boolean hasApplied = firstApplied >= 0 || firstSnapshot >= 0;
     switch (event) {
       case Event.Sent sent -> rpcs.of(sent).map(RecordedRpc::request).ifPresent(this::onSent);
       case Event.Delivered _ ->
           hasHeardFromLeader |=
               rpcs.of(event).filter(each -> !each.request().isRequestVote()).isPresent();
       case Event.StateObserved(int _, int observed, boolean _) -> term = term < 0 ? observed : term;
-      case Event.Applied(int _, int index, Object _) ->
-          firstApplied = hasApplied ? firstApplied : index;
-      case Event.SnapshotApplied(int _, int index) ->
-          firstSnapshot = hasApplied ? firstSnapshot : index;
+      case Event.Applied it when firstApply.isEmpty() -> firstApply = String.valueOf(it.index());
+      case Event.SnapshotApplied(_, int index) when firstApply.isEmpty() ->
+          firstApply = "a snapshot through index " + index;
       default -> {}
     }
   }
@@ -106,8 +103,9 @@ public final class Restart {
     List<String> afterRestart = new ArrayList<>();
     addIfKnown(afterRestart, "term %d", term);
     addIfKnown(afterRestart, "entries through index %d", lastIndex);
-    addIfKnown(afterRestart, "applies %d first", firstApplied);
-    addIfKnown(afterRestart, "applies a snapshot through index %d first", firstSnapshot);
+    if (!firstApply.isEmpty()) {
+      afterRestart.add("applies " + firstApply + " first");
+    }
     return "crashed with: %s\nrestarted with: %s"
         .formatted(String.join(", ", atCrash), String.join(", ", afterRestart));
   }

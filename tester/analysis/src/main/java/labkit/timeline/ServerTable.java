@@ -1,10 +1,7 @@
 package labkit.timeline;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import labkit.events.DroppedEvents;
 import labkit.events.ServerId;
 
@@ -36,10 +33,6 @@ public final class ServerTable {
   private static final int MANY_SERVERS = 12;
 
   private record Row(String name, String role, ServerState state) {
-
-    static Row of(int server, ServerState state) {
-      return new Row("S" + server, state.role().label(), state);
-    }
 
     List<String> cells() {
       return List.of(
@@ -115,21 +108,18 @@ public final class ServerTable {
   }
 
   private static List<Row> rows(ServerStates servers, List<Integer> shown) {
-    Map<Integer, List<Integer>> groups =
-        shown.stream()
-            .collect(
-                Collectors.groupingBy(ServerId::groupOf, LinkedHashMap::new, Collectors.toList()));
     List<Row> rows = new ArrayList<>();
-    groups.forEach((group, members) -> {
-      List<ServerState> states = members.stream().map(servers::stateOf).toList();
-      if (shown.size() > MANY_SERVERS && members.size() > 1 && areAlike(states)) {
-        int leader =
-            members.stream().filter(id -> servers.stateOf(id).isLeader()).findFirst().orElseThrow();
-        rows.add(new Row("group " + group, "S" + leader + " leads", servers.stateOf(leader)));
-      } else {
-        members.forEach(server -> rows.add(Row.of(server, servers.stateOf(server))));
+    for (int server : shown) {
+      int group = ServerId.groupOf(server);
+      List<ServerState> peers =
+          shown.stream().filter(id -> ServerId.groupOf(id) == group).map(servers::stateOf).toList();
+      ServerState state = servers.stateOf(server);
+      if (shown.size() <= MANY_SERVERS || peers.size() == 1 || !areAlike(peers)) {
+        rows.add(new Row("S" + server, state.role().label(), state));
+      } else if (state.isLeader()) {
+        rows.add(new Row("group " + group, "S" + server + " leads", state));
       }
-    });
+    }
     return rows;
   }
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -187,27 +186,23 @@ public record Timeline(
 
   /** Assumes that a group has every server from 0 up to the highest one that an event mentions. */
   private static List<Integer> servers(List<RecordedEvent> entries) {
-    Map<Integer, Integer> highestByGroup = new TreeMap<>();
-    for (RecordedEvent entry : entries) {
-      entry.event().laneServer().ifPresent(server -> updateHighest(server, highestByGroup));
-      switch (entry.event()) {
-        case Event.Sent sent -> updateHighest(sent.to(), highestByGroup);
-        case Event.GroupAdded(int group, int servers) ->
-            updateHighest(ServerId.of(group, servers - 1), highestByGroup);
-        case Event.PartitionChanged(List<List<Integer>> sides) ->
-            sides.forEach(side -> side.forEach(server -> updateHighest(server, highestByGroup)));
-        default -> {}
-      }
-    }
-    return highestByGroup.entrySet().stream()
-        .flatMap(group ->
-            IntStream.rangeClosed(ServerId.of(group.getKey(), 0), group.getValue()).boxed())
+    return entries.stream()
+        .map(RecordedEvent::event)
+        .flatMap(event -> Stream.concat(event.laneServer().stream(), otherServersIn(event)))
+        .filter(server -> server >= 0)
+        .distinct()
+        .flatMap(it -> IntStream.rangeClosed(it - ServerId.numberOf(it), it).boxed())
+        .distinct()
+        .sorted()
         .toList();
   }
 
-  private static void updateHighest(int server, Map<Integer, Integer> highestByGroup) {
-    if (server >= 0) {
-      highestByGroup.merge(ServerId.groupOf(server), server, Math::max);
-    }
+  private static Stream<Integer> otherServersIn(Event event) {
+    return switch (event) {
+      case Event.Sent sent -> Stream.of(sent.to());
+      case Event.GroupAdded(int group, int servers) -> Stream.of(ServerId.of(group, servers - 1));
+      case Event.PartitionChanged it -> it.sides().stream().flatMap(List::stream);
+      default -> Stream.empty();
+    };
   }
 }
