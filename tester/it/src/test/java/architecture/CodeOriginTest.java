@@ -56,14 +56,15 @@ class CodeOriginTest {
 
   /**
    * Exceptions within the simulated packages. The first relies on the garbage collector, which is
-   * not simulated. The second is a cache that all runs share.
+   * not simulated. The others are the encoder's caches and buffers, which never block.
    */
   private static final Set<String> OBSERVERS =
       Set.of(
           "labkit.cluster.raft.RetainedObjects",
           "labrpc.json.EncodedElements",
           "labrpc.json.Immutability",
-          "labrpc.json.MemberHandles");
+          "labrpc.json.MemberHandles",
+          "labrpc.json.QuickWriter");
 
   /** Everything else is user code: the contracts, and what students write in the same packages. */
   private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.", "runner.");

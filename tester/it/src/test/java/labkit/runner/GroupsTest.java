@@ -3,6 +3,9 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Groups;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,13 +43,15 @@ class GroupsTest {
 
   @Test
   @Tag("long")
-  void firstViolationNamesTheServerAndItsGroup() {
+  void firstViolationNamesTheServerAndItsGroup() throws IOException {
     Child child = Child.startSimulated(Groups.class, "-run", "Forgets", "-seed", "1");
 
     assertThat(child.rawOut())
         .contains("Fatal: group 2 has lost a key")
         .containsPattern("first wrong: \\d\\.\\d+ s S20[0-2] ")
-        .containsPattern("(?m)^ +S2 .*\\R +S200 .*\\R +S201 .*\\R +S202 ");
+        .contains("group 2 starts with 3 servers, numbered from S200");
+    assertThat(Files.readString(Path.of("target/timeline/TestGroupForgets-1.log")))
+        .containsPattern("(?m)^# +S2 .*\\R# +S200 .*\\R# +S201 .*\\R# +S202 ");
     assertThat(child.status()).isEqualTo(1);
   }
 }
