@@ -1,5 +1,6 @@
 package labkit.checker;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -19,14 +20,20 @@ final class Fingerprint {
   /** Deeper objects contribute only their hashCode. */
   private static final int MAX_DEPTH = 16;
 
-  /** A class's readable instance fields, and whether it overrides hashCode. */
-  private record Layout(List<Field> fields, boolean isRecord, boolean isValue) {}
+  /** A class's readable fields, whether it overrides hashCode, and whether it can never change. */
+  private record Layout(
+      List<Field> fields, boolean isRecord, boolean isValue, boolean isConstant) {}
 
   private static final ClassValue<Layout> LAYOUTS =
       new ClassValue<>() {
         @Override
         protected Layout computeValue(Class<?> type) {
-          return new Layout(fieldsOf(type), type.isRecord(), overridesHashCode(type));
+          List<Field> fields = fieldsOf(type);
+          boolean isConstant =
+              type.isRecord()
+                  ? fields.stream().allMatch(it -> isScalar(it.getType()))
+                  : isScalar(type);
+          return new Layout(fields, type.isRecord(), overridesHashCode(type), isConstant);
         }
       };
 
@@ -36,6 +43,9 @@ final class Fingerprint {
 
   /** An object that compares by identity has no contents, unless it is an array or collection. */
   static long of(Object value) {
+    if (LAYOUTS.get(value.getClass()).isConstant) {
+      return 0;
+    }
     Fingerprint fingerprint = new Fingerprint();
     fingerprint.add(value, MAX_DEPTH);
     return fingerprint.hash;
@@ -120,6 +130,12 @@ final class Fingerprint {
       }
     }
     return fields;
+  }
+
+  private static boolean isScalar(Class<?> type) {
+    return type == String.class
+        || type.isEnum()
+        || MethodType.methodType(type).unwrap().returnType().isPrimitive();
   }
 
   private static boolean overridesHashCode(Class<?> type) {
