@@ -4,8 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import labkit.events.BadIndex;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.Plurals;
@@ -34,42 +33,21 @@ final class ServerSuspicions {
    */
   static final class FailedLookups extends Monitor {
 
-    private static final Pattern REVERSED_RANGE_MESSAGE =
-        Pattern.compile("fromIndex\\(\\d+\\) > toIndex\\(\\d+\\)");
-    private static final Pattern INDEX_IN_MESSAGE =
-        Pattern.compile("(?:Index|index|fromIndex|Index:|toIndex) ?=? ?(-?\\d+)");
-    private static final Pattern SIZE_IN_MESSAGE = Pattern.compile("(?:length|Size:?) (\\d+)");
-    private static final int UNKNOWN = -1;
-
     @Override
     public void onEvent(Event event) {
-      if (event instanceof Event.Threw threw && threw.isInRaft()) {
-        diagnose(facts.server(threw.server()), threw.exception());
+      if (!(event instanceof Event.Threw threw) || !threw.isInRaft()) {
+        return;
       }
-    }
-
-    private void diagnose(ServerFacts server, String exception) {
-      Matcher index = INDEX_IN_MESSAGE.matcher(exception);
-      if (REVERSED_RANGE_MESSAGE.matcher(exception).find()) {
-        diagnoseReversedRange(server, exception);
-      } else if (exception.contains("Index") && index.find()) {
-        Matcher size = SIZE_IN_MESSAGE.matcher(exception);
-        int position = parseClamped(index.group(1));
-        int length = size.find() ? parseClamped(size.group(1)) : UNKNOWN;
-        if (isPerServerList(position, length) || exception.contains("StringIndexOutOfBounds")) {
-          return;
-        }
-        if (position < 0) {
-          diagnoseNegativeIndex(server, position, exception);
-        } else if (!exception.contains("ArrayIndexOutOfBounds")) { // a log is not an array
-          diagnoseIndexPastEnd(server, position, length, exception);
-        }
+      ServerFacts server = facts.server(threw.server());
+      switch (threw.badIndex().orElse(null)) {
+        case BadIndex.ReversedRange _ -> diagnoseReversedRange(server, threw.exception());
+        case BadIndex.OutOfBounds it when isPerServerList(it.position(), it.length()) -> {}
+        case BadIndex.OutOfBounds it when it.position() < 0 ->
+            diagnoseNegativeIndex(server, it.position(), threw.exception());
+        case BadIndex.OutOfBounds it when !it.isInArray() -> // a log is not an array
+            diagnoseIndexPastEnd(server, it.position(), it.length(), threw.exception());
+        case null, default -> {}
       }
-    }
-
-    /** Clamps, because a message from the solution may hold a number that overflows an int. */
-    private static int parseClamped(String digits) {
-      return (int) Double.parseDouble(digits);
     }
 
     /**
@@ -121,10 +99,10 @@ final class ServerSuspicions {
       int entryCount = lastLogIndex - snapshotIndex;
       // The log may start with a sentinel for the snapshot's last entry.
       boolean mayEndAtLastLogIndex =
-          length == UNKNOWN
+          length == BadIndex.UNKNOWN_LENGTH
               ? position >= entryCount
               : length == entryCount || length == entryCount + 1;
-      int maxLength = length == UNKNOWN ? position : length;
+      int maxLength = length == BadIndex.UNKNOWN_LENGTH ? position : length;
       if (append.leaderCommit > lastLogIndex && mayEndAtLastLogIndex) {
         reportSuspicion(
                 server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, append.leaderCommit, lastLogIndex)

@@ -1,13 +1,9 @@
 package labkit.report;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.events.ContractEvent;
-import labkit.events.ContractEvent.StartReturned;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -98,7 +94,8 @@ public final class FailureSummary {
       inferredIndexNote(violated.violation()).ifPresent(lines::add);
     } else if (cause instanceof Cause.Unknown
         && timeline.calls().stream().anyMatch(it -> it.called.target().isPresent())) {
-      abandonedSubmitNote().ifPresent(lines::add); // unlike a clerk's, the test's retries add up
+      // Unlike a clerk's, the test's retries add up.
+      ContractCalls.abandonedSubmitNote(timeline).ifPresent(lines::add);
     }
     Memberships.describe(timeline).ifPresent(lines::add);
     UnrecognizedMessages.note(timeline).ifPresent(it -> lines.add("note: " + it));
@@ -118,36 +115,6 @@ public final class FailureSummary {
         .map(note::formatted);
   }
 
-  /** The last submit() that gave up although its server went on leading. That can be legitimate. */
-  private Optional<String> abandonedSubmitNote() {
-    Map<List<Integer>, StartReturned> starts = new HashMap<>(); // by server and call
-    record Refusal(int lastCall, String note) {}
-    Map<Integer, Refusal> refusalsByTerm = new HashMap<>();
-    Map<Integer, Integer> lastCalls = new HashMap<>(); // by server
-    String last = null;
-    for (RecordedEvent entry : timeline.untilFailure()) {
-      if (entry.event() instanceof ContractEvent.SubmitCalled it) {
-        lastCalls.put(it.server(), it.call());
-      } else if (entry.event() instanceof StartReturned it) {
-        starts.put(List.of(it.server(), it.call()), it);
-        // Only the start() of a later call proves that the server had not stepped down.
-        Refusal refusal = it.index() > 0 ? refusalsByTerm.get(it.term()) : null;
-        last = refusal != null && refusal.lastCall < it.call() ? refusal.note : last;
-      } else if (entry.event() instanceof ContractEvent.SubmitRefused it) {
-        StartReturned start = starts.get(List.of(it.server(), it.call()));
-        if (start == null || start.index() < 0) {
-          continue;
-        }
-        String note =
-            "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d"
-                .formatted(
-                    LogLine.seconds(entry.nanos()), it.server(), start.index(), start.term());
-        refusalsByTerm.put(start.term(), new Refusal(lastCalls.getOrDefault(it.server(), 0), note));
-      }
-    }
-    return Optional.ofNullable(last);
-  }
-
   private List<String> history(int rows) {
     Optional<EntryHistory> blamed =
         switch (cause) {
@@ -162,7 +129,7 @@ public final class FailureSummary {
         .orElse(List.of());
   }
 
-  /** The last calls between the blamed server's layers, up to the blamed event. */
+  /** The blamed submit() call, or else the last calls between the blamed server's layers. */
   private List<String> contractCalls(Cause.Violated violated, int rows) {
     Violation violation = violated.violation();
     if (rows < MIN_SECTION_LINES
@@ -172,16 +139,18 @@ public final class FailureSummary {
     }
     int server = violation.servers().getFirst();
     EventFormatter formatter = new EventFormatter(timeline);
-    long lastNumber = violated.event().map(RecordedEvent::number).orElse(Long.MAX_VALUE);
+    List<RecordedEvent> calls = ContractCalls.upTo(violated, server, timeline);
+    List<RecordedEvent> submit = ContractCalls.ofBlamedSubmit(violation.kind(), calls);
     List<String> lines =
-        timeline.entries().reversed().stream()
-            .filter(it -> it.number() <= lastNumber && it.nanos() <= violation.nanos())
-            .filter(it -> it.event() instanceof ContractEvent call && call.server() == server)
-            .limit(Math.min(rows - 1, MAX_CALLS))
-            .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
-            .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
-            .toList();
-    return section("last calls between the layers of S" + server, lines.reversed());
+        (submit.isEmpty() ? calls : submit)
+            .reversed().stream()
+                .limit(Math.min(rows - 1, MAX_CALLS))
+                .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
+                .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
+                .toList();
+    String heading =
+        submit.isEmpty() ? "last calls between the layers of S" : "one submit() call on S";
+    return section(heading + server, lines.reversed());
   }
 
   private List<String> lastEvents(int rows) {

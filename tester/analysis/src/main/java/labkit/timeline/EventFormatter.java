@@ -127,7 +127,7 @@ public final class EventFormatter {
       case Event.Annotated(int _, String text) -> "note: " + OneLine.of(text);
       case Event.PeriodicTaskFailed(int _, String exception) ->
           "a periodic task stopped: " + exception;
-      case Event.Threw(int _, String exception, _, _) -> "threw " + exception;
+      case Event.Threw it -> "threw " + it.exception();
       case Event.Logged(int _, String topic, String text) -> LogLine.topicAndText(topic, text);
       case Event.PartitionChanged partition ->
           partition.sides().size() > 1

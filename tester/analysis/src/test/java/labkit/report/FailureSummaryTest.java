@@ -6,8 +6,14 @@ import java.util.Collections;
 import java.util.List;
 import labkit.GoldenFile;
 import labkit.events.Assumption;
+import labkit.events.ContractEvent.Executed;
+import labkit.events.ContractEvent.StartReturned;
+import labkit.events.ContractEvent.SubmitCalled;
+import labkit.events.ContractEvent.SubmitRefused;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.RecordedEvent;
+import labkit.events.ViolationKind;
 import labkit.script.Action;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerTable;
@@ -39,6 +45,27 @@ class FailureSummaryTest {
   void tableShowsTheStateAtTheFailure() {
     script.start(3).fail("here").add(new Event.Crashed(0));
     assertThat(ServerTable.of(script.timeline())).anyMatch(line -> line.startsWith("S0      foll"));
+  }
+
+  @Test
+  void followsOnlyTheSubmitThatHungOrWasRejected() {
+    List<Event> hung = List.of(new SubmitCalled(0, 2, "b"), new StartReturned(0, 2, 8, 1));
+    List<Event> rejected =
+        List.of(
+            new SubmitCalled(0, 1, "a"),
+            new Executed(0, 7, "a", "x"),
+            new StartReturned(0, 1, 7, 1),
+            new SubmitRefused(0, 1, false));
+    rejected.forEach(script::add);
+    hung.forEach(script::add);
+    List<RecordedEvent> calls = script.add(new SubmitCalled(0, 3, "c")).timeline().entries();
+
+    assertThat(ContractCalls.ofBlamedSubmit(ViolationKind.NO_REPLY_AFTER_APPLYING, calls))
+        .map(RecordedEvent::event)
+        .isEqualTo(hung);
+    assertThat(ContractCalls.ofBlamedSubmit(ViolationKind.LEADER_DENIES_LEADING, calls))
+        .map(RecordedEvent::event)
+        .isEqualTo(rejected);
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.events.BadIndex;
 import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
@@ -101,6 +102,8 @@ public final class SyntheticRunParser {
         case "at" -> run.at(Double.parseDouble(words[1]));
         case "wait" -> run.pause(Double.parseDouble(words[1]));
         case "script" -> run.add(scriptLine(words[1]));
+        case "duplicate" ->
+            run.add(new Event.NetworkModeChanged(Event.NetworkMode.DUPLICATING, true));
         case "partition" -> run.partition(sides(words[1]));
         case "group" -> group(words[1].split(" ", 2));
         case "the" -> run.add(new Event.Step(line, Event.StepResult.NONE));
@@ -146,8 +149,12 @@ public final class SyntheticRunParser {
       case "applies" -> apply(server, what);
       case "leads" -> run.add(new Event.StateObserved(server, number(what), true));
       case "follows" -> run.add(new Event.StateObserved(server, number(what), false));
-      case "throws" ->
-          run.add(new Event.Threw(server, what, false, !what.matches(".* at (Kv|Rsm).*")));
+      case "throws" -> {
+        Throwable thrown =
+            what.startsWith("Array") ? new ArrayIndexOutOfBoundsException(what) : new Error(what);
+        boolean isInRaft = !what.matches(".* at (Kv|Rsm).*");
+        run.add(new Event.Threw(server, what, false, isInRaft, BadIndex.of(thrown)));
+      }
       case "fails" -> run.add(new Event.PeriodicTaskFailed(server, what));
       case "rsm" -> run.add(contractEvent(server, what.split(" ", -1)));
       case "makes" -> {

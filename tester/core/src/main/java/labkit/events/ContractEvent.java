@@ -11,20 +11,25 @@ public sealed interface ContractEvent extends Event.ServerEvent {
   /** An index or call that does not exist, or that the kit could not determine. */
   int NONE = -1;
 
-  record SubmitCalled(int server, int call, @Nullable Object request) implements ContractEvent {}
+  /** A step of one submit() call. */
+  sealed interface OfSubmit extends ContractEvent {
+    int call();
+  }
+
+  record SubmitCalled(int server, int call, @Nullable Object request) implements OfSubmit {}
 
   /** Raft's start() returns to Rsm. The index is {@link #NONE} unless the server is the leader. */
-  record StartReturned(int server, int call, int index, int term) implements ContractEvent {}
+  record StartReturned(int server, int call, int index, int term) implements OfSubmit {}
 
   /** The service's doOp() returns, for a request from the log entry at this index. */
   record Executed(int server, int index, @Nullable Object request, @Nullable Object result)
       implements ContractEvent {}
 
   /** A submit() call returns Done with this value. */
-  record SubmitDone(int server, int call, @Nullable Object value) implements ContractEvent {}
+  record SubmitDone(int server, int call, @Nullable Object value) implements OfSubmit {}
 
   /** A submit() call returns WrongLeader. */
-  record SubmitRefused(int server, int call, boolean isInterrupted) implements ContractEvent {}
+  record SubmitRefused(int server, int call, boolean isInterrupted) implements OfSubmit {}
 
   /**
    * Rsm calls Raft's snapshot().

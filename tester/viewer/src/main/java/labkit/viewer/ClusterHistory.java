@@ -142,7 +142,7 @@ final class ClusterHistory {
   /** {@code thinning} drops some states to limit the page's size. */
   ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
     List<LinkedSegment> segments = List.copyOf(segmentIndexes.keySet());
-    Map<Integer, LinkedSegment> used = new TreeMap<>(); // only those of the states that are kept
+    Map<Integer, LinkedSegment> used = new TreeMap<>(); // by the states that are kept
     List<ClusterData.History> histories = new ArrayList<>();
     states.forEach((server, all) -> {
       List<State> kept = thinning.thinStates(all);

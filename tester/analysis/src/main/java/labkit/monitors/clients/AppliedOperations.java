@@ -117,7 +117,7 @@ public final class AppliedOperations extends Monitor {
     return last;
   }
 
-  /** The given log index, then those of the key's previous Put and last successful Put. */
+  /** This log index, then the indexes of the key's previous Put and last successful Put. */
   Integer[] relatedEntries(String key, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     boolean hasSucceeded = false;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.events.Assumption;
 import labkit.events.Event;
+import labkit.events.Harm;
 import labkit.events.KvOperation;
 import labkit.events.Plurals;
 import labkit.events.RecordValue;
@@ -33,7 +34,7 @@ public final class ClerkRules {
    * before the Get was called.
    *
    * <p>Results that are wrong only in combination are left to the linearizability checker.
-   * ErrVersion is not checked for identical Puts, or if the network duplicates requests.
+   * ErrVersion is not checked for identical Puts.
    */
   public static final class ClerkAnswers extends Monitor implements Monitor.SingleGroup {
 
@@ -97,7 +98,7 @@ public final class ClerkRules {
           }
         }
         case REFUSED -> {
-          if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.mayHaveDuplicates()) {
+          if (isExecuted && callCounts.getOrDefault(put, 0) == 1) {
             reportExecutedPut(call, returned.text(), sendCount);
           }
         }
@@ -128,7 +129,11 @@ public final class ClerkRules {
           requestIds
               .changedReply(client)
               .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, errorText));
-      reportViolation(evidence).because("%s%s", observation, advice);
+      if (!facts.mayHaveDuplicates()) {
+        reportViolation(evidence).because("%s%s", observation, advice);
+      } else if (sendCount > 1) { // the copy that was executed might be the network's
+        reportSuspicion(evidence).because("%s%s", observation, advice).harms(Harm.DATA);
+      }
     }
 
     private void checkGet(Call call, Event.Returned returned) {
@@ -137,16 +142,17 @@ public final class ClerkRules {
               ? found.version() < call.minVersion
               : returned.answer() == Event.Answer.REFUSED && call.minVersion > 0;
       if (isStale) {
-        String observation =
-            "%s returned %s, but the Put that created version %d finished before the Get began"
-                .formatted(describe(call), returned.text(), call.minVersion);
+        String proof =
+            "the Put that created version %d finished before the Get began"
+                .formatted(call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         Optional<Evidence> suspect =
             operations.suspectReplySince(call.eventNumber, call.called.client(), call.operation);
         if (suspect.isPresent()) {
-          reportViolation(suspect.get()).because("%s; %s", suspect.get().details(), observation);
+          reportViolation(suspect.get()).because("%s; %s", suspect.get().details(), proof);
         } else {
-          reportViolation(kindOfWrongRead(call, returned)).because("%s", observation);
+          reportViolation(kindOfWrongRead(call, returned))
+              .because("%s returned %s, but %s", describe(call), returned.text(), proof);
         }
       }
     }

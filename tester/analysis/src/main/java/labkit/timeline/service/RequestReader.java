@@ -79,23 +79,21 @@ public final class RequestReader {
   /** Says so if writes succeeded, but the monitors cannot find any in the applied commands. */
   public static Optional<String> noteIfUnreadable(Timeline timeline) {
     Predicate<Request> isWrite = it -> it.isPut() || it.equals(new RecordValue("Inc", Map.of()));
-    boolean hasWritten =
-        timeline.calls().stream()
-            .filter(call -> isWrite.test(call.called.request()))
-            .anyMatch(call -> call.hasAnswer(Event.Answer.DONE));
+
     List<Event.Applied> applied =
         timeline
             .events(Event.Applied.class)
             .filter(it -> ServerId.groupOf(it.server()) == 0)
             .toList();
-    return hasWritten
-            && !applied.isEmpty()
-            && applied.stream()
-                .flatMap(it -> readStandard(it.command()).stream())
-                .noneMatch(isWrite)
-        ? Optional.of(
-            "the kit finds no PutArgs or Inc in the log, so it skips most checks on replies")
-        : Optional.empty();
+    if (applied.isEmpty()
+        || applied.stream().flatMap(it -> readStandard(it.command()).stream()).anyMatch(isWrite)) {
+      return Optional.empty();
+    }
+    return timeline.calls().stream()
+        .filter(call -> call.hasAnswer(Event.Answer.DONE) && isWrite.test(call.called.request()))
+        .findFirst()
+        .map(call -> call.called.request().isPut() ? "PutArgs" : "Inc")
+        .map("the kit finds no %s in the log, so it skips most checks on replies"::formatted);
   }
 
   /** Goes by the class's name, because a solution may declare its own GetArgs and PutArgs. */

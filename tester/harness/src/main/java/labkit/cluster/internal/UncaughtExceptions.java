@@ -5,6 +5,7 @@ import labkit.UserCode;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
+import labkit.events.BadIndex;
 import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.events.TestOutput;
@@ -51,7 +52,8 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
                       instance.server(),
                       CodePosition.describeThrown(thread, safe),
                       thread.getName().startsWith(ServerInstance.HANDLER_THREAD_PREFIX),
-                      UserCode.isInRaft(safe.getStackTrace())));
+                      UserCode.isInRaft(safe.getStackTrace()),
+                      BadIndex.of(safe)));
         }
       }
       run.fail(error);
