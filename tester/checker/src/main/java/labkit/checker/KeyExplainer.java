@@ -84,9 +84,6 @@ final class KeyExplainer {
               .formatted(proof.returnTime(culprit), before));
     }
     String commonCause = proof.kind.commonCause(conditions);
-    if (!commonCause.isEmpty()) {
-      lines.add(CheckResult.COMMON_CAUSE_PREFIX + commonCause);
-    }
     if (!otherKeys.isEmpty()) {
       int omitted = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);
       String named = String.join(", ", otherKeys.subList(0, otherKeys.size() - omitted));
@@ -96,6 +93,7 @@ final class KeyExplainer {
     return new CheckResult.Illegal(
         proof.kind.label(),
         lines,
+        commonCause.isEmpty() ? Optional.empty() : Optional.of("common cause: " + commonCause),
         proof.argument,
         proof.operations.stream()
             .map(KeyOperation::id)

@@ -167,7 +167,8 @@ public final class ClientHistory {
       lines.add(checkMessage);
     }
     lines.add(NOT_LINEARIZABLE + ": " + illegal.form());
-    lines.addAll(illegal.explanation());
+    lines.addAll(illegal.proof());
+    illegal.commonCause().ifPresent(cluster.run().parts().verdict()::setCommonCause);
     if (!leadsWithCheck && !checkMessage.equals(NOT_LINEARIZABLE)) {
       lines.add("the check that failed: " + checkMessage);
     }

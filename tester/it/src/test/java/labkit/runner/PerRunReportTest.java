@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
+import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureText;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.ArrayUtils;
@@ -103,15 +105,22 @@ class PerRunReportTest {
 
   @Test
   void shortenedFailureKeepsItsMessageAndLocation() {
-    assertThat(
-            FailureAbbreviator.reasonLines(
-                Failure.Kind.ASSERTION,
-                List.of("    A.java:1: sum", "    first wrong: x", "        expected 2")))
-        .containsExactly("    A.java:1: sum", "        expected 2");
-    assertThat(
-            FailureAbbreviator.reasonLines(
-                Failure.Kind.PANIC, List.of("panic: null", "    Raft.java:7", "    Raft.java:9")))
-        .containsExactly("panic: null", "    Raft.java:7");
+    List<Violation> violations =
+        List.of(new Violation(0, 0, Violation.Certainty.SURE, "rule", "x", "", List.of()));
+    StackTraceElement[] frames = {
+      new StackTraceElement("raft.Raft", "start", "Raft.java", 7),
+      new StackTraceElement("raft.Raft", "tick", "Raft.java", 9)
+    };
+    Throwable assertion = new AssertionError("sum\nexpected 2");
+    Throwable exception = new IllegalStateException();
+    assertion.setStackTrace(frames);
+    exception.setStackTrace(frames);
+
+    assertThat(FailureText.of(assertion, violations).briefLines())
+        .containsExactly("    Raft.java:7: sum", "        expected 2");
+    assertThat(FailureText.of(exception, violations).briefLines())
+        .containsExactly(
+            "panic: java.lang.IllegalStateException", "    raft.Raft.start(Raft.java:7)");
   }
 
   @Test

@@ -1,10 +1,8 @@
 package labkit.runner;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 
 /**
@@ -15,10 +13,6 @@ import labkit.runner.workers.TaskResult;
 final class FailureAbbreviator {
 
   private static final int MAX_IN_FULL = 3;
-  private static final int MAX_REASON_LINES = 5;
-
-  /** Marks the continuation lines of a message. Stack frames are indented less. */
-  private static final String CONTINUATION_INDENT = " ".repeat(8);
 
   private final Set<String> keysShownInFull = new HashSet<>();
   private int failureCount;
@@ -37,19 +31,6 @@ final class FailureAbbreviator {
       abbreviatedCount++;
     }
     return isInFull;
-  }
-
-  /** The lines with a failure's message, plus the top stack frame of an exception. */
-  static List<String> reasonLines(Failure.Kind kind, List<String> lines) {
-    List<String> reason = new ArrayList<>(lines.subList(0, 1));
-    List<String> frames = new ArrayList<>();
-    for (String line : lines.subList(1, lines.size())) {
-      (line.startsWith(CONTINUATION_INDENT) ? reason : frames).add(line);
-    }
-    if (kind == Failure.Kind.PANIC && !frames.isEmpty()) {
-      reason.add(frames.getFirst());
-    }
-    return reason.subList(0, Math.min(MAX_REASON_LINES, reason.size()));
   }
 
   List<String> closingNote() {

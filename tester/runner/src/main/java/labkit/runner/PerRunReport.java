@@ -23,7 +23,7 @@ final class PerRunReport extends Reporter {
   // With -v=false, a test's last lines are buffered and shown only if it fails.
   private static final int MAX_BUFFERED_LINES = 1000;
 
-  static final String REPLAY_PREFIX = "    replay: ";
+  private static final String REPLAY_PREFIX = "    replay: ";
 
   /** Precedes a command that simulates many seeds to reproduce a real-time failure. */
   private static final String HUNT_PREFIX = "    hunt: ";
@@ -134,8 +134,7 @@ final class PerRunReport extends Reporter {
    * because a correct server that is starved of CPU triggers them too.
    */
   private static List<String> overloadLines(Failure failure) {
-    List<String> lines =
-        new ArrayList<>(FailureAbbreviator.reasonLines(failure.kind(), failure.lines()));
+    List<String> lines = new ArrayList<>(failure.briefLines());
     lines.add(OVERLOAD_NOTE);
     return lines;
   }
@@ -227,10 +226,12 @@ final class PerRunReport extends Reporter {
     Failure failure = result.requireFailure();
     MinimizedFailure minimized = result.details().minimized();
     long seed = minimized == null ? endedRun.seed() : minimized.seed();
-    List<String> reason = flags.sim ? failure.linesWithSeed(seed) : failure.lines();
-    if (!abbreviator.admitInFull(result) && !flags.json) {
-      List<String> lines = FailureAbbreviator.reasonLines(failure.kind(), reason);
-      lines.add(REPLAY_PREFIX + replay(endedRun, minimized));
+    boolean isInFull = abbreviator.admitInFull(result) || flags.json;
+    Failure shown = isInFull ? failure : failure.inBrief();
+    List<String> reason = flags.sim ? shown.linesWithSeed(seed) : shown.lines();
+    if (!isInFull) {
+      List<String> lines = new ArrayList<>(reason);
+      lines.add(replayLine(endedRun, result));
       return lines;
     }
     List<String> lines = new ArrayList<>(result.details().notes());
@@ -250,8 +251,7 @@ final class PerRunReport extends Reporter {
    * the command that simulates many seeds comes first.
    */
   private List<String> commandLines(Run endedRun, TaskResult result) {
-    MinimizedFailure minimized = result.details().minimized();
-    String replay = REPLAY_PREFIX + replay(endedRun, minimized);
+    String replay = replayLine(endedRun, result);
 
     if (flags.sim || flags.launch.isRealTimeOnly()) {
       return List.of(replay);
@@ -263,6 +263,10 @@ final class PerRunReport extends Reporter {
     return result.requireFailure().kind() == Failure.Kind.STANDSTILL
         ? List.of(hunt, replay)
         : List.of(replay, hunt);
+  }
+
+  String replayLine(Run endedRun, TaskResult result) {
+    return REPLAY_PREFIX + replay(endedRun, result.details().minimized());
   }
 
   /** Replays only the faults that the failure needs ({@code minimized.only()}), if known. */

@@ -127,7 +127,10 @@ public final class WatchRound {
       slot = WorkerSlot.interactive(flags, flags.workerSetup().resultsOnly(), new WorkerListener());
     }
     failedNow.put(run.test(), run.seed());
-    screen.showFailure(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
+    screen.showFailure(
+        run.test(),
+        text.toString(StandardCharsets.UTF_8).lines().toList(),
+        report.replayLine(run, result));
   }
 
   /** The failing seed of each failed test, including earlier failures that were not rerun. */

@@ -50,27 +50,27 @@ public final class WatchScreen {
   }
 
   public void showCompileErrors(String problems) {
-    show(problems.lines().toList());
+    show(problems.lines().toList(), Optional.empty());
     showStatus("Compilation failed. Waiting for the next save.\n");
   }
 
   /** Records a failed test, and prints its report if it is the round's first failure. */
-  synchronized void showFailure(String test, List<String> lines) {
+  synchronized void showFailure(String test, List<String> lines, String replayLine) {
     if (failedTests.isEmpty()) {
       showStatus("");
-      show(lines);
+      show(lines, Optional.of(replayLine));
     }
     failedTests.add(test);
   }
 
   synchronized void showError(String message) {
     showStatus("");
-    show(message.lines().toList());
+    show(message.lines().toList(), Optional.empty());
     print("Waiting for the next save.\n");
   }
 
   /** If the lines do not fit on the screen, ends with an ellipsis line and the replay command. */
-  private void show(List<String> lines) {
+  private void show(List<String> lines, Optional<String> replayLine) {
     int maxLines = Math.max(1, height() - RESERVED_LINES);
     if (!isTerminal || lines.size() <= maxLines) {
       lines.forEach(line -> print(line + "\n"));
@@ -78,9 +78,7 @@ public final class WatchScreen {
     }
     lines.subList(0, Math.max(1, maxLines - 2)).forEach(line -> print(line + "\n"));
     print("    ...\n");
-    lines.stream()
-        .filter(line -> line.startsWith(PerRunReport.REPLAY_PREFIX))
-        .forEach(line -> print(line + "\n"));
+    replayLine.ifPresent(line -> print(line + "\n"));
   }
 
   synchronized void showProgress(int finished, int total) {

@@ -59,12 +59,15 @@ public final class HiddenExceptions {
     }
   }
 
+  /** A call that had no effect, and the message of the exception that it threw. */
+  private record FailedCall(String note, String reason) {}
+
   // Guarded by this.
   private final Map<GroupingKey, Note> taskFailures = new LinkedHashMap<>();
-  private final Set<String> invalidRpcs = new LinkedHashSet<>();
+  private final Set<FailedCall> invalidRpcs = new LinkedHashSet<>();
 
   /** Unsent RPCs of interrupted threads. These are often harmless, as at shutdown. */
-  private final Set<String> interruptedRpcs = new LinkedHashSet<>();
+  private final Set<FailedCall> interruptedRpcs = new LinkedHashSet<>();
 
   public void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
     Throwable cause = unwrapped(RemoteThrowable.safeToPrint(thrown));
@@ -86,12 +89,14 @@ public final class HiddenExceptions {
   }
 
   synchronized void onRpcNotSent(String method, Exception why) {
-    Set<String> unsent = why instanceof InterruptedException ? interruptedRpcs : invalidRpcs;
+    Set<FailedCall> unsent = why instanceof InterruptedException ? interruptedRpcs : invalidRpcs;
     if (unsent.size() < MAX_NOTES) {
       String location = CodePosition.throwSite(why);
-      unsent.add(
+      String reason = String.valueOf(why.getMessage());
+      String note =
           "the RPC %s%s was not executed: %s"
-              .formatted(method, location.isEmpty() ? "" : " at " + location, why.getMessage()));
+              .formatted(method, location.isEmpty() ? "" : " at " + location, reason);
+      unsent.add(new FailedCall(note, reason));
     }
   }
 
@@ -101,18 +106,19 @@ public final class HiddenExceptions {
    */
   synchronized List<Notice> notes(@Nullable Throwable failure) {
     List<String> notes = new ArrayList<>();
-    List<String> calls = new ArrayList<>(invalidRpcs);
+    List<FailedCall> calls = new ArrayList<>(invalidRpcs);
     if (failure != null) {
       taskFailures.values().stream().limit(MAX_NOTES).map(Note::line).forEach(notes::add);
       calls.addAll(interruptedRpcs);
     }
     if (Simulation.isRunning()) {
-      calls.addAll(Simulation.unsupportedCalls());
+      Simulation.unsupportedCalls().forEach(it -> calls.add(new FailedCall(it, it)));
     }
-    // Skip a call if its reason (the text after the last colon) has already been reported.
+
     String reported = failure + " " + notes;
     calls.stream()
-        .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
+        .filter(call -> !reported.contains(call.reason))
+        .map(FailedCall::note)
         .limit(MAX_NOTES)
         .forEach(notes::add);
     return notes.stream().map(Notice::note).toList();

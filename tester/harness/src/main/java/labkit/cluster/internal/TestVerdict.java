@@ -36,6 +36,7 @@ public final class TestVerdict {
   private final Queue<UnaryOperator<String>> explanations = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Throwable firstFailure;
   private volatile String messagePrefix = "";
+  private volatile @Nullable CommonCause commonCause;
 
   public TestVerdict(EventLog events, TestDriver driver) {
     this.events = events;
@@ -57,6 +58,11 @@ public final class TestVerdict {
   /** Adds a test's rewriter. All of them apply, in order, after the diagnosis. */
   public void addExplanation(UnaryOperator<String> explanation) {
     explanations.add(explanation);
+  }
+
+  /** Lets a diagnosis add a line that guesses at the cause. */
+  public void setCommonCause(String line) {
+    commonCause = new CommonCause(line);
   }
 
   public void prefixWith(String prefix) {
@@ -113,6 +119,7 @@ public final class TestVerdict {
     }
     firstFailure = printable;
     Throwable explained = withExplanation(printable);
+    Optional.ofNullable(commonCause).ifPresent(explained::addSuppressed);
     recordFinalEvents(explained);
     return Optional.of(explained);
   }

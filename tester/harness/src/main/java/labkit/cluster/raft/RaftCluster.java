@@ -15,6 +15,7 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
+import labkit.events.Request;
 import org.apiguardian.api.API;
 import raft.RaftPeer;
 import raft.RaftState;
@@ -219,7 +220,8 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
       throws InterruptedException {
     String shown = AppliedLog.describe(command);
     Agreement agreement = new Agreement(this, command, expectedServers);
-    OperationRecorder.Running running = cluster().operations().call("one(" + shown + ")");
+    OperationRecorder.Running running =
+        cluster().operations().call("one(" + shown + ")", Request.Simple.OTHER);
     Optional<Integer> index = retries ? agreement.tryUntilAgreed() : agreement.tryOnce();
     if (index.isEmpty()) {
       throw CheckFailedError.fatal("one(%s) failed to reach agreement", shown);

@@ -77,7 +77,7 @@ public final class ScriptRunner {
         recording,
         lines(recording.log().entries()),
         Optional.ofNullable(outcome.failure())
-            .map(thrown -> FailureText.of(thrown).explainedBy(recording.log().explanation())));
+            .map(thrown -> FailureText.of(thrown, recording.log().explanation())));
   }
 
   private static List<LineRun> lines(List<RecordedEvent> entries) {

@@ -2,7 +2,6 @@ package labkit.runner.execution;
 
 import java.util.ArrayList;
 import java.util.List;
-import labkit.checker.CheckResult;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason one line, without the kind's prefix
  * @param location the file and line in the user's code; empty if there is none
  * @param lines the full report, at most one screenful
+ * @param briefLines only the message, plus the top stack frame of an exception
  * @param firstViolation the first invariant violation, in a few words; empty if none is known
  * @param violationKind that violation's kind
  * @param cause whether the test was too slow, ran out of time, or failed for another reason
@@ -24,6 +24,7 @@ public record Failure(
     String reason,
     String location,
     List<String> lines,
+    List<String> briefLines,
     String firstViolation,
     @Nullable ViolationKind violationKind,
     Cause cause) {
@@ -53,22 +54,31 @@ public record Failure(
   }
 
   private static final int MAX_SUMMARY_LENGTH = 160;
+  private static final int MAX_BRIEF_LINES = 5;
   private static final String INDENT = "    ";
 
   public Failure {
     lines = List.copyOf(lines);
+    briefLines = briefLines.stream().limit(MAX_BRIEF_LINES).toList();
   }
 
-  Failure(Kind kind, String reason, String location, List<String> lines) {
-    this(kind, reason, location, lines, "", null, Cause.OTHER);
+  Failure(Kind kind, String reason, String location, List<String> lines, List<String> briefLines) {
+    this(kind, reason, location, lines, briefLines, "", null, Cause.OTHER);
   }
 
   public static Failure of(Kind kind, String reason) {
-    return new Failure(kind, reason, "", List.of(kind.prefix + reason));
+    List<String> lines = List.of(kind.prefix + reason);
+    return new Failure(kind, reason, "", lines, lines);
   }
 
   public Failure withLines(List<String> newLines) {
-    return new Failure(kind, reason, location, newLines, firstViolation, violationKind, cause);
+    return new Failure(
+        kind, reason, location, newLines, briefLines, firstViolation, violationKind, cause);
+  }
+
+  /** A copy whose report has only the {@link #briefLines}. */
+  public Failure inBrief() {
+    return withLines(briefLines);
   }
 
   /**
@@ -83,10 +93,6 @@ public record Failure(
     }
     Violation first = violations.getFirst();
     List<String> newLines = new ArrayList<>(lines);
-    // The violation replaces the linearizability checker's guess at the cause.
-    if (first.explainsWrongAnswer()) {
-      newLines.removeIf(line -> line.strip().startsWith(CheckResult.COMMON_CAUSE_PREFIX));
-    }
     List<String> violationLines = new ArrayList<>(List.of(INDENT + first.line()));
     violations.stream()
         .skip(1)
@@ -94,7 +100,8 @@ public record Failure(
         .limit(1)
         .forEach(restart -> violationLines.add(INDENT + "also: " + restart.text()));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
-    return new Failure(kind, reason, location, newLines, first.title(), first.kind(), cause);
+    return new Failure(
+        kind, reason, location, newLines, briefLines, first.title(), first.kind(), cause);
   }
 
   /** A one-line summary, which includes the source location where that helps. */

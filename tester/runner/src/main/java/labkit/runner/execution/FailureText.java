@@ -11,7 +11,9 @@ import labkit.RemoteThrowable;
 import labkit.UserCode;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.environment.DataRaces;
+import labkit.cluster.internal.CommonCause;
 import labkit.cluster.internal.DeadlockError;
+import labkit.events.Violation;
 import labkit.runner.execution.Failure.Kind;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class FailureText {
   private static final int MAX_CAUSES = 3;
   private static final int MAX_LINE_LENGTH = 400;
   private static final String INDENT = "    ";
+  private static final String CONTINUATION_INDENT = INDENT + INDENT;
 
   /** Control characters, which a terminal would interpret instead of displaying. */
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
@@ -36,51 +39,75 @@ public final class FailureText {
    * location, and any other exception is {@code panic:} with its stack and causes.
    */
   public static Failure of(Throwable thrown) {
-    Throwable safe = RemoteThrowable.safeToPrint(thrown);
-    return switch (safe) {
-      case DeadlockError check -> ofCheck(Kind.STANDSTILL, check);
-      case CheckFailedError check -> ofCheck(Kind.FATAL, check);
-      case DataRaces races ->
-          new Failure(Kind.RACE, races.summary(), races.place(), truncateAndClean(races.lines()));
-      case AssertionError failed -> ofAssertion(failed);
-      default ->
-          new Failure(
-              Kind.PANIC,
-              firstLine(safe.toString()),
-              locationAndCaller(safe),
-              lines(Kind.PANIC.prefix, safe.toString(), frames(safe), safe));
-    };
+    return of(thrown, List.of());
   }
 
-  private static Failure ofCheck(Kind kind, CheckFailedError check) {
+  /** Adds the violation that best explains the failure. See {@link Failure#explainedBy}. */
+  public static Failure of(Throwable thrown, List<Violation> violations) {
+    Throwable safe = RemoteThrowable.safeToPrint(thrown);
+    // A violation that explains the wrong answer is better than a guess.
+    boolean isExplained = !violations.isEmpty() && violations.getFirst().explainsWrongAnswer();
+    List<String> guess =
+        CommonCause.of(thrown).filter(_ -> !isExplained).map(CONTINUATION_INDENT::concat).stream()
+            .toList();
+    Failure failure =
+        switch (safe) {
+          case DeadlockError check -> ofCheck(Kind.STANDSTILL, check, guess);
+          case CheckFailedError check -> ofCheck(Kind.FATAL, check, guess);
+          case DataRaces races -> {
+            List<String> lines = truncateAndClean(races.lines());
+            yield new Failure(
+                Kind.RACE, races.summary(), races.place(), lines, lines.subList(0, 1));
+          }
+          case AssertionError failed -> ofAssertion(failed, guess);
+          default -> ofException(safe);
+        };
+    return failure.explainedBy(violations);
+  }
 
+  private static Failure ofCheck(Kind kind, CheckFailedError check, List<String> guess) {
+    List<String> message = messageLines(kind.prefix, message(check));
     return new Failure(
         kind,
         firstLine(message(check)),
         locationAndCaller(check),
-        lines(kind.prefix, message(check), places(check), check),
+        lines(concat(message, guess), places(check), check),
+        truncateAndClean(message),
         /* firstViolation= */ "",
         /* violationKind= */ null,
         check.failureCause());
   }
 
-  private static Failure ofAssertion(AssertionError failed) {
+  private static Failure ofAssertion(AssertionError failed, List<String> guess) {
     String place = topLocation(failed);
-    String prefix = INDENT + (place.isEmpty() ? "" : place + ": ");
+    List<String> message =
+        messageLines(INDENT + (place.isEmpty() ? "" : place + ": "), message(failed));
     // For the summary, join a two-line message (statement and reason); otherwise use line 1.
-    List<String> message = message(failed).strip().lines().map(String::strip).toList();
+    List<String> parts = message(failed).strip().lines().map(String::strip).toList();
     return new Failure(
         Kind.ASSERTION,
-        message.size() == 2 ? String.join(": ", message) : firstLine(message(failed)),
+        parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
         place,
-        lines(prefix, message(failed), places(failed).stream().skip(1).toList(), failed));
+        lines(concat(message, guess), places(failed).stream().skip(1).toList(), failed),
+        truncateAndClean(message));
+  }
+
+  private static Failure ofException(Throwable thrown) {
+    List<String> message = messageLines(Kind.PANIC.prefix, thrown.toString());
+    return new Failure(
+        Kind.PANIC,
+        firstLine(thrown.toString()),
+        locationAndCaller(thrown),
+        lines(message, frames(thrown), thrown),
+        withTopFrame(message, thrown));
   }
 
   /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
   public static Failure ofFatalError(String reason, Throwable thrown) {
-    List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + reason));
-    lines.addAll(frames(thrown));
-    return new Failure(Kind.PANIC, reason, topLocation(thrown), truncateAndClean(lines));
+    List<String> message = List.of(Kind.PANIC.prefix + reason);
+    List<String> lines = truncateAndClean(concat(message, frames(thrown)));
+    return new Failure(
+        Kind.PANIC, reason, topLocation(thrown), lines, withTopFrame(message, thrown));
   }
 
   /** An error that the kit raises itself, so its stack trace would not help the user. */
@@ -90,14 +117,12 @@ public final class FailureText {
     return failure;
   }
 
-  private static List<String> lines(
-      String prefix, String message, List<String> frames, Throwable thrown) {
-    List<String> lines = new ArrayList<>();
-    addMessage(lines, prefix, message);
+  private static List<String> lines(List<String> message, List<String> frames, Throwable thrown) {
+    List<String> lines = new ArrayList<>(message);
     lines.addAll(frames);
     Throwable cause = thrown.getCause();
     for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-      addMessage(lines, "caused by: ", cause.toString());
+      lines.addAll(messageLines("caused by: ", cause.toString()));
       // As in a Java stack trace, a cause omits the frames that are already listed.
       lines.addAll(frames(cause).stream().filter(frame -> !lines.contains(frame)).toList());
       cause = cause.getCause();
@@ -111,10 +136,19 @@ public final class FailureText {
     return truncateAndClean(lines);
   }
 
-  private static void addMessage(List<String> lines, String prefix, String message) {
-    String[] parts = message.strip().split("\\R");
-    lines.add(prefix + parts[0]);
-    Arrays.stream(parts).skip(1).forEach(part -> lines.add("        " + part));
+  private static List<String> messageLines(String prefix, String message) {
+    return (prefix + message.strip())
+        .replaceAll("\\R", "\n" + CONTINUATION_INDENT)
+        .lines()
+        .toList();
+  }
+
+  private static List<String> withTopFrame(List<String> message, Throwable thrown) {
+    return truncateAndClean(concat(message, frames(thrown).stream().limit(1).toList()));
+  }
+
+  private static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   private static String message(Throwable thrown) {

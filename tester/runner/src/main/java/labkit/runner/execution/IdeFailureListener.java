@@ -38,8 +38,8 @@ public final class IdeFailureListener implements TestExecutionListener {
         RecordedRun.latest().map(recording -> recording.log().explanation()).orElse(List.of());
     violations.stream().limit(1).map(Violation::line).forEach(System.out::println);
     Failure failure =
-        FailureText.of(result.getThrowable().orElseGet(() -> new AssertionError("failed")))
-            .explainedBy(violations);
+        FailureText.of(
+            result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
     FailureArtifacts.DEFAULT.serverStateLines(failure.lines()).forEach(System.out::println);
     RunSummary summary =
         new RunSummary(

@@ -42,6 +42,6 @@ public record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
 
   /** Describes what the run threw, together with the violation that best explains it. */
   public static Failure describeFailure(Throwable thrown) {
-    return FailureText.of(thrown).explainedBy(explainingViolations());
+    return FailureText.of(thrown, explainingViolations());
   }
 }

@@ -279,7 +279,7 @@ final class TaskRunner {
     List<Violation> violations = LatestRun.violations();
     Throwable strict = strictFailure(violations);
     if (strict != null) {
-      fail(report, FailureText.of(strict).explainedBy(violations), reruns);
+      fail(report, FailureText.of(strict, violations), reruns);
     } else if (setup.monitorMode() == MonitorMode.ATTACK && reruns.isPresent()) {
       boolean isScript = setup.script(task.test()).isPresent() || exploration != null;
       List<Violation> attackable =
