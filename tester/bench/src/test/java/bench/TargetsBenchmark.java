@@ -1,7 +1,9 @@
 package bench;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,9 +31,20 @@ public final class TargetsBenchmark implements Callable<Integer> {
   private static final Path GRADES = PLAN.resolveSibling("grades");
   private static final Path LOG = PLAN.resolveSibling("last-command.log");
 
-  private static final List<String> TARGETS =
+  /** The arguments for make, and how many copies of the solution it grades. */
+  private record Target(String arguments, int submissions) {
+    String label() {
+      return "`" + arguments + "`" + (submissions == 0 ? "" : ", class of " + submissions);
+    }
+  }
+
+  private static final List<Target> TARGETS =
       List.of(
-          "SIM=1 SEED=1 kvraft1", "J=2 SEEDS=1-20 kvraft1", "J=2 SEEDS=1-20 raft1", "J=2 grade");
+          new Target("SIM=1 SEED=1 kvraft1", 0),
+          new Target("J=2 SEEDS=1-20 kvraft1", 0),
+          new Target("J=2 SEEDS=1-20 raft1", 0),
+          new Target("J=2 grade", 1),
+          new Target("J=2 grade", 2));
 
   @Option(names = "-solution")
   private @Nullable Path solution;
@@ -55,26 +68,37 @@ public final class TargetsBenchmark implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     List<Path> checkouts = baseline == null ? List.of(HERE) : List.of(baseline, HERE);
     FileTree.delete(OUTPUT);
-    Path sources = solution == null ? Path.of("src", "main", "java") : solution;
-    for (String name : List.of("raft", "rsm", "kvraft")) {
-      FileTree.copy(sources.resolve(name), SUBMISSIONS.resolve("student").resolve(name));
-    }
+    Files.createDirectories(OUTPUT);
     run(checkouts.getFirst(), List.of("sh", "build/grade", "plan", PLAN.toString()));
     System.out.println("| make | CPU s | elapsed s | baseline's CPU s | ratio |");
     System.out.println("| --- | ---: | ---: | ---: | ---: |");
-    for (String target : TARGETS) {
-      if (target.contains(filter)) {
+    for (Target target : TARGETS) {
+      if (target.label().contains(filter)) {
         compare(checkouts, target);
       }
     }
     return 0;
   }
 
-  private void compare(List<Path> checkouts, String target)
+  /** Each copy gets its own comment, or the grader would run only one of them. */
+  private void writeSubmissions(int count) throws IOException {
+    FileTree.delete(SUBMISSIONS);
+    Path sources = solution == null ? Path.of("src", "main", "java") : solution;
+    for (int i = 1; i <= count; i++) {
+      Path copy = SUBMISSIONS.resolve("student" + i);
+      for (String name : List.of("raft", "rsm", "kvraft")) {
+        FileTree.copy(sources.resolve(name), copy.resolve(name));
+      }
+      Files.writeString(copy.resolve("raft/Raft.java"), "// copy " + i, StandardOpenOption.APPEND);
+    }
+  }
+
+  private void compare(List<Path> checkouts, Target target)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(("make " + target).split(" ")));
-    boolean isGrading = command.contains("grade");
+    List<String> command = new ArrayList<>(List.of(("make " + target.arguments).split(" ")));
+    boolean isGrading = target.submissions > 0;
     if (isGrading) {
+      writeSubmissions(target.submissions);
       command.addAll(List.of("PLAN=" + PLAN, "SUBMISSIONS=" + SUBMISSIONS, "OUT=" + GRADES));
     } else if (solution != null) {
       command.add("SOLUTION=" + solution.toAbsolutePath());
@@ -95,8 +119,8 @@ public final class TargetsBenchmark implements Callable<Integer> {
       costs.add(round);
     }
     System.out.printf(
-        "| `%s` | %s | %s | %s | %s |%n",
-        target,
+        "| %s | %s | %s | %s | %s |%n",
+        target.label(),
         summarize(costs, it -> it.getLast().cpuSeconds()),
         summarize(costs, it -> it.getLast().elapsedSeconds()),
         baseline == null ? "" : summarize(costs, it -> it.getFirst().cpuSeconds()),
