@@ -25,7 +25,16 @@ public enum Jit {
       "-XX:-DoEscapeAnalysis",
       "-XX:LoopOptsCount=5",
       "-XX:LoopUnrollLimit=0",
-      "-XX:-UseSuperWord"),
+      "-XX:-UseSuperWord",
+      // Each test takes new paths, so code that C2 compiles early is often compiled again.
+      "-XX:Tier4InvocationThreshold=20000",
+      "-XX:Tier4MinInvocationThreshold=2500",
+      "-XX:Tier4CompileThreshold=60000",
+      "-XX:Tier4BackEdgeThreshold=160000",
+      // C1's profiling code is slow, so let it call what C2 has compiled instead of inlining it.
+      "-XX:C1MaxInlineSize=10",
+      "-XX:C1MaxInlineLevel=3",
+      "-XX:TypeProfileLevel=0"),
 
   /** C2 with the JVM's defaults. */
   FULL(4000);
