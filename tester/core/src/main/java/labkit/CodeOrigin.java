@@ -165,7 +165,12 @@ public enum CodeOrigin {
   }
 
   private static boolean isInAny(List<String> packages, String className) {
-    return packages.stream().anyMatch(className::startsWith);
+    for (String prefix : packages) { // not a stream: the simulator asks about every class and frame
+      if (className.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String topLevelClass(String className) {

@@ -51,7 +51,7 @@ final class JvmMonitors {
 
   private final SimulatedThreads threads;
   private final Consumer<SimulatedThread> onRunnable;
-  private final List<Contention> contended = new ArrayList<>(1);
+  private final ArrayList<Contention> contended = new ArrayList<>(1);
 
   JvmMonitors(SimulatedThreads threads, Consumer<SimulatedThread> onRunnable) {
     this.threads = threads;
@@ -66,8 +66,8 @@ final class JvmMonitors {
     do {
       thread.run();
     } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && awaitUnblocked(thread));
-    for (Contention contention : contended) {
-      awaitSuccessorIfPossible(contention).ifPresent(onRunnable);
+    for (int i = 0; i < contended.size(); i++) { // no iterator on every context switch
+      awaitSuccessorIfPossible(contended.get(i)).ifPresent(onRunnable);
     }
   }
 

@@ -65,7 +65,10 @@ final class PollingDetector {
   /** Counts a loop iteration, and returns whether the thread must yield. */
   boolean countIteration() {
     iterations++;
-    if (iterations % (isPolling ? ITERATIONS_PER_POLLING_YIELD : ITERATIONS_PER_YIELD) != 0) {
+    // Division is slow, unless the divisor is a constant.
+    int sinceYield =
+        isPolling ? iterations % ITERATIONS_PER_POLLING_YIELD : iterations % ITERATIONS_PER_YIELD;
+    if (sinceYield != 0) {
       return false;
     }
     isYieldForced = true;

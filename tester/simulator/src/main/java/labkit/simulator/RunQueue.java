@@ -1,7 +1,6 @@
 package labkit.simulator;
 
 import java.util.ArrayList;
-import java.util.List;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 
 /**
@@ -61,7 +60,7 @@ final class RunQueue {
   private final Choices choices;
   private final ScheduleParameters parameters;
   private final Timers timers;
-  private final List<SimulatedThread> threads = new ArrayList<>();
+  private final ArrayList<SimulatedThread> threads = new ArrayList<>();
 
   private int pollingCount;
 

@@ -23,6 +23,7 @@ final class SimulatedThreads {
   /** Maps a platform thread's ID to its <em>twin</em>, the virtual thread that runs instead. */
   private final Map<Long, SimulatedThread> twins = new HashMap<>();
 
+  private final long carrierId = Thread.currentThread().threadId();
   private int pruneAtSize = FIRST_PRUNE_SIZE;
   private int startedCount;
 
@@ -57,7 +58,7 @@ final class SimulatedThreads {
 
   @Nullable SimulatedThread twinOf(Thread platform) {
     // The JDK asks about the carrier thread at every context switch.
-    return twins.isEmpty() ? null : twins.get(platform.threadId());
+    return platform.threadId() == carrierId ? null : twins.get(platform.threadId());
   }
 
   /** The threads that have neither ended nor crashed with their simulated machine. */

@@ -104,7 +104,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
   /** Changes the time left on the timers of a host (a simulated machine) whose clock changed. */
   void reschedule(SimulatedHost host, LongUnaryOperator newRemaining) {
     List<Timer> affected = pending.stream().filter(timer -> host.equals(timer.host)).toList();
-    pending.removeAll(affected);
+    pending.removeIf(timer -> host.equals(timer.host));
     affected.forEach(
         timer -> timer.atNanos = nowNanos + newRemaining.applyAsLong(timer.atNanos - nowNanos));
     pending.addAll(affected);

@@ -1,7 +1,6 @@
 package labkit.simulator.hooks;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,8 @@ public final class HeldLocks {
 
   final ThreadDescriptor owner; // the thread
 
-  private final List<Object> locks = new ArrayList<>(2); // most recently acquired last
+  // Not a List: the hooks read it constantly, and the JIT cannot always inline interface calls.
+  private final ArrayList<Object> locks = new ArrayList<>(2); // most recently acquired last
 
   private @Nullable AccessContext cachedContext;
 

@@ -30,8 +30,12 @@ public final class Hooks {
   /** The handler for threads that are not simulated. */
   public static final HookHandler REAL = new HookHandler() {};
 
-  /** The running simulation's handler, or {@link #REAL} if there is none. */
-  public static volatile HookHandler handler = REAL;
+  /**
+   * The running simulation's handler, or {@link #REAL} if there is none. It is not volatile,
+   * because it is read in every loop iteration, and simulated threads run on the thread that sets
+   * it.
+   */
+  public static HookHandler handler = REAL;
 
   private static final List<Class<?>> INITIALIZED_EARLY = new CopyOnWriteArrayList<>();
 

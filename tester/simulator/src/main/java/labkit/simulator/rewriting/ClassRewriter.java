@@ -170,8 +170,8 @@ public final class ClassRewriter implements ClassTransform {
       initializerGuards(method).guardEntry(code);
     }
     for (KitMethod kitMethod : KitMethod.values()) {
-      if (type.isKit()
-          && kitMethod.owner.equals(type.name())
+      if (kitMethod.owner.equals(type.name())
+          && type.isKit()
           && matches(kitMethod, method)
           && !kitMethod.isEncoder()) {
         code.getstatic(KIT_METHOD, kitMethod.name(), KIT_METHOD);
