@@ -110,7 +110,6 @@ async function start() {
   }
   // The playground starts without a run.
   const run = element('data').textContent === '' ? null : await readData();
-  timings.parsedMillis = performance.now();
   usePen(canvasPen(element('lanes')));
   element('problem').hidden = true;
   element('app').hidden = false;

@@ -30,25 +30,16 @@ export function sentBy(micros) {
 export function flightsOf(index) {
   const rpcs = mainRun.messages;
   const [caller, callee] = [rpcs.parties[rpcs.from[index]], rpcs.parties[rpcs.to[index]]];
-  const flight = (from, to, startMicros, arrivalMicros, isReply) => {
+  const flight = (from, to, starts, arrivals, isReply) => {
+    const [startMicros, arrivalMicros] = [starts[index], arrivals[index]];
     const isLost = arrivalMicros < 0 && rpcs.lostMicros[index] >= 0;
     const fallback = isLost ? startMicros + usualFlightMicros : Infinity;
     const endMicros = arrivalMicros < 0 ? fallback : arrivalMicros;
     return { index, from, to, startMicros, endMicros, isReply, isLost };
   };
-  const request = flight(
-    caller,
-    callee,
-    rpcs.sentMicros[index],
-    rpcs.deliveredMicros[index],
-    false,
-  );
-  return rpcs.answeredMicros[index] < 0
-    ? [request]
-    : [
-        request,
-        flight(callee, caller, rpcs.answeredMicros[index], rpcs.arrivedMicros[index], true),
-      ];
+  const request = flight(caller, callee, rpcs.sentMicros, rpcs.deliveredMicros, false);
+  if (rpcs.answeredMicros[index] < 0) return [request];
+  return [request, flight(callee, caller, rpcs.answeredMicros, rpcs.arrivedMicros, true)];
 }
 
 /** The flights under way, newest first. `progress` runs from 0 to 1. */

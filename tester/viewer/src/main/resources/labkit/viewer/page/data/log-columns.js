@@ -79,16 +79,7 @@ export function logCells(server, columns) {
     // The terms at both ends, or only one if a single run covers the cell.
     const ends = new Set([first, last].map((index) => runPosition(log, index)));
     const terms = [...ends].map((i) => log[i].term);
-    return {
-      kind: 'entries',
-      span: 1,
-      first,
-      last,
-      terms,
-      isCommitted: last <= commit,
-      commit,
-      column,
-    };
+    return { kind: 'entries', span: 1, first, last, terms, isCommitted: last <= commit, column };
   });
   const head = { kind: 'snapshot', span, first: 1, last: base, isExact: snapshot >= 0 };
   if (cells[0]?.kind === 'snapshot') return [{ ...head, span: span + 1 }, ...cells.slice(1)];

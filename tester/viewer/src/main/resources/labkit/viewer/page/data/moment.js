@@ -4,7 +4,7 @@
 import { begunAt, firstAtLeast } from '../lib/lists.js';
 import { indexRange } from '../lib/text.js';
 import { ROLES, clientName } from './names.js';
-import { groupOf, mainRun } from './run.js';
+import { groupOf, isDuring, livesOf, mainRun } from './run.js';
 import { requestsIn, snapshotSource, withUnsentEntries } from './service.js';
 
 const TERM_COLORS = 8;
@@ -73,7 +73,7 @@ export function groupsAt(moment) {
   const { servers, partitions } = mainRun.cluster;
   const happened = partitions.slice(0, lastPosition(partitions, moment) + 1);
   return [...new Set(servers.map(({ number }) => groupOf(number)))]
-    .filter((number) => groupExists(number, moment.micros))
+    .filter((number) => livesOf(mainRun, number).some((life) => isDuring(life, moment.micros)))
     .map((number) => {
       const sides = happened.findLast(({ group }) => group === number)?.sides ?? [];
       return {
@@ -86,13 +86,7 @@ export function groupsAt(moment) {
     });
 }
 
-function groupExists(number, micros) {
-  const lives = mainRun.groups.filter((life) => life.number === number);
-  return (
-    lives.length === 0 ||
-    lives.some(({ fromMicros, toMicros = Infinity }) => fromMicros <= micros && micros < toMicros)
-  );
-}
+export const serversAt = (moment) => groupsAt(moment).flatMap(({ servers }) => servers);
 
 export const canReach = ({ sides }, a, b) =>
   a.role !== 'DOWN' &&

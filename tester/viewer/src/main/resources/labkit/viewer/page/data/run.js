@@ -18,6 +18,15 @@ export const TESTER = -1;
 /** The group of a server; see ServerId.java. */
 export const groupOf = (number) => Math.floor(number / 100);
 
+/** When a group exists. The first one always does. */
+export function livesOf({ groups }, group) {
+  const lives = groups.filter(({ number }) => number === group);
+  return lives.length > 0 ? lives : [{ fromMicros: -Infinity }];
+}
+
+export const isDuring = ({ fromMicros, toMicros = Infinity }, micros) =>
+  fromMicros <= micros && micros < toMicros;
+
 export async function readData() {
   const bytes = decodeBase64(element('data').textContent.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));

@@ -1,7 +1,7 @@
 // Looks up what the kit has inferred about the replicated service; see ServiceData.java.
 
 import { firstAtLeast, placesOf } from '../lib/lists.js';
-import { groupOf, mainRun } from './run.js';
+import { groupOf, isDuring, mainRun } from './run.js';
 
 /** @type {Map<string, ServiceEntry[]>} by group and index */
 let entriesByIndex = new Map();
@@ -47,10 +47,8 @@ export const loggedAttemptsOf = (operation) => attemptsByOperation.get(operation
 /** The requests at an index, as of some time. Lab 5 may reuse a group's number for a new log. */
 function requestsAtIndex(group, index, micros) {
   const life = mainRun.groups.findLast((it) => it.number === group && it.fromMicros <= micros);
-  const { fromMicros = 0, toMicros = Infinity } = life ?? {};
-  return (entriesByIndex.get(`${group}/${index}`) ?? []).filter(
-    ({ seenMicros }) => seenMicros >= fromMicros && seenMicros < toMicros,
-  );
+  const all = entriesByIndex.get(`${group}/${index}`) ?? [];
+  return all.filter(({ seenMicros }) => !life || isDuring(life, seenMicros));
 }
 
 /** The requests in a server's entry. There are several if the service batches them. */

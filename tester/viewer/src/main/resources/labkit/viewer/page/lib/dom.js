@@ -29,6 +29,12 @@ export const html = (tag, attributes, ...children) =>
 export const shape = (tag, attributes, ...children) =>
   fill(document.createElementNS(SVG_NAMESPACE, tag), attributes, children);
 
+/** Turns pairs of name and value into two elements each. Empty values are left out. */
+export const namedValues = (pairs, nameTag, valueTag) =>
+  pairs
+    .filter(([, value]) => value !== '')
+    .map(([name, value]) => [html(nameTag, {}, name), html(valueTag, {}, value)]);
+
 export const classes = (...names) => names.filter(Boolean).join(' ');
 
 export const clamp = (value, low, high) => Math.max(low, Math.min(high, value));

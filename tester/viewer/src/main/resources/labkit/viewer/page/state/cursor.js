@@ -2,7 +2,7 @@
 
 import { clamp } from '../lib/dom.js';
 import { at } from '../lib/text.js';
-import { groupsAt, serverFacts, serverTitle } from '../data/moment.js';
+import { serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { redraw } from './frames.js';
 import { currentView, playground } from './mode.js';
@@ -100,8 +100,7 @@ export function stopPlaying() {
 
 /** Every server's state at the cursor, for screen readers. */
 export function statesInWords() {
-  const lines = groupsAt(cursor)
-    .flatMap(({ servers }) => servers)
-    .map((server) => [serverTitle(server), ...serverFacts(server).map((it) => it.join(' '))]);
-  return ['At ' + at(cursor.micros, 1), ...lines.map((parts) => parts.join(', '))].join('\n');
+  const describe = (server) =>
+    [serverTitle(server), ...serverFacts(server).map((it) => it.join(' '))].join(', ');
+  return ['At ' + at(cursor.micros, 1), ...serversAt(cursor).map(describe)].join('\n');
 }

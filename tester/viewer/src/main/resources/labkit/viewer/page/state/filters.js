@@ -63,14 +63,11 @@ export const isOperationShown = (operation) => shown.key === '' || operation.key
 
 export function isMessageShown(i) {
   const { messages } = data;
-  if (pane.focusedMessages.has(i)) return isOfShownOperation(i) && hasLanes(i);
-  return (
+  const passesFilters =
     shown.kinds[messages.kind[i]] &&
     (shown.heartbeats || messages.empty[i] === 0) &&
-    (shown.lost || messages.lostMicros[i] < 0) &&
-    isOfShownOperation(i) &&
-    hasLanes(i)
-  );
+    (shown.lost || messages.lostMicros[i] < 0);
+  return (passesFilters || pane.focusedMessages.has(i)) && isOfShownOperation(i) && hasLanes(i);
 }
 
 export function hasLanes(i) {

@@ -13,7 +13,7 @@ import {
 } from '../data/names.js';
 import { TESTER } from '../data/run.js';
 import { isMarkShown, isMessageShown, isOperationShown, laneOfServer } from './filters.js';
-import { data, laneOf, lanes, operationEndMicros } from './pane.js';
+import { data, laneOf, lanes } from './pane.js';
 import { moment } from './viewport.js';
 
 /** Creates an item. The index of a role is relative to its server. */
@@ -29,13 +29,14 @@ export const inOrder = (items) => items.sort((a, b) => spanOf(a).fromMicros - sp
 
 /** For each kind of lane that has phases: the type of their items, and how one is put into words. */
 const PHASES = {
-  server: { type: 'role', text: (phase) => roleText(phase) },
+  server: { type: 'role', text: roleText },
   shard: { type: 'shard', text: phaseText },
   group: { type: 'group', text: groupText },
 };
 
 const phaseTitle = (lane, phase) => `${lane.name}: ${PHASES[lane.kind].text(phase)}`;
 
+const untilEnd = ({ fromMicros, toMicros = data.endMicros }) => ({ fromMicros, toMicros });
 const phaseOf = (one) => TYPES[one.type].lane(one).phases[one.index];
 
 /** The type of the phases in a kind of lane. */
@@ -52,10 +53,7 @@ const phaseType = (kind) => ({
 // texts, and the items of the same type in its lane.
 export const TYPES = {
   operation: {
-    span: ({ index }) => {
-      const operation = data.operations[index];
-      return { fromMicros: operation.fromMicros, toMicros: operationEndMicros(operation) };
-    },
+    span: ({ index }) => untilEnd(data.operations[index]),
     lane: ({ index }) => data.operations[index].lane,
     title: ({ index }) => {
       const operation = data.operations[index];
@@ -122,10 +120,7 @@ export const TYPES = {
   },
   band: {
     lane: () => lanes[0],
-    span: ({ index }) => ({
-      fromMicros: data.bands[index].fromMicros,
-      toMicros: data.bands[index].toMicros ?? data.endMicros,
-    }),
+    span: ({ index }) => untilEnd(data.bands[index]),
     title: ({ index }) => beginning(data.bands[index].text, 300),
     facts: (one) => timeFacts(spanOf(one)),
     texts: () => [],

@@ -2,7 +2,8 @@
 // is almost the same, if there is one.
 
 import { placesOf } from '../lib/lists.js';
-import { TESTER, blamedOperations, groupOf, mainRun } from '../data/run.js';
+import { TESTER, blamedOperations, groupOf, livesOf, mainRun } from '../data/run.js';
+import { clientName } from '../data/names.js';
 import { laneOfServer } from './filters.js';
 import { inOrder, item } from './items.js';
 import {
@@ -79,9 +80,7 @@ function newPane(run) {
 
 function addLanes() {
   addLane('test', TESTER, 'test');
-  for (const number of clientNumbers()) {
-    addLane('client', number, number === TESTER ? 'test' : 'C' + number);
-  }
+  for (const number of clientNumbers()) addLane('client', number, clientName(number));
   for (const { number, phases, steps } of data.shards) {
     addLane('shard', number, 'shard ' + number, {
       phases: withEnds(phases),
@@ -93,7 +92,7 @@ function addLanes() {
     // A group with only one server needs no lane of its own.
     if (areSeveralGroups() && servers.length > 1) {
       const phases = withEnds(groupPhases(servers));
-      addLane('group', group, 'group ' + group, { lives: livesOf(group), phases });
+      addLane('group', group, 'group ' + group, { lives: livesOf(data, group), phases });
     }
     for (const { number, roles } of servers) {
       const progress = withEnds(progressOf(number));
@@ -180,12 +179,6 @@ export function joinLanes() {
   data.messages.lane = data.messages.parties.map(({ kind, number }) =>
     kind === 'SERVER' ? laneOfServer(number) : laneOf('client', number),
   );
-}
-
-/** When a group exists. The first one always does. */
-function livesOf(group) {
-  const lives = data.groups.filter(({ number }) => number === group);
-  return lives.length > 0 ? lives : [{ fromMicros: -Infinity }];
 }
 
 /** What a group was from some time on: its leader and that one's term, and how many servers ran. */

@@ -32,10 +32,6 @@ export function fillHeader() {
   element('found').textContent = verdict.found.join('\n');
   for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
   element('show-report').hidden = verdict.lines.length + verdict.found.length + notes.length === 0;
-  element('lanes').setAttribute(
-    'aria-label',
-    'Timeline. Press n for the next error, or ? for keyboard shortcuts.',
-  );
   fillVerdict();
   fillScript(run.asScript);
 }

@@ -1,11 +1,11 @@
 // The panel that opens on a server, a message or a client: what is known about it, and what the
 // playground can do with it.
 
-import { clamp, element, html } from '../lib/dom.js';
+import { clamp, element, html, namedValues } from '../lib/dom.js';
 import { following } from '../lib/lists.js';
 import { at, oneLine } from '../lib/text.js';
 import { messageTitle } from '../data/flights.js';
-import { clientsAt, groupsAt, serverFacts, serverTitle } from '../data/moment.js';
+import { clientsAt, serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { drawNow } from '../state/frames.js';
 import { cursor, onCursorMove, stopPlaying } from '../state/cursor.js';
@@ -30,21 +30,15 @@ function openMenu(target) {
   else if (message !== undefined) content = messageMenu(Number(message), reply === 'true');
   else content = clientMenu(Number(client));
   const { title, facts, texts = [], actions = [] } = content;
-  const present = (pairs) => pairs.filter(([, value]) => value !== '');
+  const factLines = facts.map(([name, value]) => [name, oneLine(value)]);
   const notes = actions.map(({ note }) => note).filter(Boolean);
   const menu = element('menu');
   menu.replaceChildren(
     html('h2', { id: 'menu-title' }, title),
     html('div', { class: 'actions' }, actions.map(actionButton)),
     ...notes.map((note) => html('p', { class: 'note' }, note)),
-    html(
-      'dl',
-      {},
-      present(facts).map(([name, value]) => [html('dt', {}, name), html('dd', {}, oneLine(value))]),
-    ),
-    ...present(texts).map(([name, text]) =>
-      html('details', {}, html('summary', {}, name), html('pre', {}, text)),
-    ),
+    html('dl', {}, namedValues(factLines, 'dt', 'dd')),
+    ...namedValues(texts, 'summary', 'pre').map((parts) => html('details', {}, parts)),
     html('div', { class: 'fields' }, server !== undefined && fieldParts(Number(server))),
   );
   menuOwner = target;
@@ -85,9 +79,7 @@ export function actionButton({ label, title, run, isDisabled }) {
 }
 
 function serverMenu(number) {
-  const server = groupsAt(cursor)
-    .flatMap(({ servers }) => servers)
-    .find((each) => each.number === number);
+  const server = serversAt(cursor).find((each) => each.number === number);
   return {
     title: serverTitle(server),
     facts: serverFacts(server),

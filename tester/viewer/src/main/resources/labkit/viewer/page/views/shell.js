@@ -51,7 +51,7 @@ const MIN_LOGS_HEIGHT = 214;
 const MIN_DIAGRAM_HEIGHT = 170;
 
 /** For benchmarks. Times count from the page's request, except lastDrawMillis, a duration. */
-export const timings = { parsedMillis: 0, firstFrameMillis: 0, lastDrawMillis: 0 };
+export const timings = { firstFrameMillis: 0, lastDrawMillis: 0 };
 
 function drawPage() {
   if (!mainRun) return;

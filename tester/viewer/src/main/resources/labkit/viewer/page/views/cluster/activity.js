@@ -49,12 +49,8 @@ export function listedCalls(clients) {
   const indexes = [...proof, ...(hasReturned ? guilty : [])];
   const blamed = indexes.map((i) => callAt(i, cursor)).filter(Boolean);
   const doubtful = blamed.length > 0 && isAtProblem() ? doubtfulCalls() : [];
-  const related = new Map(
-    [...doubtful, ...blamed.map((call) => ({ ...call, isBlamed: true }))].map((call) => [
-      call.index,
-      call,
-    ]),
-  );
+  const related = new Map(doubtful.map((call) => [call.index, call]));
+  for (const call of blamed) related.set(call.index, { ...call, isBlamed: true });
   const latest = clients.map(({ call }) => call).filter((call) => call && !related.has(call.index));
   if (latest.length > 5) latest.sort((a, b) => Number(b.isPending) - Number(a.isPending));
   const first = [...related.values()].sort((a, b) => a.index - b.index);
@@ -200,13 +196,10 @@ function messageRow(copies, isBlamed) {
 export function drawMessageList() {
   if (element('activity').hidden) return;
   const blamed = problemMessages().filter(involvesSuspect).toReversed().slice(0, LISTED_MESSAGES);
-  const ranked = (
-    isAtProblem()
-      ? broadcasts(evidenceMessages(blamed), blamed)
-      : latestMessages()
-          .slice(0, LISTED_MESSAGES)
-          .map((i) => [i])
-  ).slice(0, LISTED_MESSAGES);
+  const all = isAtProblem()
+    ? broadcasts(evidenceMessages(blamed), blamed)
+    : latestMessages().map((i) => [i]);
+  const ranked = all.slice(0, LISTED_MESSAGES);
   const rows = new Map(ranked.map((it) => [it, messageRow(it, blamed.includes(it[0]))]));
   const byTime = ranked.toSorted((a, b) => b[0] - a[0]).map((it) => rows.get(it));
   element('messages-title').textContent = isAtProblem() ? 'Related messages' : 'Latest messages';

@@ -233,7 +233,8 @@ function logCell(server, cell, look) {
 }
 
 function entryCell(server, cell, { isWrong, isWide, characters }) {
-  const { first, last, terms, isCommitted, commit, column } = cell;
+  const { first, last, terms, isCommitted, column } = cell;
+  const { commit } = server;
   const isWhole = first === column.first && last === column.last;
   const isSingle = first === last && isWhole;
   const isPartlyCommitted = !isCommitted && first <= commit;

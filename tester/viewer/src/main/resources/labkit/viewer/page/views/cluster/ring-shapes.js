@@ -110,23 +110,16 @@ export function clientShape({ number, name, call }, place) {
   );
 }
 
-/** The symbol of a request, with its meaning. */
-function requestSign(index) {
-  const { kinds, kind } = mainRun.messages;
+const REPLY_SIGNS = { 0: ['✗', 'refusal'], 1: ['✓', 'success'] };
+
+/** The symbol of a request or a reply, with its meaning. */
+export function flightSign({ index, isReply }) {
+  const { kinds, kind, agreed } = mainRun.messages;
+  if (isReply) return REPLY_SIGNS[agreed[index]] ?? ['↩', 'reply'];
   const { name, what } = kinds[kind[index]];
   if (isHeartbeat(index)) return ['H', 'heartbeat'];
   const letter = MESSAGE_LETTERS[what] ?? (what === 'CLIENT' ? name.charAt(0).toUpperCase() : '?');
   return [letter, beginning(name, 20)];
-}
-
-export function flightSign({ index, isReply }) {
-  if (!isReply) return requestSign(index);
-  return (
-    [
-      ['✗', 'refusal'],
-      ['✓', 'success'],
-    ][mainRun.messages.agreed[index]] ?? ['↩', 'reply']
-  );
 }
 
 /** A lost message gets halfway, and then turns into a cross. */

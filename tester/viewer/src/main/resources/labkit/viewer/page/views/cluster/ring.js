@@ -4,7 +4,7 @@ import { classes, element, html, patch, shape, short, uiScale } from '../../lib/
 import { flightsAt, isHeartbeat } from '../../data/flights.js';
 import { canReach, problemAt, shardsAt, termColor } from '../../data/moment.js';
 import { phaseText } from '../../data/names.js';
-import { mainRun } from '../../data/run.js';
+import { isDuring, mainRun } from '../../data/run.js';
 import { cursor } from '../../state/cursor.js';
 import { suspectServers } from '../../state/progress.js';
 import { layOutRing, shardRows, shardSize, shardsPerRow } from './ring-layout.js';
@@ -67,20 +67,12 @@ function drawNetworkStatus(groups, shards) {
     .filter(({ sides }) => sides.length > 0)
     .map(({ sides }) => sides.map((side) => side.map((n) => 'S' + n).join(' ')).join(' | '));
   const conditions = mainRun.bands
-    .filter(({ kind }) => kind !== 'PARTITION')
-    .filter(
-      ({ fromMicros, toMicros = Infinity }) =>
-        fromMicros <= cursor.micros && cursor.micros < toMicros,
-    )
+    .filter((band) => band.kind !== 'PARTITION' && isDuring(band, cursor.micros))
     .map(({ text }) => text);
   const unowned = shards.filter(({ serving, frozen }) => serving.length + frozen.length === 0);
-  const texts = [
-    ...partitions.map((sides) => 'partition ' + sides),
-    ...conditions,
-    ...(unowned.length > 0
-      ? ['no group has shard ' + unowned.map((it) => it.number).join(', ')]
-      : []),
-  ];
+  const texts = [...partitions.map((sides) => 'partition ' + sides), ...conditions];
+  const numbers = unowned.map((it) => it.number).join(', ');
+  if (unowned.length > 0) texts.push('no group has shard ' + numbers);
   element('network').textContent = element('network').title = texts.join(' · ');
 }
 

@@ -211,11 +211,10 @@ export function storyboardSvg() {
     return lines.length * lineHeight;
   };
   const { question, answer } = mainRun.cluster.script;
-  let y =
-    margin +
-    paragraph(question || mainRun.run.test, margin, margin, width - 2 * margin, 16, {
-      'font-weight': 600,
-    });
+  const fullWidth = (text, top, size, more) =>
+    paragraph(text, margin, top, width - 2 * margin, size, more);
+  const title = question || mainRun.run.test;
+  let y = margin + fullWidth(title, margin, 16, { 'font-weight': 600 });
   for (let first = 0; first < pictures.length; first += perRow) {
     const row = pictures.slice(first, first + perRow);
     const left = (i) => margin + i * panelWidth;
@@ -234,12 +233,8 @@ export function storyboardSvg() {
     mainRun.shards.length > 0
       ? 'Number: shard. Filled: served. Dashed: frozen. ✕ group is down.'
       : 'Number: term. Filled: known to be committed. ★ leader. ✕ crashed.';
-  if (hasLogs())
-    y +=
-      margin +
-      paragraph(legend, margin, y + margin, width - 2 * margin, 12, { fill: colors.faint });
-  if (mainRun.verdict.result === 'PASSED')
-    y += 8 + paragraph(answer, margin, y + 8, width - 2 * margin, 14);
+  if (hasLogs()) y += margin + fullWidth(legend, y + margin, 12, { fill: colors.faint });
+  if (mainRun.verdict.result === 'PASSED') y += 8 + fullWidth(answer, y + 8, 14);
   const height = y + margin;
   const picture = shape(
     'svg',
@@ -249,7 +244,7 @@ export function storyboardSvg() {
       viewBox: `0 0 ${short(width)} ${short(height)}`,
       'font-family': 'system-ui, Helvetica, Arial, sans-serif',
     },
-    shape('title', {}, oneLine(question || mainRun.run.test)),
+    shape('title', {}, oneLine(title)),
     shape('rect', { width, height, fill: colors.paper }),
     parts,
   );

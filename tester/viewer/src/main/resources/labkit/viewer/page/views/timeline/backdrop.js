@@ -46,13 +46,9 @@ export function drawAxis() {
 
 /** Hatches the time before the run's start and after its end. */
 export function drawLimits() {
-  for (const [fromMicros, toMicros] of [
-    [-1e15, 0],
-    [data.endMicros, 1e15],
-  ]) {
-    const [x1, x2] = [inPlot(xOf(fromMicros)), inPlot(xOf(toMicros))];
-    if (x2 > x1) fillBox(hatching('rule', 8), x1, AXIS, x2, view.bottom);
-  }
+  const [start, end] = [inPlot(xOf(0)), inPlot(xOf(data.endMicros))];
+  if (start > GUTTER) fillBox(hatching('rule', 8), GUTTER, AXIS, start, view.bottom);
+  if (end < view.width) fillBox(hatching('rule', 8), end, AXIS, view.width, view.bottom);
 }
 
 // ---- The test's steps
@@ -86,9 +82,8 @@ function pointToFailure(y) {
   const { atMicros } = data.checks[i];
   if (atMicros >= view.fromMicros && atMicros <= view.toMicros) return;
   const isLater = atMicros > view.toMicros;
-  const text = isLater
-    ? `✗ failed at ${at(atMicros, 1000)} ▸`
-    : `◂ ✗ failed at ${at(atMicros, 1000)}`;
+  const failed = `✗ failed at ${at(atMicros, 1000)}`;
+  const text = isLater ? failed + ' ▸' : '◂ ' + failed;
   const width = widthOf(text, BOLD) + 6;
   writeFailure(i, text, isLater ? view.width - width - 2 : GUTTER + 2, y, width);
 }

@@ -119,7 +119,7 @@ export const TIMELINE_KEYS = {
   PageDown: () => move(0.9),
   0: showStart,
   Home: showStart,
-  w: () => showWhole(),
+  w: showWhole,
   n: () => goToError(1),
   p: () => goToError(-1),
   '.': () => goToNeighbor(1),

@@ -1,6 +1,6 @@
 // The panel with the details of the selected item.
 
-import { announce, element, html, patch } from '../../lib/dom.js';
+import { announce, element, html, namedValues, patch } from '../../lib/dom.js';
 import { operationTitle } from '../../data/names.js';
 import { redraw } from '../../state/frames.js';
 import { TYPES } from '../../state/items.js';
@@ -53,10 +53,6 @@ function fillDetails(one, hasStory) {
   announce(type.title(one));
   const actions = one.type === 'message' ? playground.message?.(one.index, false) : undefined;
   element('details-actions').replaceChildren(...(actions ?? []).map(actionButton));
-  const tagged = (pairs, nameTag, valueTag) =>
-    pairs
-      .filter(([, value]) => value !== '')
-      .flatMap(([name, value]) => [html(nameTag, {}, name), html(valueTag, {}, value)]);
-  element('facts').replaceChildren(...tagged(type.facts(one), 'dt', 'dd'));
-  element('texts').replaceChildren(...tagged(type.texts(one), 'h3', 'pre'));
+  element('facts').replaceChildren(...namedValues(type.facts(one), 'dt', 'dd').flat());
+  element('texts').replaceChildren(...namedValues(type.texts(one), 'h3', 'pre').flat());
 }

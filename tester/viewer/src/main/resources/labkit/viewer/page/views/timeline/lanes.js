@@ -132,9 +132,7 @@ export function drawGuides() {
 export function drawWaiting() {
   const inView = thoseInView(data.focus.waiting);
   if (inView.length === 0) return;
-  const first = inView.reduce((a, b) =>
-    data.operations[b].fromMicros < data.operations[a].fromMicros ? b : a,
-  );
+  const [first] = inView; // they are in call order
   const { fromMicros } = data.operations[first];
   const shownFirst = inView.find((i) => data.operations[i].lane.height > 0) ?? first;
   const text =

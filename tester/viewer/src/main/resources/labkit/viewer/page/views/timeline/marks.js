@@ -60,10 +60,9 @@ function marksInView(lane) {
   for (const i of inView) {
     const x = xOf(data.marks[i].atMicros);
     const hasRoom = x - lastX >= MARK_WIDTH && (rare[next]?.x ?? Infinity) - x >= MARK_WIDTH;
-    if (rare[next]?.i === i) {
-      places.push(rare[next++]);
-      lastX = x;
-    } else if (!isRare(i) && hasRoom) {
+    const isNextRare = rare[next]?.i === i;
+    if (isNextRare) next++;
+    if (isNextRare || (!isRare(i) && hasRoom)) {
       places.push({ i, x });
       lastX = x;
     } else {

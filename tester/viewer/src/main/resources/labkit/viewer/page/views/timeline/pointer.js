@@ -95,13 +95,11 @@ function pointAt(place) {
   const micros = microsAt(place.x);
   const one = place.y >= AXIS ? itemAt(place.x, place.y) : null;
   setCursor((one && momentOf(one)) ?? labelMicros(place) ?? micros);
-  if (place.y >= AXIS) select(place);
+  if (place.y >= AXIS) select(one, micros);
 }
 
 /** Selects an item. Keeps the clicked time in view when the panel appears. */
-function select({ x, y }) {
-  const micros = microsAt(x);
-  const one = itemAt(x, y);
+function select(one, micros) {
   choose(one);
   // The label at the edge points to a failure out of view: goes there.
   if (one?.type === 'check') goTo(one);
