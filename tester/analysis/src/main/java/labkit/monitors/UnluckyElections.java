@@ -48,19 +48,15 @@ final class UnluckyElections extends Monitor {
 
   /** A time in which no leader is heard, and the test does not change the cluster. */
   private static final class Period {
-    final long startNanos;
+    long startNanos; // of its first election
     final NavigableMap<Integer, Election> electionsByTerm = new TreeMap<>();
     final Map<Integer, Long> lastCampaignNanos = new HashMap<>();
     final LongSummaryStatistics timeoutNanos = new LongSummaryStatistics();
     long explainsUntilNanos = Long.MAX_VALUE;
     @Nullable Evidence report;
-
-    Period(long startNanos) {
-      this.startNanos = startNanos;
-    }
   }
 
-  private Period period = new Period(0);
+  private Period period = new Period();
 
   @Override
   public void onEvent(Event event) {
@@ -93,7 +89,7 @@ final class UnluckyElections extends Monitor {
 
   private void endPeriod(long graceNanos) {
     period.explainsUntilNanos = Math.min(period.explainsUntilNanos, facts.nowNanos() + graceNanos);
-    period = new Period(facts.nowNanos());
+    period = new Period();
   }
 
   @Override
@@ -102,7 +98,7 @@ final class UnluckyElections extends Monitor {
       return;
     }
     if (period.electionsByTerm.isEmpty()) {
-      period = new Period(facts.nowNanos());
+      period.startNanos = facts.nowNanos();
     }
     Election election = period.electionsByTerm.computeIfAbsent(rpc.term, _ -> new Election());
     election.unansweredRequests++;

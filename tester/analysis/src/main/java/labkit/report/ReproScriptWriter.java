@@ -173,12 +173,10 @@ public final class ReproScriptWriter {
 
   /** Whether the crash is part of removing a group. In a script, such a group keeps running. */
   private boolean isGroupRemoval(RecordedEvent crash, int group) {
+    Event removal = new Event.GroupRemoved(group);
     return group > 0
         && timeline.entries().stream()
-            .anyMatch(entry ->
-                entry.nanos() == crash.nanos()
-                    && entry.event() instanceof Event.GroupRemoved(int removed)
-                    && removed == group);
+            .anyMatch(entry -> entry.nanos() == crash.nanos() && entry.event().equals(removal));
   }
 
   /** The event omits stopped servers. They go on the first side, being unreachable anyway. */

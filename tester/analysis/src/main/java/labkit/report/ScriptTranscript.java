@@ -31,22 +31,20 @@ public final class ScriptTranscript {
     EventFormatter formatter = new EventFormatter(timeline);
     TextLog log = new TextLog(timeline, formatter);
     List<String> lines = new ArrayList<>();
-    boolean hasScriptBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
       Optional<String> roleChange =
           log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
       if (event instanceof Event.ScriptLine(int _, String text, _)) {
         lines.add(text);
-        hasScriptBegun = true;
-      } else if (hasScriptBegun && isIncluded(event) && !timeline.isPartitionEndedByCrash(entry)) {
+      } else if (lines.isEmpty()) {
+        continue; // the script has not begun
+      } else if (isIncluded(event) && !timeline.isPartitionEndedByCrash(entry)) {
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
-      if (hasScriptBegun && roleChange.isPresent()) {
-        lines.add(INDENT + formatter.laneName(event) + " " + roleChange.get());
-      }
+      roleChange.ifPresent(it -> lines.add(INDENT + formatter.laneName(event) + " " + it));
     }
-    if (hasScriptBegun) {
+    if (!lines.isEmpty()) {
       lines.addAll(ServerTable.of(timeline));
     }
     return lines;

@@ -53,7 +53,7 @@ public final class TextLog {
   public static void write(
       Writer out, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail detailLevel)
       throws IOException {
-    TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, detailLevel));
+    TextLog log = new TextLog(timeline, new EventFormatter(timeline, detailLevel));
     writeHeader(out, timeline, summary);
     FieldHistory fields = timeline.recording().log().fieldHistory();
     Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());

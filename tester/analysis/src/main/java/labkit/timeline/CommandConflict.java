@@ -26,13 +26,11 @@ public record CommandConflict(
     List<RecordedRpc> replication) {
 
   public static Optional<CommandConflict> of(Timeline timeline) {
-    return timeline.entries().stream()
-        .filter(entry -> entry.event() instanceof Event.Conflict)
-        .findFirst()
-        .map(entry -> of(timeline, entry, (Event.Conflict) entry.event()));
+    return timeline.entriesOf(Event.Conflict.class).findFirst().map(entry -> of(timeline, entry));
   }
 
-  private static CommandConflict of(Timeline timeline, RecordedEvent entry, Event.Conflict event) {
+  private static CommandConflict of(Timeline timeline, RecordedEvent entry) {
+    Event.Conflict event = (Event.Conflict) entry.event();
     return new CommandConflict(
         entry,
         event,
@@ -69,7 +67,6 @@ public record CommandConflict(
       if (rpc.isAccepted()
           && ServerId.groupOf(rpc.sent().to()) == ServerId.groupOf(event.second())
           && request.isAppend()
-          && request.prevLogIndex >= 0
           && request.prevLogIndex < event.index()
           && event.index() <= request.lastCoveredIndex()
           && seen.add(List.of(rpc.sent().from(), rpc.sent().to(), request.term))) {

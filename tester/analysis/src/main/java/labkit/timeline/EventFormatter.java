@@ -24,20 +24,16 @@ public final class EventFormatter {
   private final int maxJsonLength;
 
   public EventFormatter(Timeline timeline) {
-    this(timeline, Optional.empty(), RaftMessage.MAX_JSON_LENGTH);
-  }
-
-  private EventFormatter(
-      Timeline timeline, Optional<RepeatedRejections> rejections, int maxJsonLength) {
     this.timeline = timeline;
-    this.rejections = rejections;
-    this.maxJsonLength = maxJsonLength;
+    rejections = Optional.empty();
+    maxJsonLength = RaftMessage.MAX_JSON_LENGTH;
   }
 
   /** Creates the text log's formatter, which counts repeated rejections and shows more JSON. */
-  public static EventFormatter verbose(Timeline timeline, MessageDetail detail) {
-    return new EventFormatter(
-        timeline, Optional.of(new RepeatedRejections(timeline)), detail.maxLength);
+  public EventFormatter(Timeline timeline, MessageDetail detail) {
+    this.timeline = timeline;
+    rejections = Optional.of(new RepeatedRejections(timeline));
+    maxJsonLength = detail.maxLength;
   }
 
   /** How much to show of messages that are not the paper's RPCs. */

@@ -18,19 +18,16 @@ public final class PreVoteDetector {
   /** The flags that mark a pre-vote; empty until they are known. */
   private String preVoteFlags = "";
 
-  /** Whether a request is certainly a real RequestVote. Call this for each request, in order. */
+  /** Whether a RequestVote is certainly a real one. Call this for each of them, in order. */
   public boolean recordAndCheckIfRealVote(int server, RaftMessage request) {
-    if (!request.isRequestVote() || request.unrecognizedFlags.isEmpty()) {
-      return request.isRequestVote();
+    String flags = request.unrecognizedFlags;
+    if (flags.isEmpty()) {
+      return true;
     }
     if (preVoteFlags.isEmpty()) {
-      String firstFlags =
-          firstRequestFlags.putIfAbsent(
-              new Campaign(server, request.term), request.unrecognizedFlags);
-      preVoteFlags =
-          firstFlags == null || firstFlags.equals(request.unrecognizedFlags) ? "" : firstFlags;
-      return !preVoteFlags.isEmpty();
+      String firstFlags = firstRequestFlags.putIfAbsent(new Campaign(server, request.term), flags);
+      preVoteFlags = firstFlags == null || firstFlags.equals(flags) ? "" : firstFlags;
     }
-    return !request.unrecognizedFlags.equals(preVoteFlags);
+    return !preVoteFlags.isEmpty() && !flags.equals(preVoteFlags);
   }
 }

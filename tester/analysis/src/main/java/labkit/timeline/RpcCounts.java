@@ -13,7 +13,7 @@ import labkit.events.Harm;
 import labkit.events.RecordedEvent;
 
 /** Counts RPCs by kind, sender and receiver, to explain a failure for sending too many. */
-public final class RpcCounts {
+public record RpcCounts(List<RecordedRpc> rpcs) {
 
   public static final String HEADING = "RPCs before the failure, by type, sender and receiver";
 
@@ -22,12 +22,6 @@ public final class RpcCounts {
 
   /** How many links (sender-receiver pairs) to list for each kind of RPC. */
   private static final int MAX_LINKS = 4;
-
-  private final List<RecordedRpc> rpcs;
-
-  private RpcCounts(List<RecordedRpc> rpcs) {
-    this.rpcs = rpcs;
-  }
 
   /** Counts the RPCs up to the failure; empty unless the test failed for too much RPC traffic. */
   public static Optional<RpcCounts> ifLimitExceeded(Timeline timeline) {

@@ -6,8 +6,8 @@ import java.util.Optional;
  * A server's state at some moment, inferred from its messages, from what its service applied and
  * from {@code getState}. Numbers are {@link MessageFields#UNKNOWN} if they are unknown.
  *
- * @param firstIndex the first index in its log; unknown if the snapshot's last index is unknown
- * @param lastIndex the last index in its log; {@code firstIndex - 1} if the log is empty
+ * @param snapshotIndex the last index in its snapshot; 0 if it has no snapshot
+ * @param lastIndex the last index in its log; {@code snapshotIndex} if the log is empty
  * @param knownCommit a lower bound on its commitIndex: the highest index that it has applied, put
  *     in a snapshot, or sent as leaderCommit
  * @param receivedLeaderCommit the highest leaderCommit in an AppendEntries that it accepted, capped
@@ -20,7 +20,7 @@ public record ServerState(
     ServerRole role,
     int term,
     int votedFor,
-    int firstIndex,
+    int snapshotIndex,
     int lastIndex,
     int knownCommit,
     int receivedLeaderCommit,
@@ -45,15 +45,10 @@ public record ServerState(
     return role == other.role && term == other.term;
   }
 
-  /** The last index in the server's snapshot: 0 if there is none, or -1 if it is unknown. */
-  public int snapshotIndex() {
-    return firstIndex < 0 ? MessageFields.UNKNOWN : firstIndex - 1;
-  }
-
   /** Returns {@code " through index 120"}, or an empty string if there is no known snapshot. */
   public String describeSnapshot() {
     String through = isSnapshotObserved ? " through index " : " through inferred index ";
-    return snapshotIndex() > 0 ? through + snapshotIndex() : "";
+    return snapshotIndex > 0 ? through + snapshotIndex : "";
   }
 
   /** The role and term: {@code leader of t7}. */

@@ -93,12 +93,11 @@ final class ServerStateBuilder {
   }
 
   ServerState state() {
-    int first = snapshot.index() < 0 ? UNKNOWN : snapshot.index() + 1;
     return new ServerState(
         role,
         term,
         votedFor,
-        first,
+        Math.max(UNKNOWN, snapshot.index()),
         isLogLengthKnown ? lastIndex : UNKNOWN,
         knownCommit,
         receivedLeaderCommit,

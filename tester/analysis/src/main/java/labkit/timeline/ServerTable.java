@@ -131,7 +131,7 @@ public final class ServerTable {
             .allMatch(state ->
                 (state.isLeader() || state.role() == ServerRole.FOLLOWER)
                     && state.term() == first.term()
-                    && state.firstIndex() == first.firstIndex()
+                    && state.snapshotIndex() == first.snapshotIndex()
                     && state.lastIndex() == first.lastIndex()
                     && state.knownCommit() == first.knownCommit()
                     && state.applied() == first.applied()
@@ -156,12 +156,12 @@ public final class ServerTable {
     if (state.lastIndex() < 0) {
       return "-";
     }
-    if (state.firstIndex() < 0) {
+    if (state.snapshotIndex() < 0) {
       return "[..%d]".formatted(state.lastIndex());
     }
-    return state.firstIndex() > state.lastIndex()
+    return state.snapshotIndex() >= state.lastIndex()
         ? "empty"
-        : "[%d..%d]".formatted(state.firstIndex(), state.lastIndex());
+        : "[%d..%d]".formatted(state.snapshotIndex() + 1, state.lastIndex());
   }
 
   private static String numberOrDash(String prefix, int number) {

@@ -103,7 +103,12 @@ public record Timeline(
   }
 
   public <E extends Event> Stream<E> events(Class<E> type) {
-    return entries.stream().map(RecordedEvent::event).filter(type::isInstance).map(type::cast);
+    return entriesOf(type).map(entry -> type.cast(entry.event()));
+  }
+
+  /** Like {@link #events}, with each event's number and time. */
+  public Stream<RecordedEvent> entriesOf(Class<? extends Event> type) {
+    return entries.stream().filter(entry -> type.isInstance(entry.event()));
   }
 
   /** The events through the failure; later events belong to the test's cleanup. */

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes replies that tell a client that the server is not the leader . Students choose the
+ * Recognizes replies that tell a client that the server is not the leader. Students choose the
  * format, so only letters are compared, ignoring case. These forms are tried in order:
  *
  * <ol>

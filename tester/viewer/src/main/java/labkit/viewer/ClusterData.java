@@ -1,6 +1,5 @@
 package labkit.viewer;
 
-import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,14 +70,7 @@ public record ClusterData(
    * @param term 0 if it is unknown
    * @param previous the ID of the preceding segment; -1 if none
    */
-  public record LinkedSegment(int first, int last, int term, int previous) {
-
-    JsonArray toJson() {
-      JsonArray fields = new JsonArray();
-      List.of(first, last, term, previous).forEach(fields::add);
-      return fields;
-    }
-  }
+  public record LinkedSegment(int first, int last, int term, int previous) {}
 
   /** The commands in a group's logs, from the event at which the group was created. */
   public record Commands(int group, int event, List<LogCommands.Entry> entries) {}

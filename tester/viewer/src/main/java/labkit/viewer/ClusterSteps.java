@@ -115,8 +115,7 @@ final class ClusterSteps {
 
   private List<Step> scriptSteps() {
     List<Step> lines = new ArrayList<>();
-    List<RecordedEvent> starts =
-        timeline.entries().stream().filter(it -> it.event() instanceof Event.ScriptLine).toList();
+    List<RecordedEvent> starts = timeline.entriesOf(Event.ScriptLine.class).toList();
     Set<Integer> paused = new HashSet<>(); // a pause leaves no event of its own
     for (int i = 0; i < starts.size(); i++) {
       Event.ScriptLine line = (Event.ScriptLine) starts.get(i).event();

@@ -152,7 +152,7 @@ record FirstProblem(
           List<RecordedEvent> starts =
               timeline.entries().stream()
                   .filter(entry -> entry.nanos() <= sinceNanos)
-                  .filter(entry -> entry.event() instanceof Event.Started(int who) && who == server)
+                  .filter(entry -> entry.event().equals(new Event.Started(server)))
                   .toList();
           return starts.stream().skip(Math.max(1, starts.size() - 1));
         })

@@ -51,7 +51,9 @@ public record PageData(
           .disableHtmlEscaping()
           .registerTypeAdapter(
               ClusterData.LinkedSegment.class,
-              (JsonSerializer<ClusterData.LinkedSegment>) (it, _, _) -> it.toJson())
+              (JsonSerializer<ClusterData.LinkedSegment>)
+                  (it, _, json) ->
+                      json.serialize(List.of(it.first(), it.last(), it.term(), it.previous())))
           .create();
 
   /** A passing run that differs only slightly from this one. The label says how. */

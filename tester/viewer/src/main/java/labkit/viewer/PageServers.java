@@ -172,12 +172,11 @@ final class PageServers {
         addMark(entry, it.server(), MarkKind.ERROR, text);
       }
       case Event.Applied it -> addMark(entry, it.server(), MarkKind.APPLY);
-      case Event.Conflict(int index, int first, int second) -> {
-        if (conflict.isPresent() && conflict.get().secondApply().isEmpty()) {
-          String before = first == second ? "its earlier one" : "S" + first + "'s";
-          String text = "applied a command at index " + index + " that differs from " + before;
-          addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.stateOf(second)));
-        }
+      case Event.Conflict(int index, int first, int second)
+          when conflict.isPresent() && conflict.get().secondApply().isEmpty() -> {
+        String before = first == second ? "its earlier one" : "S" + first + "'s";
+        String text = "applied a command at index " + index + " that differs from " + before;
+        addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.stateOf(second)));
       }
       case Event.SnapshotApplied it -> addMark(entry, it.server(), MarkKind.SNAPSHOT);
       case Event.PeriodicTaskFailed it -> addMark(entry, it.server(), MarkKind.ERROR);

@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import labkit.AtomicFile;
 import labkit.Sha256;
 import org.jspecify.annotations.Nullable;
 
@@ -46,23 +46,11 @@ final class PageWriter {
       throw new IOException("cannot write the timeline to " + file);
     }
     Files.createDirectories(folder);
-    Path temporary =
-        folder.resolve(file.getFileName() + "." + ProcessHandle.current().pid() + ".unfinished");
-    try {
-      Files.writeString(temporary, html(compress(data.toJson()), "", ""));
-      Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(temporary);
-    }
-  }
-
-  /** The page for the browser playground: no data, and extra HTML that may call its server. */
-  static String playground(String extraHtml) throws IOException {
-    return html("", "'self'", extraHtml);
+    AtomicFile.write(file, html(compress(data.toJson()), "", ""));
   }
 
   /** {@code origin} is an extra source for the security policy to allow; empty for none. */
-  private static String html(String data, String origin, String extraHtml) throws IOException {
+  static String html(String data, String origin, String extraHtml) throws IOException {
     StringBuilder styles = new StringBuilder();
     for (String name : STYLES) {
       styles.append(resource(name));

@@ -1,6 +1,5 @@
 package labkit.viewer;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.gson.stream.JsonWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -271,7 +270,6 @@ final class TraceEvents {
   }
 
   /** Opens an event's JSON object. The caller adds the remaining fields and closes it. */
-  @CanIgnoreReturnValue
   private JsonWriter beginEvent(String type, String name, Track track, long atMicros)
       throws IOException {
     out.beginObject().name("ph").value(type).name("name").value(OneLine.of(name));

@@ -33,12 +33,10 @@ final class MoveEvents {
         || recorded.event() instanceof Event.GroupRemoved) {
       kept.add(recorded);
     }
-    if (request != null && request.shardStep != null) {
-      add(recorded, request, request.shardStep);
+    if (request == null || request.shardStep == null) {
+      return;
     }
-  }
-
-  private void add(RecordedEvent recorded, ClientExchange request, ShardStep step) {
+    ShardStep step = request.shardStep;
     if (recorded.event() instanceof Event.Sent) {
       inFlight.put(request, new ArrayList<>());
     }

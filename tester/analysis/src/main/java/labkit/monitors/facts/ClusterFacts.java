@@ -66,10 +66,6 @@ public final class ClusterFacts {
     return Objects.requireNonNull(event);
   }
 
-  long recordedEventNumber() {
-    return event == null ? Violation.NO_EVENT : event.number();
-  }
-
   public long eventNumber() {
     return eventNumber;
   }
@@ -101,17 +97,13 @@ public final class ClusterFacts {
 
   void advance(RecordedEvent recorded) {
     event = recorded;
-    advance(recorded.nanos());
-    clientRequest = clientTracker.update(recorded.event(), eventNumber, nowNanos);
-  }
-
-  void advance(long atNanos) {
     long previousInterval = unpausedNanos / CHECK_INTERVAL_NANOS;
-    unpausedNanos += Math.clamp(atNanos - nowNanos, 0, MAX_EVENT_GAP_NANOS);
+    unpausedNanos += Math.clamp(recorded.nanos() - nowNanos, 0, MAX_EVENT_GAP_NANOS);
     isPeriodicCheckDue = unpausedNanos / CHECK_INTERVAL_NANOS > previousInterval;
-    nowNanos = atNanos;
+    nowNanos = recorded.nanos();
     eventNumber++;
     violationLog.onNextEvent();
+    clientRequest = clientTracker.update(recorded.event(), eventNumber, nowNanos);
   }
 
   /** The facts about a server. Asking about a new ID adds that server to the group. */

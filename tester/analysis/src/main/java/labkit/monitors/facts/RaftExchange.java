@@ -26,12 +26,7 @@ public final class RaftExchange extends RaftMessage {
   private static final int MAX_TRACKED_INDEX = 500_000;
 
   private static final RaftReply NO_REPLY =
-      new RaftReply(
-          Kind.OTHER,
-          MessageFields.UNKNOWN,
-          RaftReply.Result.UNKNOWN,
-          MessageFields.UNKNOWN,
-          MessageJson.NONE);
+      RaftReply.of(RaftMessage.of("", MessageJson.NONE), MessageJson.NONE);
 
   public final int from;
   public final int to;

@@ -35,7 +35,7 @@ final class ViolationLog {
     private final RuleId rule;
     private final Evidence evidence;
     private final long nanos = facts.nowNanos();
-    private final long eventNumber = facts.recordedEventNumber();
+    private final long eventNumber = facts.event().number();
     private final int maxAppliedWhenReported = facts.maxApplied();
     private long untilNanos = Violation.ONGOING;
 

@@ -41,8 +41,7 @@ final class Attempts {
     Attempts all = new Attempts(reader);
     timeline.calls().forEach(all::addAttemptsOf);
     all.addCopies(timeline);
-    List<RecordedEvent> crashes =
-        timeline.entries().stream().filter(it -> it.event() instanceof Event.Crashed).toList();
+    List<RecordedEvent> crashes = timeline.entriesOf(Event.Crashed.class).toList();
     all.attempts.stream().filter(it -> it.ended == null).forEach(it -> endAtCrash(it, crashes));
     all.attempts.sort(Comparator.comparingLong(it -> it.delivered.number()));
     return all.attempts;

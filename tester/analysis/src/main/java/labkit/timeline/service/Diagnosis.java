@@ -67,17 +67,16 @@ final class Diagnosis {
       if (logged.request().isPut() && logged.hasResult(Code.OK)) {
         writesByKey.computeIfAbsent(logged.request().key(), _ -> new ArrayList<>()).add(logged);
       }
-      if (logged.entry().isCommitted()) {
-        logged
-            .entry()
-            .position
-            .appliedBy
-            .forEach((server, event) ->
-                appliedByServer
-                    .computeIfAbsent(server, _ -> new TreeMap<>())
-                    .put(event.number(), logged.entry()));
+      Entry entry = logged.entry();
+      if (entry.isCommitted()) {
+        entry.position.appliedBy.forEach(
+            (server, event) -> appliedBy(server).put(event.number(), entry));
       }
     }
+  }
+
+  private TreeMap<Long, Entry> appliedBy(int server) {
+    return appliedByServer.computeIfAbsent(server, _ -> new TreeMap<>());
   }
 
   /** At most one finding for each operation, in call order. */
@@ -138,12 +137,9 @@ final class Diagnosis {
     // A server may turn down a Put, or serve a Get, without a log entry of its own.
     boolean needsEntry = attempt.request instanceof RecordValue || result.equals(Code.OK);
     Optional<Text> mixedUp = explainOverwritten(attempt, result);
-    if (mixedUp.isPresent()) {
-      return mixedUp;
-    }
     return needsEntry
-        ? Optional.of(explainUnexecuted(attempt, result))
-        : explainStaleRead(attempt, result);
+        ? mixedUp.or(() -> Optional.of(explainUnexecuted(attempt, result)))
+        : mixedUp.or(() -> explainStaleRead(attempt, result));
   }
 
   private static boolean isSettledBefore(LoggedRequest logged, long eventNumber) {
@@ -234,8 +230,7 @@ final class Diagnosis {
       return false;
     }
     Optional<LoggedRequest> other =
-        appliedByServer
-            .getOrDefault(attempt.server, new TreeMap<>())
+        appliedBy(attempt.server)
             .subMap(attempt.delivered.number(), attempt.endNumber())
             .values()
             .stream()

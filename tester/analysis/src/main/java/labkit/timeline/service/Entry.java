@@ -1,5 +1,6 @@
 package labkit.timeline.service;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +14,11 @@ public final class Entry {
 
   static final int UNKNOWN_TERM = 0;
 
-  /** One log index: the entry that was applied there, and when each server first applied it. */
+  /** One log index: its entries, the one that was applied, and when each server first did so. */
   static final class Position {
     final int group;
     final int index;
+    final List<Entry> entries = new ArrayList<>(1);
     final Map<Integer, RecordedEvent> appliedBy = new HashMap<>();
     @Nullable Entry committed;
     @Nullable RecordedEvent firstApplied;

@@ -248,13 +248,11 @@ public final class RequestReader {
 
   private static Map<String, String> primitives(JsonObject object, Predicate<JsonPrimitive> test) {
     Map<String, String> found = new LinkedHashMap<>();
-    object
-        .asMap()
-        .forEach((field, value) -> {
-          if (value instanceof JsonPrimitive primitive && test.test(primitive)) {
-            found.put(field, primitive.getAsString());
-          }
-        });
+    for (String field : object.keySet()) {
+      if (object.get(field) instanceof JsonPrimitive primitive && test.test(primitive)) {
+        found.put(field, primitive.getAsString());
+      }
+    }
     return found;
   }
 

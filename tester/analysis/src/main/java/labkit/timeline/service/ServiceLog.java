@@ -28,7 +28,6 @@ final class ServiceLog {
   private final RequestReader reader;
   private final Map<Integer, Leader> leadersByTerm = new HashMap<>();
   private final TreeMap<Integer, Position> positions = new TreeMap<>();
-  private final Map<Integer, List<Entry>> entriesByIndex = new TreeMap<>();
 
   /** The first index at which servers applied different requests. */
   private int firstConflict = Integer.MAX_VALUE;
@@ -47,7 +46,7 @@ final class ServiceLog {
       leadersByTerm.putIfAbsent(message.term, new Leader(sender, event));
     }
     IntPredicate isNew =
-        at -> entriesAt(at).stream().noneMatch(it -> it.term == message.termAt(at));
+        at -> positionAt(at).entries.stream().noneMatch(it -> it.term == message.termAt(at));
     LogCommands.newEntries(rpc, isNew)
         .forEach((index, json) -> onEntrySent(event, index, message.termAt(index), json));
   }
@@ -78,7 +77,7 @@ final class ServiceLog {
       }
       return;
     }
-    List<Entry> seen = entriesAt(applied.index());
+    List<Entry> seen = position.entries;
     List<Entry> equal = seen.stream().filter(it -> !isReadable || it.holds(requests)).toList();
     Optional<Entry> match = equal.size() == 1 ? Optional.of(equal.getFirst()) : Optional.empty();
     if (match.isEmpty() && !seen.isEmpty()) {
@@ -95,12 +94,8 @@ final class ServiceLog {
       RecordedEvent event, int index, int term, JsonElement json, List<Request> requests) {
     boolean isSuspect = requests.isEmpty() && (json.isJsonPrimitive() || reader.mentionsKey(json));
     Entry entry = new Entry(positionAt(index), term, event, requests, isSuspect);
-    entriesByIndex.computeIfAbsent(index, _ -> new ArrayList<>(1)).add(entry);
+    entry.position.entries.add(entry);
     return entry;
-  }
-
-  private List<Entry> entriesAt(int index) {
-    return entriesByIndex.getOrDefault(index, List.of());
   }
 
   private Position positionAt(int index) {
@@ -110,8 +105,8 @@ final class ServiceLog {
   /** All requests in log order. Call this once the events have ended. */
   List<LoggedRequest> requests() {
     List<LoggedRequest> requests = new ArrayList<>();
-    for (List<Entry> entries : entriesByIndex.values()) {
-      for (Entry entry : entries) {
+    for (Position position : positions.values()) {
+      for (Entry entry : position.entries) {
         if (!areIndexesShifted) {
           entry.leader = leadersByTerm.get(entry.term);
           requests.addAll(entry.requests);
@@ -134,8 +129,7 @@ final class ServiceLog {
     }
     ServiceModel model = new ServiceModel();
     for (int index = 1; ; index++) {
-      Position position = positions.get(index);
-      Entry entry = position == null ? null : position.committed;
+      Entry entry = positionAt(index).committed;
       if (entry == null || entry.isSuspect || index >= firstConflict) {
         return index - 1;
       }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,9 +24,12 @@ class ViolationLogTest {
   @BeforeEach
   void startServers() {
     rule.facts = facts;
-    for (int server = 0; server < 3; server++) {
-      facts.onServerStarted(server);
-    }
+    advanceTo(0);
+    List.of(0, 1, 2).forEach(facts::onServerStarted);
+  }
+
+  private void advanceTo(long nanos) {
+    facts.advance(new RecordedEvent(0, nanos, new Event.Annotated(0, ""), null));
   }
 
   private Evidence about(int server) {
@@ -39,27 +44,27 @@ class ViolationLogTest {
   @Test
   void endsSuspicionWhenItsServerCatchesUp() {
     facts.server(0).advanceLastApplied(7);
-    facts.advance(SECOND);
+    advanceTo(SECOND);
     rule.reportSuspicion(about(1));
     facts.server(1).advanceLastApplied(7);
     assertThat(only().isOver()).as("nothing new was applied").isFalse();
     facts.server(0).advanceLastApplied(8);
-    facts.advance(2 * SECOND);
+    advanceTo(2 * SECOND);
     assertThat(only().isOver()).as("S1 lacks entry 8").isFalse();
     facts.server(1).advanceLastApplied(8);
-    facts.advance(3 * SECOND);
+    advanceTo(3 * SECOND);
     assertThat(only().untilNanos()).isEqualTo(3 * SECOND);
   }
 
   @Test
   void endsViolationWhenItsConditionTurnsFalse() {
     AtomicBoolean isOngoing = new AtomicBoolean(true);
-    facts.advance(SECOND);
+    advanceTo(SECOND);
     rule.reportViolation(about(1).lastsWhile(isOngoing::get));
-    facts.advance(2 * SECOND);
+    advanceTo(2 * SECOND);
     assertThat(only().isOver()).isFalse();
     isOngoing.set(false);
-    facts.advance(3 * SECOND);
+    advanceTo(3 * SECOND);
     assertThat(only().untilNanos()).isEqualTo(3 * SECOND);
   }
 
@@ -86,7 +91,7 @@ class ViolationLogTest {
   @Test
   void keepsEachRulesEarliestAndLatestViolations() {
     for (int i = 1; i <= 5; i++) {
-      facts.advance(i * SECOND);
+      advanceTo(i * SECOND);
       rule.reportViolation(about(i));
     }
     assertThat(facts.violations())
