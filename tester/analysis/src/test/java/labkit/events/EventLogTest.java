@@ -43,29 +43,21 @@ class EventLogTest {
   }
 
   @Test
-  void floodEvictsOnlyThatServersEvents() {
+  void floodEvictsOnlyThatServersEventsAndSaysSo() {
     SyntheticRun run =
         new SyntheticRun().start(2).call(0, "Put").done("OK").partition(List.of(List.of(0, 1)));
-    for (int i = 0; i < 70_000; i++) {
-      run.add(new Event.Delivered(i, 0));
-    }
-    EventLog log = run.recording().log();
-    assertThat(log.gaps().getFirst().dropped()).isEqualTo(70_001 - 60_000);
-    assertThat(log.entries()).hasSize(60_000 + 4);
-    assertThat(log.entries().getFirst().event()).isEqualTo(new Event.Started(1));
-  }
-
-  @Test
-  void reportsWhoseEventsWereDroppedAndUntilWhen() {
-    SyntheticRun run = new SyntheticRun().start(2);
+    assertThat(DroppedEvents.notes(run.recording().log())).isEmpty();
     for (int i = 0; i < 60_000; i++) {
       run.add(new Event.Delivered(i, 0));
     }
-    assertThat(DroppedEvents.notes(run.recording().log()))
+    EventLog log = run.recording().log();
+    assertThat(log.gaps().getFirst().dropped()).isEqualTo(1);
+    assertThat(log.entries()).hasSize(60_000 + 4);
+    assertThat(log.entries().getFirst().event()).isEqualTo(new Event.Started(1));
+    assertThat(DroppedEvents.notes(log))
         .singleElement()
         .asString()
-        .contains("S0", "0.002 s", "1 event");
-    assertThat(DroppedEvents.notes(new SyntheticRun().start(2).recording().log())).isEmpty();
+        .contains("S0", "0.005 s", "1 event");
   }
 
   @Test

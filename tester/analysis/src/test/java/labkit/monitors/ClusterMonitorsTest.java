@@ -13,15 +13,11 @@ import org.junit.jupiter.api.Test;
 /** The cases that the text format of the synthetic runs cannot express. */
 class ClusterMonitorsTest {
 
-  private static Violation firstViolationIn(SyntheticRun script) {
-    return script.replayTo(new ClusterMonitors(Pace.STEADY)).violations().getFirst();
-  }
-
   @Test
   void attributesAViolationToTheServerInItsGroup() {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("group 2 begins; S200 asks S201 t1 0: granted; S202 asks S201 t1 0: granted");
-    assertThat(firstViolationIn(run.run()).servers()).containsExactly(201);
+    assertThat(run.run().monitors().violations().getFirst().servers()).containsExactly(201);
   }
 
   @Test
@@ -31,7 +27,7 @@ class ClusterMonitorsTest {
         .add(new Event.Called(0, 7, "", "Add"))
         .add(new Event.Returned(7, Event.Answer.DONE, "2"))
         .add(new Event.NotLinearizable("impossible result", List.of("Add returned 2"), List.of(7)));
-    Violation violation = firstViolationIn(script);
+    Violation violation = script.monitors().violations().getFirst();
     assertThat(violation.kind()).isEqualTo(ViolationKind.IMPOSSIBLE_RESULT);
     assertThat(violation.evidence()).contains("Add returned 2");
   }
@@ -42,7 +38,7 @@ class ClusterMonitorsTest {
     script
         .add(new Event.Applied(0, 1, new ThrowingCommand(1)))
         .add(new Event.Applied(1, 1, new ThrowingCommand(2)));
-    Violation violation = firstViolationIn(script);
+    Violation violation = script.monitors().violations().getFirst();
     assertThat(violation.kind()).isEqualTo(ViolationKind.STATE_MACHINE_SAFETY);
     assertThat(violation.evidence()).contains("ThrowingCommand[id=1]", "ThrowingCommand[id=2]");
   }

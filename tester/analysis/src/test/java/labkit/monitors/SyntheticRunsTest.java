@@ -96,7 +96,7 @@ class SyntheticRunsTest {
       }
     }
     if (input.stream().noneMatch(line -> line.endsWith("?"))) {
-      violations(monitors(run.run())).forEach(row -> actual.add("    " + row));
+      violations(run.run().monitors()).forEach(row -> actual.add("    " + row));
     }
     String text = String.join("\n", actual);
     if (GoldenFile.isRewriting()) {
@@ -127,22 +127,22 @@ class SyntheticRunsTest {
   private static List<String> answer(String question, SyntheticRun synthetic) {
     Timeline timeline = synthetic.timeline();
     return switch (question) {
-      case "?" -> violations(monitors(synthetic));
+      case "?" -> violations(synthetic.monitors());
       case "with pauses?" -> violations(synthetic.replayTo(new ClusterMonitors(Pace.MAY_PAUSE)));
       case "the entry's history?" ->
-          EntryHistory.of(timeline, monitors(synthetic).violations().getFirst())
+          EntryHistory.of(timeline, synthetic.monitors().violations().getFirst())
               .orElseThrow()
               .lines(9);
       case "S0?", "S1?", "S2?" ->
           ServerTable.of(timeline).stream()
               .filter(row -> row.startsWith(question.substring(0, 2)))
               .toList();
-      case "the log of S0?" -> List.of(logOfS0(states(timeline)));
+      case "the log of S0?" -> List.of(logOfS0(ServerStates.at(timeline, Long.MAX_VALUE)));
       case "the last event of S0?" ->
           List.of(
               new EventFormatter(timeline)
                   .describe(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
-      case "who waits?" -> List.of(monitors(synthetic).describeBlockedClient().orElse("nobody"));
+      case "who waits?" -> List.of(synthetic.monitors().describeBlockedClient().orElse("nobody"));
       case "what is unread?" ->
           List.of(
               UnrecognizedMessages.note(timeline)
@@ -158,16 +158,6 @@ class SyntheticRunsTest {
     List<String> runs =
         states.log(0).stream().map(it -> it.first() + "-" + it.last() + " t" + it.term()).toList();
     return (states.stateOf(0).snapshotIndex() < 0 ? "… " : "") + String.join(", ", runs);
-  }
-
-  private static ServerStates states(Timeline timeline) {
-    ServerStates states = new ServerStates(timeline);
-    timeline.entries().forEach(states::update);
-    return states;
-  }
-
-  private static ClusterMonitors monitors(SyntheticRun synthetic) {
-    return synthetic.replayTo(new ClusterMonitors(Pace.STEADY));
   }
 
   private static List<String> violations(ClusterMonitors monitors) {

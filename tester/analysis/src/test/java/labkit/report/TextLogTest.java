@@ -25,7 +25,7 @@ class TextLogTest {
 
   @Test
   void writesOneLinePerEventInOrder() throws IOException {
-    script.start(2).at(1.305213).appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive(0);
+    script.start(2).at(1.305213).appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive();
     script.requestVote(1, 0, 8, 14).lose(1, Event.Loss.REQUEST_LOST);
     script.call(0, "Put(\"x\", \"a\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
     script.partition(List.of(List.of(0), List.of(1)));
@@ -89,17 +89,10 @@ class TextLogTest {
   }
 
   @Test
-  void showsTheContentsOfCustomRpcs() throws IOException {
-    String data = "x".repeat(150);
-    script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
-    assertThat(written(SyntheticRun.failed())).anyMatch(line -> line.contains(data));
-  }
-
-  @Test
-  void showsLongMessagesInFullOnRequest() throws IOException {
+  void showsCustomRpcsInPartOrOnRequestInFull() throws IOException {
     String data = "x".repeat(3000);
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
-    assertThat(written(SyntheticRun.failed())).noneMatch(line -> line.contains(data));
+    assertThat(script.textLog(PASSED)).contains("x".repeat(150)).doesNotContain(data);
     StringWriter out = new StringWriter();
     TextLog.write(out, script.timeline(), PASSED, EventFormatter.MessageDetail.WHOLE);
     assertThat(out.toString()).contains(data + "\"} -> S1 #1");

@@ -1,8 +1,8 @@
 package labkit.timeline;
 
+import static labkit.timeline.SyntheticRun.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import labkit.events.MessageJson;
 import org.junit.jupiter.api.Test;
@@ -26,12 +26,8 @@ class MessageFieldsTest {
   @Test
   void treatsInvalidNumbersAsUnknown() {
     MessageFields fields = of("{'a':-1,'b':1.5,'c':99999999999,'d':'12','e':'x','f':null}");
-    assertThat(fields.number("a")).isEqualTo(MessageFields.UNKNOWN);
-    assertThat(fields.number("b")).isEqualTo(MessageFields.UNKNOWN);
-    assertThat(fields.number("c")).isEqualTo(MessageFields.UNKNOWN);
-    assertThat(fields.number("d")).isEqualTo(12);
-    assertThat(fields.number("e")).isEqualTo(MessageFields.UNKNOWN);
-    assertThat(fields.number("f")).isEqualTo(MessageFields.UNKNOWN);
+
+    assertThat(fields.names().map(fields::number)).containsExactly(-1, -1, -1, 12, -1, -1);
   }
 
   @Test
@@ -57,7 +53,8 @@ class MessageFieldsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 12, 20, 31, 40, 52, 60})
   void readsATruncatedMessageUpToTheCut(int length) {
-    byte[] whole = bytes("{'term':1234,'leader':true,'entries':[{'term':1},{'term':2}],'x':5}");
+    byte[] whole =
+        json("{'term':1234,'leader':true,'entries':[{'term':1},{'term':2}],'x':5}").bytes();
     MessageFields fields =
         MessageFields.of(new MessageJson(Arrays.copyOf(whole, length), whole.length));
     assertThat(fields.hasAllEntries()).isEqualTo(length > 58);
@@ -76,11 +73,7 @@ class MessageFieldsTest {
     return of(json).entryTerms();
   }
 
-  private static MessageFields of(String json) {
-    return MessageFields.of(MessageJson.whole(bytes(json)));
-  }
-
-  private static byte[] bytes(String json) {
-    return json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+  private static MessageFields of(String text) {
+    return MessageFields.of(json(text));
   }
 }

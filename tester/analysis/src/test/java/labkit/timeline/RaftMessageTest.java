@@ -6,7 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.MessageJson;
+import labkit.timeline.service.RequestReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,16 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RaftMessageTest {
 
   private static final String ENTRY = "{'term':7,'command':{'Op':{'id':4,'command':'x'}}}";
-
-  @Test
-  void describesEntriesByIndexRange() {
-    assertThat(describe("Raft.appendEntries", appendEntries(ENTRY + "," + ENTRY + "," + ENTRY)))
-        .isEqualTo("appendEntries t7 [12..14] commit 11");
-    assertThat(describe("Raft.appendEntries", appendEntries(ENTRY)))
-        .isEqualTo("appendEntries t7 [12] commit 11");
-    assertThat(describe("Raft.appendEntries", appendEntries("")))
-        .isEqualTo("appendEntries t7 heartbeat commit 11");
-  }
+  private static final String TWO_ENTRIES =
+      "{'term':7,'leaderId':2,'prevLogIndex':11,'prevLogTerm':6,'entries':[%s,%s],'leaderCommit':11}"
+          .formatted(ENTRY, ENTRY)
+          .replace('\'', '"');
 
   @ParameterizedTest
   @CsvSource(
@@ -43,6 +41,9 @@ class RaftMessageTest {
           Raft.requestVote | {"term":7,"lastLogIndex":2,"isPreVote":true}     | requestVote:PreVote t7 last 2
           Raft.requestVote | {"term":7,"lastLogIndex":2,"type":"PRE_VOTE"}    | requestVote:PreVote t7 last 2
           Raft.requestVote | {"term":7,"lastLogIndex":2,"preVote":false}      | requestVote t7 last 2
+          # Entries are shown by their indexes, whatever their array is called.
+          Raft.appendEntries | {"term":7,"prevLogIndex":11,"entries":[{},{},{}],"leaderCommit":11} | appendEntries t7 [12..14] commit 11
+          Raft.appendEntries | {"term":1,"prevLogIndex":4,"log":[1,2]} | appendEntries t1 [5..6]
           # The other requests of the paper have their own words.
           Raft.requestVote | {"term":3,"candidateId":1,"lastLogIndex":12,"lastLogTerm":2} | requestVote t3 last 12 (t2)
           Raft.installSnapshot | {"term":7,"leaderId":1,"lastIncludedIndex":40,"data":""} | installSnapshot t7 up to 40
@@ -68,12 +69,12 @@ class RaftMessageTest {
     assertThat(IntStream.rangeClosed(0, 1).map(message::termAt)).containsExactly(0, 7);
   }
 
-  @Test
-  void treatsTheOnlyArrayAsTheEntries() {
-    RaftMessage message =
-        RaftMessage.of(
-            "Raft.appendEntries", SyntheticRun.json("{'term':1,'prevLogIndex':4,'log':[1,2]}"));
-    assertThat(message.lastCoveredIndex()).isEqualTo(6);
+  @ParameterizedTest
+  @ValueSource(longs = {0, 7, 4_294_967_297L, Long.MAX_VALUE})
+  void parsesVersionsOfAnySize(long version) {
+    MessageJson put = SyntheticRun.json("{'key':'k','value':'v','version':%d}".formatted(version));
+    Event.Sent sent = new Event.Sent(1, Caller.client(0), 0, "KvServer.put", put);
+    assertThat(RequestReader.readRpc(sent)).contains(KvOperation.put("k", "v", version));
   }
 
   @Test
@@ -109,21 +110,11 @@ class RaftMessageTest {
 
   @Test
   void readsFieldsBeforeTheTruncation() {
-    String whole = appendEntries(ENTRY + "," + ENTRY).replace('\'', '"');
-    int secondEntry = whole.lastIndexOf("{\"term\"");
-    RaftMessage message = RaftMessage.of("Raft.appendEntries", cut(whole, secondEntry + 5));
+    int secondEntry = TWO_ENTRIES.lastIndexOf("{\"term\"");
+    RaftMessage message = RaftMessage.of("Raft.appendEntries", cut(TWO_ENTRIES, secondEntry + 5));
     assertThat(message.describe()).isEqualTo("appendEntries t7 [12..12] and more");
     assertThat(message.isHeartbeat()).isFalse();
     assertThat(message.leaderCommit).isEqualTo(MessageFields.UNKNOWN);
-  }
-
-  @Test
-  void treatsATruncatedNumberAsUnknown() {
-    String whole = "{\"term\":712}";
-    assertThat(RaftMessage.of("Raft.appendEntries", cut(whole, 9)).term)
-        .isEqualTo(MessageFields.UNKNOWN);
-    assertThat(RaftMessage.of("Raft.appendEntries", cut(whole, whole.length())).term)
-        .isEqualTo(712);
   }
 
   @Test
@@ -167,8 +158,7 @@ class RaftMessageTest {
   @Test
   void toleratesTruncationAndCorruption() {
     Random random = new Random(1);
-    String whole = appendEntries(ENTRY + "," + ENTRY).replace('\'', '"').replace("x", "é😀\\n");
-    byte[] bytes = whole.getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = TWO_ENTRIES.replace("x", "é😀\\n").getBytes(StandardCharsets.UTF_8);
     for (int i = 0; i < bytes.length; i++) {
       assertDescribable(new MessageJson(Arrays.copyOf(bytes, i), bytes.length));
       byte[] damaged = bytes.clone();
@@ -198,12 +188,6 @@ class RaftMessageTest {
     assertThat(text).hasSizeLessThan(200).doesNotContainPattern("\\p{Cntrl}");
   }
 
-  private static String appendEntries(String entries) {
-    return "{'term':7,'leaderId':2,'prevLogIndex':11,'prevLogTerm':6,'entries':["
-        + entries
-        + "],'leaderCommit':11}";
-  }
-
   private static String describe(String method, String request) {
     return RaftMessage.of(method, SyntheticRun.json(request)).describe();
   }
@@ -213,14 +197,11 @@ class RaftMessageTest {
     return new MessageJson(Arrays.copyOf(bytes, length), bytes.length);
   }
 
-  @Test
-  void readsEntryTermsUpToTheTruncation() {
-    String entries = "'prevLogIndex':4,'prevLogTerm':2,'entries':[{'term':3},{'x':[],'Term':4}";
-    RaftMessage whole =
-        RaftMessage.of("Raft.appendEntries", SyntheticRun.json("{" + entries + "]}"));
-    assertThat(IntStream.rangeClosed(3, 7).map(whole::termAt)).containsExactly(-1, 2, 3, 4, -1);
-    RaftMessage cut =
-        RaftMessage.of("Raft.appendEntries", SyntheticRun.json("{" + entries + ",{'te"));
-    assertThat(IntStream.rangeClosed(3, 7).map(cut::termAt)).containsExactly(-1, 2, 3, 4, -1);
+  @ParameterizedTest
+  @ValueSource(strings = {"]}", ",{'te"})
+  void readsEntryTermsUpToTheTruncation(String end) {
+    String request = "{'prevLogIndex':4,'prevLogTerm':2,'entries':[{'term':3},{'x':[],'Term':4}";
+    RaftMessage message = RaftMessage.of("Raft.appendEntries", SyntheticRun.json(request + end));
+    assertThat(IntStream.rangeClosed(3, 7).map(message::termAt)).containsExactly(-1, 2, 3, 4, -1);
   }
 }

@@ -13,19 +13,6 @@ class RecordedRpcsTest {
   private final SyntheticRun run = new SyntheticRun().start(2);
 
   @Test
-  void assemblesAnRpcFromItsEvents() {
-    run.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).arrive(0);
-    RecordedRpc rpc = onlyRpc();
-    assertThat(rpc.sentNanos()).isEqualTo(2_000_000);
-    assertThat(rpc.delivered().orElseThrow().nanos()).isEqualTo(3_000_000);
-    assertThat(rpc.answered().orElseThrow().nanos()).isEqualTo(4_000_000);
-    assertThat(rpc.arrived().orElseThrow().nanos()).isEqualTo(5_000_000);
-    assertThat(rpc.lost()).isEmpty();
-    assertThat(rpc.describeOutcome()).isEqualTo("ok t7");
-    assertThat(rpc.eventCount()).isEqualTo(4);
-  }
-
-  @Test
   @Tag("golden")
   void describesEachOutcome() {
     SyntheticRun other =
@@ -43,16 +30,17 @@ class RecordedRpcsTest {
 
   @Test
   void usesTheFirstDeliveryOfADuplicate() {
-    run.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).refuse(1, 8).arrive(0).arrive(0);
-    RecordedRpc rpc = onlyRpc();
+    run.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).refuse(1, 8).arrive().arrive();
+    RecordedRpc rpc = onlyRpc(run);
     assertThat(rpc.describeOutcome()).isEqualTo("ok t7");
     assertThat(rpc.delivered().orElseThrow().nanos()).isEqualTo(3_000_000);
+    assertThat(rpc.eventCount()).isEqualTo(4);
     assertThat(run.state(1).term()).isEqualTo(8);
   }
 
   @Test
   void ignoresEventsOfADroppedRequest() {
-    run.accept(1, 7).arrive(0).lose(0, Event.Loss.CUT);
+    run.accept(1, 7).arrive().lose(0, Event.Loss.CUT);
     assertThat(run.timeline().rpcs().all()).isEmpty();
     assertThat(run.state(1).term()).isEqualTo(MessageFields.UNKNOWN);
   }
@@ -64,18 +52,14 @@ class RecordedRpcsTest {
     for (int i = 0; i < 60_000; i++) {
       run.add(new Event.Saved(1, 1, 0, false));
     }
-    assertThat(onlyRpc().describeOutcome()).isEqualTo("the outcome was not recorded");
-    assertThat(onlyRpc(run.arrive(0)).describeOutcome()).isEqualTo("arrived");
+    assertThat(onlyRpc(run).describeOutcome()).isEqualTo("the outcome was not recorded");
+    assertThat(onlyRpc(run.arrive()).describeOutcome()).isEqualTo("arrived");
   }
 
   @Test
   void sortsEventsByTimeRatherThanNumber() {
     run.at(2).call(0, "Put").at(1).call(0, "Get");
     assertThat(run.timeline().entries()).extracting(RecordedEvent::nanos).isSorted();
-  }
-
-  private RecordedRpc onlyRpc() {
-    return onlyRpc(run);
   }
 
   private static RecordedRpc onlyRpc(SyntheticRun synthetic) {

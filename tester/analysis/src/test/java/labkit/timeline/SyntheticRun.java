@@ -1,6 +1,5 @@
 package labkit.timeline;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +18,8 @@ import labkit.events.ServerId;
 import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.events.TraceLevel;
+import labkit.monitors.ClusterMonitors;
+import labkit.monitors.Pace;
 import labkit.report.TextLog;
 
 /**
@@ -34,6 +35,7 @@ public final class SyntheticRun {
 
   private long now;
   private long lastRpc;
+  private Caller lastCaller = Caller.server(0);
   private int lastOperation;
   private final EventLog log;
   private final List<RecordedEvent> untruncated = new ArrayList<>();
@@ -51,8 +53,9 @@ public final class SyntheticRun {
     return lastRpc;
   }
 
-  /** Creates a run whose log has the installed listener. */
+  /** Creates a run that the monitors watch, so that its reports include their violations. */
   public static SyntheticRun watched() {
+    EventLog.setListenerFactory(() -> new ClusterMonitors(Pace.STEADY));
     return new SyntheticRun(TraceLevel.FULL);
   }
 
@@ -64,6 +67,11 @@ public final class SyntheticRun {
   public <L extends EventListener> L replayTo(L listener) {
     untruncated.forEach(listener::onEvent);
     return listener;
+  }
+
+  /** Monitors that have seen all events so far. */
+  public ClusterMonitors monitors() {
+    return replayTo(new ClusterMonitors(Pace.STEADY));
   }
 
   public Timeline timeline() {
@@ -78,13 +86,9 @@ public final class SyntheticRun {
 
   /** The server's inferred state after all events so far. */
   public ServerState state(int server) {
-    Timeline timeline = timeline();
-    ServerStates servers = new ServerStates(timeline);
-    timeline.entries().forEach(servers::update);
-    return servers.stateOf(server);
+    return ServerStates.at(timeline(), Long.MAX_VALUE).stateOf(server);
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun add(Event event) {
     log.add(event, /* position= */ null);
     untruncated.add(new RecordedEvent(untruncated.size(), now, event, null));
@@ -92,7 +96,6 @@ public final class SyntheticRun {
     return this;
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun at(double seconds) {
     now = Math.round(seconds * 1e9);
     return this;
@@ -103,7 +106,6 @@ public final class SyntheticRun {
   }
 
   /** Starts this many servers. */
-  @CanIgnoreReturnValue
   public SyntheticRun start(int servers) {
     for (int i = 0; i < servers; i++) {
       add(new Event.Started(i));
@@ -112,81 +114,59 @@ public final class SyntheticRun {
   }
 
   /** Adds a group, and starts its three servers. */
-  @CanIgnoreReturnValue
   public SyntheticRun startGroup(int group) {
     add(new Event.GroupAdded(group, 3));
     IntStream.range(0, 3).forEach(i -> add(new Event.Started(ServerId.of(group, i))));
     return this;
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun partition(List<List<Integer>> sides) {
     return add(new Event.PartitionChanged(sides));
   }
 
   /** A request from server to server. */
-  @CanIgnoreReturnValue
   public SyntheticRun send(int from, int to, String method, String request) {
     return send(Caller.server(from), to, method, request);
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun send(Caller from, int to, String method, String request) {
+    lastCaller = from;
     return add(new Event.Sent(++lastRpc, from, to, method, json(request)));
   }
 
   /** A Get from a client to server 0. */
-  @CanIgnoreReturnValue
   public SyntheticRun request(int client, String key) {
     return send(Caller.client(client), 0, "KVServer.get", "{'key':'" + key + "'}");
   }
 
-  /** The last reply arrives at a client. */
-  @CanIgnoreReturnValue
-  public SyntheticRun arrived() {
-    return add(new Event.Arrived(lastRpc, Caller.client(0)));
-  }
-
   /** The last request arrives. */
-  @CanIgnoreReturnValue
   public SyntheticRun deliver(int server) {
     return add(new Event.Delivered(lastRpc, server));
   }
 
   /** The last request arrives and is answered. */
-  @CanIgnoreReturnValue
   public SyntheticRun answer(int server, String reply) {
-    add(new Event.Delivered(lastRpc, server));
-    return add(new Event.Answered(lastRpc, server, json(reply)));
+    return deliver(server).add(new Event.Answered(lastRpc, server, json(reply)));
   }
 
   /** The last reply arrives. */
-  @CanIgnoreReturnValue
-  public SyntheticRun arrive(int server) {
-    return add(new Event.Arrived(lastRpc, Caller.server(server)));
+  public SyntheticRun arrive() {
+    return add(new Event.Arrived(lastRpc, lastCaller));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun lose(int caller, Event.Loss why) {
     return add(new Event.Lost(lastRpc, Caller.server(caller), why));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun requestVote(int from, int to, int term, int lastIndex) {
-    return send(
-        from,
-        to,
-        "Raft.requestVote",
-        "{'term':%d,'candidateId':%d,'lastLogIndex':%d,'lastLogTerm':1}"
-            .formatted(term, from, lastIndex));
+    String request = "{'term':%d,'candidateId':%d,'lastLogIndex':%d,'lastLogTerm':1}";
+    return send(from, to, "Raft.requestVote", request.formatted(term, from, lastIndex));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun vote(int server, int term) {
     return answer(server, "{'term':%d,'voteGranted':true}".formatted(term));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun appendEntries(
       int from, int to, int term, int prevLogIndex, int entries, int commit) {
     return send(
@@ -203,22 +183,18 @@ public final class SyntheticRun {
             commit);
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun accept(int server, int term) {
     return answer(server, "{'term':%d,'success':true}".formatted(term));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun refuse(int server, int term) {
     return answer(server, "{'term':%d,'success':false}".formatted(term));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun call(int client, String what) {
     return call(client, "x", what);
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun call(int client, String key, String what) {
     return add(new Event.Called(client, ++lastOperation, key, what));
   }
@@ -229,12 +205,10 @@ public final class SyntheticRun {
   }
 
   /** The operation that was called last returns. */
-  @CanIgnoreReturnValue
   public SyntheticRun done(String answer) {
     return add(new Event.Returned(lastOperation, Event.Answer.DONE, answer));
   }
 
-  @CanIgnoreReturnValue
   public SyntheticRun fail(String why) {
     return add(new Event.Failed(why));
   }

@@ -61,7 +61,6 @@ public final class SyntheticRunParser {
           "(?:(\\d+) bytes(?: and )?)?"
               + "(?:(a|an empty|the same) snapshot(?: of (\\d+) bytes)?(?: up to (\\d+))?)?");
   private static final Pattern KEY = Pattern.compile("(?:Put|Get)\\(\"(.*?)\".*");
-  private static final String SNAPSHOT_UP_TO = "a snapshot up to ";
 
   private record Request(long rpc, Caller from, int to, String method, int term) {}
 
@@ -221,8 +220,8 @@ public final class SyntheticRunParser {
   }
 
   private void apply(int server, String what) {
-    if (what.startsWith(SNAPSHOT_UP_TO)) {
-      run.add(new Event.SnapshotApplied(server, end(what)));
+    if (what.startsWith("a snapshot")) {
+      run.add(new Event.SnapshotApplied(server, number(saved(what), 4)));
       return;
     }
     String[] words = what.split(" ", 2);
@@ -232,10 +231,6 @@ public final class SyntheticRunParser {
           new Event.Applied(
               server, i, words.length > 1 ? SyntheticMessages.command(words[1]) : "x" + i));
     }
-  }
-
-  private static int end(String snapshot) {
-    return Integer.parseInt(snapshot.substring(SNAPSHOT_UP_TO.length()));
   }
 
   private void send(MatchResult message) {

@@ -19,26 +19,17 @@ class WarningsTest {
   }
 
   @Test
-  void limitsWarningsToOneScreen() {
+  void limitsWarningsToOneScreenButFindsADeadlockBeyondThem() {
     for (int i = 0; i < 100; i++) {
       run.add(busyLoop(i));
     }
-    assertThat(run.timeline().warnings()).hasSize(20).startsWith(busyLoop(0));
-  }
-
-  @Test
-  void findsADeadlockBeyondTheListedWarnings() {
-    for (int i = 0; i < 100; i++) {
-      run.add(busyLoop(i));
-    }
-    ThreadSentence what = new ThreadSentence(List.of(new ThreadSentence.Words("deadlock")));
-    Event.Warned deadlock = new Event.Warned(Event.Warning.DEADLOCK, what, List.of());
-    assertThat(run.add(deadlock).timeline().deadlock()).contains(deadlock);
+    Timeline timeline = run.add(SyntheticRun.deadlock()).timeline();
+    assertThat(timeline.warnings()).hasSize(20).startsWith(busyLoop(0));
+    assertThat(timeline.deadlock()).get().isEqualTo(SyntheticRun.deadlock());
   }
 
   private static Event.Warned busyLoop(int number) {
-    ThreadSentence what =
-        new ThreadSentence(List.of(new ThreadSentence.Words("busy loop " + number)));
+    ThreadSentence what = ThreadSentence.of("busy loop " + number);
     return new Event.Warned(Event.Warning.BUSY_LOOP, what, List.of());
   }
 }

@@ -2,7 +2,6 @@ package labkit.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,9 +25,7 @@ final class Accessibility {
     if (browser.text("typeof axe").equals("undefined")) {
       browser.evaluate(axeSource() + "\n;0");
     }
-    return browser.evaluate(CHECK).getAsJsonArray().asList().stream()
-        .map(JsonElement::getAsString)
-        .toList();
+    return browser.strings(CHECK);
   }
 
   private static String axeSource() {

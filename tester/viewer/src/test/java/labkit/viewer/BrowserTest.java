@@ -2,7 +2,6 @@ package labkit.viewer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -58,7 +57,11 @@ abstract class BrowserTest {
 
   /** Opens the timeline of a run. */
   void open(PageData data, int width, int height) throws IOException {
-    browser().open(URI.create(write(data).toUri() + "#view=timeline"), width, height);
+    open(data, "view=timeline", width, height);
+  }
+
+  void open(PageData data, String fragment, int width, int height) throws IOException {
+    browser().open(URI.create(write(data).toUri() + "#" + fragment), width, height);
     assertThat(browser().problems()).isEmpty();
   }
 
@@ -95,12 +98,7 @@ abstract class BrowserTest {
   /** The text of each element that matches a CSS selector. */
   static List<String> texts(String selector) {
     return browser()
-        .evaluate("[...document.querySelectorAll(`" + selector + "`)].map((it) => it.textContent)")
-        .getAsJsonArray()
-        .asList()
-        .stream()
-        .map(JsonElement::getAsString)
-        .toList();
+        .strings("[...document.querySelectorAll(`" + selector + "`)].map((it) => it.textContent)");
   }
 
   static int count(String selector) {

@@ -137,15 +137,14 @@ class ClusterViewTest extends BrowserTest {
   void aListCountsTheRowsThatDoNotFitAndShowsThemOnRequest() throws IOException {
     SyntheticRun elections = new SyntheticRun().start(3);
     for (int term = 1; term <= 16; term++) {
-      elections.requestVote(0, 1, term, 0).vote(1, term).arrive(0);
+      elections.requestVote(0, 1, term, 0).vote(1, term).arrive();
     }
     browser().open(write(ScriptedRuns.passed(elections)), 1280, 600);
     press("End");
-    int hidden = (int) number("document.querySelectorAll('#message-list li[hidden]').length");
+    int hidden = count("#message-list li[hidden]");
     assertThat(textOf("more-messages")).isEqualTo("+" + hidden + " more");
     assertThat(hidden).isPositive();
     browser().clickOn("#more-messages");
-    browser().frame();
     assertThat(count("#message-list li[hidden]")).isZero();
   }
 
@@ -185,7 +184,7 @@ class ClusterViewTest extends BrowserTest {
 
   @Test
   void drawsEachGroupWithItsOwnLogs() throws IOException {
-    openCluster(PageBuilder.build(GroupsOfServersTest.run().timeline(), SyntheticRun.failed("no")));
+    openCluster(SampleRuns.page(GroupsOfServersTest.run(), "no"));
     press("End");
     assertThat(texts(".group .title")).containsExactly("Group 2");
     assertThat(textOf("network")).isEqualTo("partition S200 | S201 S202");

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Event;
-import labkit.monitors.ClusterMonitors;
-import labkit.monitors.Pace;
 import labkit.report.FailureSummary;
 import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
@@ -55,11 +53,10 @@ class ExtremeNumbersTest {
     SyntheticRun script =
         run.run().add(new Event.RuleBroken("still watched", List.of(0))).fail("no");
 
-    assertThat(script.replayTo(new ClusterMonitors(Pace.STEADY)).violations())
+    assertThat(script.monitors().violations())
         .anyMatch(violation -> violation.headline().equals("still watched"));
     assertThat(new FailureSummary(script.recording()).full()).isNotEmpty();
-    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).toJson())
-        .isNotEmpty();
+    assertThat(SampleRuns.page(script, "no").toJson()).isNotEmpty();
     assertThat(script.textLog(SyntheticRun.failed("no"))).isNotEmpty();
   }
 }

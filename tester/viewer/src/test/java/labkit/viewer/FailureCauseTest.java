@@ -2,6 +2,7 @@ package labkit.viewer;
 
 import static labkit.timeline.SyntheticRun.thread;
 import static labkit.viewer.ClusterDataTest.finalLog;
+import static labkit.viewer.PageBuilderTest.errors;
 import static labkit.viewer.SampleRuns.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -9,57 +10,24 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.EventListener;
-import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.MessageJson;
-import labkit.events.RecordedEvent;
-import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.monitors.ClusterMonitors;
-import labkit.monitors.Pace;
 import labkit.report.FailureSummary;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.LogSegment;
 import labkit.timeline.SyntheticRun;
 import labkit.viewer.PageData.MarkKind;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The timeline opens at the cause of a failure rather than at its symptom. */
 class FailureCauseTest {
 
-  private static final class NoOpListener implements EventListener {
-    @Override
-    public void onEvent(RecordedEvent entry) {}
-
-    @Override
-    public void onEnd() {}
-
-    @Override
-    public List<Violation> violations() {
-      return List.of();
-    }
-  }
-
-  private SyntheticRun run = new SyntheticRun();
-
-  @BeforeEach
-  void installListener() {
-    EventLog.setListenerFactory(() -> new ClusterMonitors(Pace.STEADY));
-    run = SyntheticRun.watched();
-  }
-
-  @AfterEach
-  void removeListener() {
-    EventLog.setListenerFactory(NoOpListener::new);
-  }
+  private SyntheticRun run = SyntheticRun.watched();
 
   @Test
   void focusesOnTheFirstViolationRatherThanTheFailure() {
@@ -70,7 +38,7 @@ class FailureCauseTest {
     assertThat(problemOf(page).atMicros()).isBetween(2_000_000L, 2_100_000L);
     assertThat(page.focus().fromMicros()).isBetween(1_700_000L, 2_000_000L);
     assertThat(page.focus().toMicros()).isLessThan(2_500_000);
-    assertThat(page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR))
+    assertThat(errors(page))
         .extracting(PageData.Mark::server, PageData.Mark::text)
         .containsExactly(tuple(1, headline));
     assertThat(page.focus().messages()).as("both votes").containsExactly(0, 1);
@@ -78,9 +46,7 @@ class FailureCauseTest {
 
   @Test
   void identifiesTheShardOfAViolationAndOfEachMigrationRequest() {
-    EventLog.setListenerFactory(() -> new ClusterMonitors(Pace.STEADY));
-    run = SyntheticRun.watched().start(1).add(new Event.GroupAdded(1, 1));
-    run.add(new Event.Started(100));
+    run.start(1).add(new Event.GroupAdded(1, 1)).add(new Event.Started(100));
     Caller client = Caller.client(0);
     run.send(client, 100, "ShardServer.deleteShard", "{'shard':5,'num':2}");
     run.answer(100, "{'outcome':'OK'}");
@@ -90,7 +56,7 @@ class FailureCauseTest {
     PageData page = build();
 
     assertThat(page.messages().shard()).containsExactly(5, 7, -1);
-    assertThat(page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR))
+    assertThat(errors(page))
         .extracting(PageData.Mark::server, PageData.Mark::shard)
         .containsExactly(tuple(100, 5));
   }
@@ -133,10 +99,7 @@ class FailureCauseTest {
     assertThat(page.verdict().sentence()).isEqualTo("S1 threw " + exception);
     assertThat(problemOf(page).atMicros()).isEqualTo(2_002_000);
     assertThat(page.focus().messages()).containsExactly(0);
-    assertThat(page.marks())
-        .filteredOn(mark -> mark.kind() == MarkKind.ERROR)
-        .extracting(PageData.Mark::text)
-        .containsExactly("threw " + exception);
+    assertThat(errors(page)).extracting(PageData.Mark::text).containsExactly("threw " + exception);
   }
 
   @Test
@@ -188,7 +151,7 @@ class FailureCauseTest {
   @Test
   void recordsServerStateOverTime() {
     run.start(2).requestVote(0, 1, 3, 0).vote(1, 3).add(new Event.Accepted(0, 1, 3));
-    run.appendEntries(0, 1, 3, 0, 1, 0).accept(1, 3).arrive(0);
+    run.appendEntries(0, 1, 3, 0, 1, 0).accept(1, 3).arrive();
     ClusterData cluster = build().cluster();
     assertThat(cluster.servers())
         .extracting(server -> server.states().getLast())
@@ -213,8 +176,8 @@ class FailureCauseTest {
 
   @Test
   void aViolationNamesTheEntryToHighlight() {
-    run.start(3).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
-    run.appendEntries(0, 1, 1, 0, 3, 0).accept(1, 1).arrive(0);
+    run.start(3).requestVote(0, 1, 1, 0).vote(1, 1).arrive();
+    run.appendEntries(0, 1, 1, 0, 3, 0).accept(1, 1).arrive();
     run.add(new Event.Applied(0, 1, "a")).add(new Event.Applied(0, 3, "c")).fail("wrong");
     ClusterData.Problem problem = problemOf(build());
     assertThat(problem.servers()).containsExactly(0);
@@ -225,14 +188,14 @@ class FailureCauseTest {
   void findsTheFirstDifferenceBetweenTwoRuns() {
     run.start(1).call(0, "Put").request(0, "x").lose(0, Event.Loss.REPLY_LOST).fail("wrong");
     SyntheticRun passing = new SyntheticRun().start(1).call(0, "Put").request(0, "x");
-    passing.answer(0, "{'err':'OK'}").add(new Event.Arrived(1, Caller.client(0))).done("OK");
+    passing.answer(0, "{'err':'OK'}").arrive().done("OK");
     FirstDifference difference =
         FirstDifference.of(run.timeline(), passing.timeline()).orElseThrow();
     assertThat(difference.atMicros()).isEqualTo(3000);
     assertThat(difference.here()).contains("#1 lost:");
     assertThat(difference.there()).startsWith("0.005000s #1 ").endsWith("OK");
     PageData page = SampleRuns.withPassingRun(run, passing);
-    PageData.Comparison beside = Optional.ofNullable(page.beside()).orElseThrow();
+    PageData.Comparison beside = Objects.requireNonNull(page.beside());
     assertThat(beside.run().operations().getFirst().answer()).isEqualTo("OK");
     assertThat(FirstDifference.of(run.timeline(), run.timeline())).isEmpty();
   }

@@ -3,7 +3,6 @@ package labkit.viewer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -39,8 +38,7 @@ class FieldViewTest extends BrowserTest {
             change(3, lifecycle.getLast(), MARKUP),
             change(4, lifecycle.getLast(), "{}"));
     log.setFieldHistory(new FieldHistory(changes, lifecycle, Set.of(), stoppedAtNanos, List.of()));
-    PageData data = PageBuilder.build(run.timeline(), SyntheticRun.failed("wrong"));
-    browser().open(URI.create(write(data).toUri() + "#" + address), WIDTH, HEIGHT);
+    open(SampleRuns.page(run, "wrong"), address, WIDTH, HEIGHT);
   }
 
   private static FieldChange change(int number, RecordedEvent start, String value) {

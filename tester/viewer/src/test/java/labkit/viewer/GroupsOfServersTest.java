@@ -18,8 +18,8 @@ class GroupsOfServersTest {
   /** Group 0 has one server. In group 2, S201 leads and S200 is isolated. */
   static SyntheticRun run() {
     SyntheticRun script = new SyntheticRun().start(1).startGroup(2);
-    script.requestVote(201, 202, 7, 11).vote(202, 7).arrive(201);
-    script.appendEntries(201, 202, 7, 11, 3, 11).accept(202, 7).arrive(201);
+    script.requestVote(201, 202, 7, 11).vote(202, 7).arrive();
+    script.appendEntries(201, 202, 7, 11, 3, 11).accept(202, 7).arrive();
     script.partition(List.of(List.of(200), List.of(201, 202)));
     return script.add(new Event.Crashed(0));
   }
@@ -35,10 +35,8 @@ class GroupsOfServersTest {
     int first = 100 * group;
     script.startGroup(group);
     for (int other : new int[] {first, first + 2}) {
-      script.requestVote(first + 1, other, 2, 0).vote(other, 2).arrive(first + 1);
-    }
-    for (int other : new int[] {first, first + 2}) {
-      script.appendEntries(first + 1, other, 2, 0, 0, 0).accept(other, 2).arrive(first + 1);
+      script.requestVote(first + 1, other, 2, 0).vote(other, 2).arrive();
+      script.appendEntries(first + 1, other, 2, 0, 0, 0).accept(other, 2).arrive();
     }
   }
 
@@ -58,7 +56,7 @@ class GroupsOfServersTest {
 
   @Test
   void thePageHasALaneForEachServerOfAGroup() {
-    PageData page = PageBuilder.build(run().timeline(), SyntheticRun.failed("no"));
+    PageData page = SampleRuns.page(run(), "no");
     assertThat(page.servers())
         .extracting(PageData.Server::number)
         .containsExactly(0, 200, 201, 202);
@@ -70,7 +68,7 @@ class GroupsOfServersTest {
   void aBandShowsThePartitionsOfAllGroups() {
     SyntheticRun script = run().partition(List.of(List.of(0), List.of(1)));
     script.partition(List.of(List.of(200, 201, 202))).partition(List.of(List.of(0, 1)));
-    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).bands())
+    assertThat(SampleRuns.page(script, "no").bands())
         .extracting(PageData.Band::text)
         .containsExactly(
             "partition S200 | S201 S202",
@@ -84,7 +82,7 @@ class GroupsOfServersTest {
     script.add(new Event.Started(201));
     assertThat(ServerTable.of(script.timeline()))
         .contains("S201    follower      -  -         -               0        0");
-    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).marks())
+    assertThat(SampleRuns.page(script, "no").marks())
         .filteredOn(mark -> mark.server() == 201 && mark.kind() == PageData.MarkKind.START)
         .extracting(PageData.Mark::text, PageData.Mark::more)
         .containsOnly(org.assertj.core.api.Assertions.tuple("started", null));

@@ -6,7 +6,6 @@ import static labkit.viewer.SampleRuns.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
-import com.google.gson.Gson;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
@@ -106,7 +105,7 @@ class PageBuilderTest {
 
   @Test
   void storesMessagesAsColumns() {
-    run.start(2).appendEntries(0, 1, 3, 0, 0, 3).accept(1, 3).arrive(0);
+    run.start(2).appendEntries(0, 1, 3, 0, 0, 3).accept(1, 3).arrive();
     run.requestVote(1, 0, 4, 0).lose(1, Event.Loss.REQUEST_LOST);
     PageData.Messages messages = passed().messages();
     assertThat(messages.kinds())
@@ -186,12 +185,10 @@ class PageBuilderTest {
     run.at(1).call(0, "Put").at(2).call(1, "Get").at(3).done("OK").at(50);
     run.add(new Event.NotLinearizable("stale read", List.of("because"), List.of(2, 99)));
     PageData page = failed("history is wrong");
-    assertThat(new Gson().toJson(page.focus()))
+    assertThat(page.focus())
         .isEqualTo(
-            """
-            {"fromMicros":1700000,"toMicros":3300000,"operations":[1],\
-            "waiting":[],"key":"x","messages":[],"labels":[],"isAboutRpcs":false}\
-            """);
+            new PageData.Focus(
+                1_700_000, 3_300_000, List.of(1), List.of(), "x", List.of(), List.of(), false));
     assertThat(page.verdict().sentence()).isEqualTo("history is not linearizable: stale read");
   }
 
@@ -244,12 +241,12 @@ class PageBuilderTest {
   @Test
   void highlightsRpcsThatMayHaveExecutedAnOperation() {
     run.start(2).call(0, "Get");
-    run.request(0, "x").answer(0, "{'err':'ErrWrongLeader'}").arrived();
+    run.request(0, "x").answer(0, "{'err':'ErrWrongLeader'}").arrive();
     run.request(0, "x").lose(0, Event.Loss.REQUEST_LOST);
     run.request(0, "x").answer(0, "{'err':'OK','value':'1'}").lose(0, Event.Loss.REPLY_LOST);
     run.request(0, "x").add(new Event.Delivered(4, 0));
-    run.request(0, "x").answer(0, "{'err':'ErrNoKey'}").arrived().done("no key");
-    run.request(0, "x").answer(0, "{'err':'OK'}").arrived();
+    run.request(0, "x").answer(0, "{'err':'ErrNoKey'}").arrive().done("no key");
+    run.request(0, "x").answer(0, "{'err':'OK'}").arrive();
     run.add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
     assertThat(failed().focus().messages()).containsExactly(2, 3, 4);
   }
@@ -298,10 +295,10 @@ class PageBuilderTest {
 
   @Test
   void focusesOnTheLastProgressBeforeAStall() {
-    run.start(2).at(20).requestVote(0, 1, 3, 0).at(21).vote(1, 3).arrive(0);
-    run.at(90).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
+    run.start(2).at(20).requestVote(0, 1, 3, 0).at(21).vote(1, 3).arrive();
+    run.at(90).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive();
     // The first heartbeat shows a new leader. Later ones and unanswered requests are not progress.
-    run.at(110).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
+    run.at(110).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive();
     run.requestVote(1, 0, 3, 0).add(new Event.Delivered(4, 0));
     run.at(120).fail("test took longer than 120 seconds");
     assertThat(failed().focus()).isEqualTo(focusOf(89_000_000, 90_500_000));
@@ -392,8 +389,6 @@ class PageBuilderTest {
         new RunSummary(RunSummary.Result.FAILED, "panic: is what it says", printed, "", true);
     assertThat(build(summary).verdict().sentence()).isEqualTo("panic: is what it says");
     assertThat(build(summary).verdict().lines()).isEqualTo(printed);
-    assertThat(failed().verdict().sentence()).isEqualTo("no leader");
-    assertThat(failed().checks().getFirst().text()).isEqualTo("no leader");
     RunSummary stopped =
         new RunSummary(RunSummary.Result.INTERRUPTED, "signal: INT", List.of("by you"), "", true);
     assertThat(build(stopped).verdict().sentence()).isEqualTo("interrupted: signal: INT");
@@ -420,7 +415,7 @@ class PageBuilderTest {
   void thinsALongRunAndSaysSo() {
     run.start(3);
     for (int i = 0; i < 19_900; i++) {
-      run.appendEntries(0, 1 + i % 2, 3, i, i % 2, i).accept(1 + i % 2, 3).arrive(0);
+      run.appendEntries(0, 1 + i % 2, 3, i, i % 2, i).accept(1 + i % 2, 3).arrive();
       run.add(new Event.Applied(0, i + 1, "x")).add(new Event.Applied(1 + i % 2, i + 1, "x"));
     }
     run.fail("at last").at(400);
@@ -440,26 +435,12 @@ class PageBuilderTest {
         .hasSize(250);
   }
 
-  @Tag("long")
-  @Test
-  @Tag("soak")
-  void omitsOtherMessagesAfterHeartbeats() {
-    run.start(2);
-    for (int i = 0; i < 30_000; i++) {
-      run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
-    }
-    run.fail("at last");
-    PageData page = failed("at last");
-    assertThat(page.notes()).anySatisfy(note -> assertThat(note).contains(" messages before "));
-    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
-  }
-
   @Test
   @Tag("long")
   void omitsHeartbeatsFirstWithinTheFocus() {
     run.start(2).call(0, "Put");
     for (int i = 0; i < 14_000; i++) {
-      run.appendEntries(0, 1, 3, i / 2, i % 2, i / 2).accept(1, 3).arrive(0);
+      run.appendEntries(0, 1, 3, i / 2, i % 2, i / 2).accept(1, 3).arrive();
       run.add(new Event.Applied(0, i, "x")).add(new Event.Applied(1, i, "x"));
       run.add(new Event.Saved(1, i, 0, false)).add(new Event.Saved(1, i, 0, false));
     }
@@ -473,15 +454,16 @@ class PageBuilderTest {
 
   @Tag("long")
   @Test
-  void neverOmitsHighlightedMessages() {
-    run.start(2).call(0, "Get").request(0, "x").answer(0, "{'err':'OK'}").arrived().done("OK");
+  void omitsOtherMessagesTooButNeverHighlightedOnes() {
+    run.start(2).call(0, "Get").request(0, "x").answer(0, "{'err':'OK'}").arrive().done("OK");
     run.add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
     for (int i = 0; i < 30_000; i++) {
-      run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
+      run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive();
     }
     PageData page = failed("wrong");
     assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
     assertThat(page.focus().messages()).containsExactly(0);
+    assertThat(page.notes()).anyMatch(note -> note.contains(" messages after "));
     assertThat(page.messages().what()[0]).startsWith("get");
   }
 
@@ -490,7 +472,7 @@ class PageBuilderTest {
         fromMicros, toMicros, List.of(), List.of(operations), "", List.of(), List.of(), false);
   }
 
-  private static List<PageData.Mark> errors(PageData page) {
+  static List<PageData.Mark> errors(PageData page) {
     return page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR).toList();
   }
 

@@ -15,10 +15,10 @@ class PageCursorTest extends BrowserTest {
   private static SyntheticRun run() {
     SyntheticRun run = new SyntheticRun().start(3);
     for (int follower = 0; follower < 2; follower++) {
-      run.at(0.1).appendEntries(2, follower, 1, 0, 5, 0).accept(follower, 1).arrive(2);
+      run.at(0.1).appendEntries(2, follower, 1, 0, 5, 0).accept(follower, 1).arrive();
     }
-    run.at(0.3).requestVote(0, 1, 2, 5).vote(1, 2).arrive(0);
-    run.at(0.35).appendEntries(0, 1, 2, 5, 1, 0).at(0.399).accept(1, 2).at(0.42).arrive(0);
+    run.at(0.3).requestVote(0, 1, 2, 5).vote(1, 2).arrive();
+    run.at(0.35).appendEntries(0, 1, 2, 5, 1, 0).at(0.399).accept(1, 2).at(0.42).arrive();
     String heartbeat = "{'term':2,'prevLogIndex':6,'prevLogTerm':2,'entries':[],'leaderCommit':6}";
     run.at(0.43).send(0, 1, "Raft.appendEntries", heartbeat);
     run.at(0.44).add(new Event.Threw(1, "no leader", false, true));

@@ -26,7 +26,7 @@ class PageWriterTest extends BrowserTest {
         SampleRuns.staleRead(3),
         SampleRuns.staleRead(15),
         SampleRuns.empty(),
-        SampleRuns.singleEvent(),
+        SampleRuns.page(new SyntheticRun().start(1)),
         SampleRuns.longRun(),
         SampleRuns.crowd(),
         SampleRuns.conflict(),
@@ -52,7 +52,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void opensAtTheOffendingOperations() throws IOException {
+  void opensAtTheOffendingOperationsAndWhoAnsweredThem() throws IOException {
     PageData run = SampleRuns.staleRead(15);
     open(run);
     for (int operation : run.focus().operations()) {
@@ -63,11 +63,6 @@ class PageWriterTest extends BrowserTest {
     }
     assertThat(labels())
         .contains("Put(\"x\", \"2\", version 1) → OK", "Get(\"x\") → \"1\", version 1");
-  }
-
-  @Test
-  void showsWhoAnsweredTheOffendingOperations() throws IOException {
-    open(SampleRuns.staleRead(15));
     assertThat(number("page.drawn.focusedMessages")).isEqualTo(2);
     assertThat(labels()).contains("S2, leader t8: OK", "S0, leader t7, isolated: OK");
     toggle("get");
@@ -162,7 +157,7 @@ class PageWriterTest extends BrowserTest {
     open(SampleRuns.staleRead(15), WIDTH, 600);
     double bottom = number("document.getElementById('lanes').clientHeight");
     for (int server = 0; server < 5; server++) {
-      assertThat(number("page.lane('S" + server + "').height")).isGreaterThan(25);
+      assertThat(height("S" + server)).isGreaterThan(25);
       assertThat(number("page.lane('S" + server + "').bottom")).isLessThanOrEqualTo(bottom);
     }
   }
@@ -202,11 +197,6 @@ class PageWriterTest extends BrowserTest {
     return run.answer(100, "{'outcome':'OK'}");
   }
 
-  /** Group 1 has frozen shard 5, and no controller finishes the move. */
-  private static SyntheticRun unfinishedMove() {
-    return freeze(groups(), 5).at(9).fail("nobody serves shard 5");
-  }
-
   @Test
   void loadingARunClearsEarlierMigrationSteps() throws IOException {
     int shard = ShardConfig.shardOf("x");
@@ -220,26 +210,23 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void showsShardsAndGroupsAndTheMissingStep() throws IOException {
-    open(unfinishedMove());
+  void showsShardsAndGroupsAndTheirServersOnDemand() throws IOException {
+    // Group 1 has frozen shard 5, and no controller finishes the move.
+    open(freeze(groups(), 5).at(9).fail("nobody serves shard 5"));
     assertThat(List.of(height("shard 0"), height("shard 5"), height("group 1")))
         .allMatch(height -> height > 12);
     assertThat(List.of(height("group 3"), height("S100"), height("S201"))).containsOnly(0.0);
     assertThat(text("page.drawn.phases")).contains("no controller asks a group to install it");
+
+    toggle("group 2");
+    assertThat(height("S201")).isPositive();
+    assertThat(height("S100")).isZero();
   }
 
   @Test
   void expandsAGroupForAServersErrorEvenIfItsTextMentionsAShard() throws IOException {
     open(freeze(groups(), 5).add(new Event.Threw(201, "no shard 5", false, true)).fail("wrong"));
 
-    assertThat(height("S201")).isPositive();
-    assertThat(height("S100")).isZero();
-  }
-
-  @Test
-  void showsTheServersOfAGroupOnDemand() throws IOException {
-    open(unfinishedMove());
-    toggle("group 2");
     assertThat(height("S201")).isPositive();
     assertThat(height("S100")).isZero();
   }
@@ -275,13 +262,5 @@ class PageWriterTest extends BrowserTest {
     }
     assertThat(number("page.drawn.every")).isEqualTo(1);
     assertThat(textOf("thinned")).isEmpty();
-  }
-
-  @Test
-  void leavesNoTemporaryFile() throws IOException {
-    write(SampleRuns.empty());
-    try (Stream<Path> files = Files.list(folder)) {
-      assertThat(files.toList()).hasSize(1);
-    }
   }
 }

@@ -52,11 +52,13 @@ class RunFilesTest {
   @TempDir Path folder;
 
   private final SyntheticRun script = new SyntheticRun();
+  private RecordedRun recording = script.recording();
+  private RunSummary summary = SyntheticRun.failed("no");
 
   @Test
   void namesFilesAfterTestAndSeed() throws IOException {
     Path target = folder.resolve("new").resolve("pictures");
-    RunFiles.WrittenFiles files = write(script.recording(), target, Optional.empty());
+    RunFiles.WrittenFiles files = write(target, Optional.empty());
     assertThat(files.page()).isEqualTo(target.resolve("TestSomething-17.html")).isNotEmptyFile();
     assertThat(files.log()).isEqualTo(target.resolve("TestSomething-17.log")).isNotEmptyFile();
     assertThat(files.trace())
@@ -66,19 +68,18 @@ class RunFilesTest {
 
   @Test
   void replacesItsOwnLogButNotAnAnnotatedOne() throws IOException {
-    Path log = write(script.recording(), folder, Optional.empty()).log();
-    assertThat(write(script.recording(), folder, Optional.empty()).log()).isEqualTo(log);
+    Path log = write(folder, Optional.empty()).log();
+    assertThat(write(folder, Optional.empty()).log()).isEqualTo(log);
 
     Files.writeString(log, "my notes");
-    assertThat(write(script.recording(), folder, Optional.empty()).log())
-        .hasFileName("TestSomething-17.2.log");
+    assertThat(write(folder, Optional.empty()).log()).hasFileName("TestSomething-17.2.log");
     assertThat(log).hasContent("my notes");
   }
 
   @Test
   void writesTheTimelineToTheRequestedPath() throws IOException {
     Path page = folder.resolve("other").resolve("my.html");
-    RunFiles.WrittenFiles files = write(script.recording(), folder, Optional.of(page));
+    RunFiles.WrittenFiles files = write(folder, Optional.of(page));
     assertThat(files.page()).isEqualTo(page).isNotEmptyFile();
   }
 
@@ -87,10 +88,10 @@ class RunFilesTest {
     script.start(3).at(0.41).add(new Event.StateObserved(1, 1, true));
     script.at(0.5).add(new Event.Accepted(1, 1, 1));
     script.at(0.7).partition(List.of(List.of(0, 2), List.of(1))).at(0.701).fail("no");
+    assertThat(write(folder, Optional.empty()).script()).isEmpty();
     ScriptCommand scripts = new ScriptCommand("make", "RACE=1 ", "raft1");
-    RunSummary summary =
-        new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, scripts);
-    RunFiles.WrittenFiles files = write(script.recording(), summary, folder, Optional.empty());
+    summary = new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, scripts);
+    RunFiles.WrittenFiles files = write(folder, Optional.empty());
     assertThat(files.script().orElseThrow())
         .isEqualTo(folder.resolve("TestSomething-17.play"))
         .content()
@@ -107,13 +108,12 @@ class RunFilesTest {
             wait 0.001
             expect agreement
             """);
-    assertThat(write(script.recording(), folder, Optional.empty()).script()).isEmpty();
   }
 
   @Test
   void sanitizesTheTestName() throws IOException {
-    RecordedRun recording = new RecordedRun("../../a b/é", -3, script.recording().log());
-    RunFiles.WrittenFiles files = write(recording, folder, Optional.empty());
+    recording = new RecordedRun("../../a b/é", -3, script.recording().log());
+    RunFiles.WrittenFiles files = write(folder, Optional.empty());
     assertThat(files.log()).isEqualTo(folder.resolve("______a_b__--3.log"));
   }
 
@@ -170,9 +170,9 @@ class RunFilesTest {
   void arrowsBeginAndEndAtTheOperationOfTheirClient() throws IOException {
     script.start(1).at(1).call(0, "Get(\"a\")").at(1).request(0, "a").at(1);
     script.add(new Event.Lost(script.lastRpc(), Caller.client(0), Event.Loss.REQUEST_LOST));
-    script.request(0, "a").answer(0, "{'value':'1'}").at(2).arrived().at(2).done("1");
+    script.request(0, "a").answer(0, "{'value':'1'}").at(2).arrive().at(2).done("1");
     script.at(2).call(0, "Get(\"b\")").at(2).request(0, "b").answer(0, "{'value':'2'}");
-    script.at(3).arrived().at(3).done("2").at(3).call(0, "Get(\"c\")");
+    script.at(3).arrive().at(3).done("2").at(3).call(0, "Get(\"c\")");
     Map<Integer, String> last = new HashMap<>();
     List<String> ends = new ArrayList<>();
     List<TraceEvent> events = trace().traceEvents;
@@ -194,7 +194,7 @@ class RunFilesTest {
 
   private void recordSampleRun() {
     script.start(2).call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")");
-    script.appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive(0);
+    script.appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive();
     script.appendEntries(0, 1, 7, 14, 0, 11).accept(1, 7).lose(0, Event.Loss.REPLY_LOST);
     script.requestVote(1, 0, 8, 14).lose(1, Event.Loss.REQUEST_LOST);
     script.add(new Event.Applied(0, 1, "x")).add(new Event.Annotated(-1, "look"));
@@ -202,7 +202,7 @@ class RunFilesTest {
   }
 
   private Trace trace() throws IOException {
-    Path file = write(script.recording(), folder, Optional.empty()).trace();
+    Path file = write(folder, Optional.empty()).trace();
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
       return new Gson()
           .fromJson(new String(in.readAllBytes(), StandardCharsets.UTF_8), Trace.class);
@@ -214,15 +214,8 @@ class RunFilesTest {
     return trace.traceEvents.stream().filter(event -> event.ph.equals(phase)).map(part).toList();
   }
 
-  private static RunFiles.WrittenFiles write(
-      RecordedRun recording, Path folder, Optional<Path> page) throws IOException {
-    return write(recording, SyntheticRun.failed("no"), folder, page);
-  }
-
-  private static RunFiles.WrittenFiles write(
-      RecordedRun recording, RunSummary summary, Path folder, Optional<Path> page)
-      throws IOException {
-    RunFiles.Destination place = new RunFiles.Destination(folder, page);
+  private RunFiles.WrittenFiles write(Path target, Optional<Path> page) throws IOException {
+    RunFiles.Destination place = new RunFiles.Destination(target, page);
     return RunFiles.write(
         recording, summary, place, EventFormatter.MessageDetail.SHORT, Optional.empty());
   }

@@ -77,9 +77,9 @@ final class SampleRuns {
     }
     run.at(2.57).call(0, "x", "Put(\"x\", \"3\", version 1)");
     run.at(2.6).call(2, "y", "Put(\"y\", \"w\", version 40)").at(2.7).done("OK");
-    call(run, 1, 2, "x", 2.61, 2.655, "Put(\"x\", \"2\", version 1)", "OK");
+    call(run, 1, 2, 2.61, 2.655, "Put(\"x\", \"2\", version 1)", "OK");
     int put = run.lastOperation();
-    call(run, 2, 0, "x", 2.74, 2.752, "Get(\"x\")", "\"1\", version 1");
+    call(run, 2, 0, 2.74, 2.752, "Get(\"x\")", "\"1\", version 1");
     int get = run.lastOperation();
     run.at(2.78).call(1, "x", "Get(\"x\")").at(2.83).done("\"2\", version 2");
     run.at(3.8).add(new Event.NotLinearizable("stale read", List.of("because"), List.of(put, get)));
@@ -90,7 +90,7 @@ final class SampleRuns {
       SyntheticRun run, double at, int leader, int term, List<Integer> voters) {
     for (int voter : voters) {
       run.at(at).requestVote(leader, voter, term, 20);
-      run.at(at + 0.006).vote(voter, term).at(at + 0.012).arrive(leader);
+      run.at(at + 0.006).vote(voter, term).at(at + 0.012).arrive();
     }
   }
 
@@ -107,41 +107,38 @@ final class SampleRuns {
     if (isLost) {
       run.at(at + 0.009).lose(from, Event.Loss.REQUEST_LOST);
     } else {
-      run.at(at + 0.006).accept(to, term).at(at + 0.014).arrive(from);
+      run.at(at + 0.006).accept(to, term).at(at + 0.014).arrive();
     }
   }
 
-  /** Adds an operation, with its request and the server's reply. */
+  /** Adds an operation on x, with its request and the server's reply. */
   private static void call(
       SyntheticRun run,
       int client,
       int server,
-      String key,
       double from,
       double to,
       String what,
       String answer) {
-    run.at(from).call(client, key, what).at(to).done(answer);
+    run.at(from).call(client, what).at(to).done(answer);
     String method = what.startsWith("Put") ? "KVServer.put" : "KVServer.get";
-    run.at(from).send(Caller.client(client), server, method, "{'key':'" + key + "'}");
-    run.at(from + 0.003).answer(server, "{'err':'OK'}");
-    run.at(to - 0.001).add(new Event.Arrived(run.lastRpc(), Caller.client(client)));
+    run.at(from).send(Caller.client(client), server, method, "{'key':'x'}");
+    run.at(from + 0.003).answer(server, "{'err':'OK'}").at(to - 0.001).arrive();
   }
 
   /** Many clients, keys and messages, with a stale read on one key. */
   static PageData crowd() {
     SyntheticRun run = new SyntheticRun().start(7);
     append(run, 0.02, 0, 1, 1, 0, 0, false);
-    call(run, 0, 0, "x", 0.4, 0.45, "Put(\"x\", \"2\", version 1)", "OK");
-    call(run, 1, 0, "x", 0.47, 0.5, "Get(\"x\")", "\"1\", version 1");
+    call(run, 0, 0, 0.4, 0.45, "Put(\"x\", \"2\", version 1)", "OK");
+    call(run, 1, 0, 0.47, 0.5, "Get(\"x\")", "\"1\", version 1");
     run.at(0.9).add(new Event.NotLinearizable("stale read", List.of(), List.of(1, 2)));
     for (int client = 2; client < 45; client++) {
       run.at(0.3).call(client, "k" + client, "Get(\"k" + client + "\")").at(0.6).done("ErrNoKey");
       for (int i = 0; i < 10; i++) {
         double at = 0.31 + 0.001 * client + 0.02 * i;
         run.at(at).send(Caller.client(client), i % 7, "KVServer.get", "{'key':'k" + client + "'}");
-        run.at(at + 0.003).answer(i % 7, "{'err':'ErrWrongLeader'}");
-        run.at(at + 0.01).add(new Event.Arrived(run.lastRpc(), Caller.client(client)));
+        run.at(at + 0.003).answer(i % 7, "{'err':'ErrWrongLeader'}").at(at + 0.01).arrive();
         append(run, at, 0, 1 + i % 6, 1, client, 1, i % 2 == 0);
       }
     }
@@ -180,7 +177,7 @@ final class SampleRuns {
       run.at(0.5).requestVote(server, 1 - server, 4, 0).at(0.5003).deliver(1 - server);
       var refused = SyntheticRun.json("{'term':4,'voteGranted':false}");
       run.at(0.50031).add(new Event.Answered(run.lastRpc(), 1 - server, refused));
-      run.at(0.5006).arrive(server);
+      run.at(0.5006).arrive();
     }
     return page(run.at(1).fail("expected one leader, got none"));
   }
@@ -226,7 +223,7 @@ final class SampleRuns {
       run.add(new Event.Logged(i % 3, value, value)).add(new Event.Applied(i % 3, i + 1, value));
       run.add(new Event.Step(value, Event.StepResult.FAILED));
       run.send(Caller.server(i % 3), (i + 1) % 3, "Raft." + value, "{'data':'" + value + "'}");
-      run.answer((i + 1) % 3, "{'data':'" + value + "'}").arrive(i % 3);
+      run.answer((i + 1) % 3, "{'data':'" + value + "'}").arrive();
     }
     run.add(new Event.NotLinearizable(values.getFirst(), values, List.of(1, 2, 3, 4, 5, 6)));
     return page(values.getFirst(), run.fail(values.get(1)), values.toArray(String[]::new));
@@ -234,11 +231,6 @@ final class SampleRuns {
 
   static PageData empty() {
     return page(new SyntheticRun());
-  }
-
-  /** One mark on the only server. */
-  static PageData singleEvent() {
-    return page(new SyntheticRun().start(1));
   }
 
   /** Two minutes, of which 20 ms matter; no operation is named. */

@@ -39,12 +39,12 @@ final class ScriptedRuns {
             # It is lost.
             """
                 .formatted(text));
-    run.add(new Event.ScriptLine(4, "elect S0")).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
+    run.add(new Event.ScriptLine(4, "elect S0")).requestVote(0, 1, 1, 0).vote(1, 1).arrive();
     run.add(new Event.StateObserved(0, 1, true))
         .add(new Event.ScriptLine(5, "submit S0 first", new Action.Submit(0, "first")));
     for (int follower = 1; follower <= 2; follower++) {
       run.send(0, follower, "Raft.appendEntries", append(0, "'" + text + "'"));
-      run.accept(follower, 1).arrive(0);
+      run.accept(follower, 1).arrive();
     }
     run.add(new Event.Applied(0, 1, text));
     for (Event event :

@@ -1,6 +1,5 @@
 package labkit.viewer;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -34,23 +33,15 @@ final class ServiceRun {
     return new Command(new GetArgs("k"), "{'GetArgs':{'key':'k'}}");
   }
 
-  /** Returns the operation's number. */
-  @CanIgnoreReturnValue
-  int callPut(int client, String value, long version) {
-    return run.call(client, "k", OperationText.put("k", value, version)).lastOperation();
+  void callPut(int client, String value, long version) {
+    run.call(client, "k", OperationText.put("k", value, version));
   }
 
-  @CanIgnoreReturnValue
-  int callGet(int client) {
-    return run.call(client, "k", OperationText.get("k")).lastOperation();
-  }
-
-  void finish(int operation, Event.Answer answer, String text) {
-    run.add(new Event.Returned(operation, answer, text));
+  void callGet(int client) {
+    run.call(client, "k", OperationText.get("k"));
   }
 
   /** A client's request reaches a server. Returns the RPC's number. */
-  @CanIgnoreReturnValue
   long deliver(int client, int server, Command command) {
     return run.send(Caller.client(client), server, "Kv.handle", command.json)
         .deliver(server)
@@ -68,7 +59,7 @@ final class ServiceRun {
         ("{'term':%d,'prevLogIndex':%d,'prevLogTerm':0,'leaderCommit':0,"
                 + "'entries':[{'term':%d,'command':{'Op':{'id':%d,'req':%s}}}]}")
             .formatted(term, index - 1, term, index, command.json);
-    run.send(leader, follower, "Raft.appendEntries", request).accept(follower, term).arrive(leader);
+    run.send(leader, follower, "Raft.appendEntries", request).accept(follower, term).arrive();
   }
 
   void apply(int index, Command command, int... servers) {
@@ -79,23 +70,23 @@ final class ServiceRun {
 
   /** C0's Put succeeds at once on S0, which leads term 1, and is applied on S0 and S1. */
   void commitPut(int index, String value, long version, Command command) {
-    int operation = callPut(0, value, version);
+    callPut(0, value, version);
     long rpc = deliver(0, 0, command);
     append(0, 1, 1, index, command);
     apply(index, command, 0, 1);
     reply(rpc, 0, 0, "{'err':'OK'}");
-    finish(operation, Event.Answer.DONE, "OK");
+    run.done("OK");
   }
 
   PageData page() {
-    return PageBuilder.build(run.fail("wrong").timeline(), SyntheticRun.failed("wrong"));
+    return SampleRuns.page(run.fail("wrong"), "wrong");
   }
 
   /** Attempt 1 is turned down but commits at index 1, and attempt 3 then fails at index 2. */
   static ServiceRun retriedPut(Event.Answer answer, String result) {
     ServiceRun it = new ServiceRun();
     Command put = put("a", 0);
-    int operation = it.callPut(0, "a", 0);
+    it.callPut(0, "a", 0);
     long first = it.deliver(0, 0, put);
     it.append(0, 1, 1, 1, put);
     it.reply(first, 0, 0, "{'err':'ErrWrongLeader'}");
@@ -105,7 +96,7 @@ final class ServiceRun {
     it.apply(1, put, 1);
     it.apply(2, put, 1);
     it.reply(third, 0, 1, "{'err':'ErrVersion'}");
-    it.finish(operation, answer, result);
+    it.run.add(new Event.Returned(1, answer, result));
     return it;
   }
 
@@ -119,12 +110,12 @@ final class ServiceRun {
     it.run.send(
         0, 2, "Raft.installSnapshot", "{'term':1,'lastIncludedIndex':2,'lastIncludedTerm':1}");
     it.run.answer(2, "{'term':1}").add(new Event.SnapshotApplied(2, 2));
-    int get = it.callGet(1);
+    it.callGet(1);
     long rpc = it.deliver(1, 2, get());
     it.append(2, 1, 2, 3, get());
     it.apply(3, get(), 2);
     it.reply(rpc, 1, 2, "{'err':'OK','value':'a','version':1}");
-    it.finish(get, Event.Answer.DONE, OperationText.value("a", 1));
+    int get = it.run.done(OperationText.value("a", 1)).lastOperation();
     List<String> explanation = List.of("a Get returned version 1");
     it.run.add(new Event.NotLinearizable("stale read", explanation, List.of(missed, get)));
     return it;
@@ -139,12 +130,12 @@ final class ServiceRun {
     it.run.call(1, "", OperationText.submit("Dec[]", 0));
     it.append(0, 2, 1, 1, dec);
     it.append(0, 2, 1, 2, dec);
-    int other = it.run.call(2, "", OperationText.submit("Inc[]", 1)).lastOperation();
+    it.run.call(2, "", OperationText.submit("Inc[]", 1));
     it.append(1, 0, 2, 1, inc);
     it.apply(1, inc, 1);
-    it.finish(other, Event.Answer.DONE, "IncRep[n=1]");
+    it.run.done("IncRep[n=1]");
     it.apply(1, inc, 0);
-    it.finish(first, Event.Answer.DONE, "IncRep[n=1]");
+    it.run.add(new Event.Returned(first, Event.Answer.DONE, "IncRep[n=1]"));
     return it;
   }
 }

@@ -3,7 +3,6 @@ package labkit.viewer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Event;
@@ -12,13 +11,10 @@ import org.junit.jupiter.api.Test;
 /** An operation's story, the replicas' values and the checker's proof, in a browser. */
 class StoryViewTest extends BrowserTest {
 
-  private void openCluster(ServiceRun run) throws IOException {
-    openCluster(run.page());
-  }
-
   @Test
   void aFailureOpensWithEachAttemptOfTheGuiltyOperation() throws IOException {
-    openCluster(ServiceRun.retriedPut(Event.Answer.REFUSED, "ErrVersion"));
+    openCluster(ServiceRun.retriedPut(Event.Answer.REFUSED, "ErrVersion").page());
+
     assertThat(textOf("story-title")).startsWith("C0: Put").endsWith("ErrVersion");
     List<String> attempts = texts("#story .attempts > li");
     assertThat(attempts).hasSize(3);
@@ -33,11 +29,10 @@ class StoryViewTest extends BrowserTest {
 
   @Test
   void aCallALogCellAndABarEachOpenTheStory() throws IOException {
-    openCluster(ServiceRun.retriedPut(Event.Answer.MAYBE, "ErrMaybe"));
+    openCluster(ServiceRun.retriedPut(Event.Answer.MAYBE, "ErrMaybe").page());
     for (String selector : List.of("#calls button", "td[data-operation]")) {
       assertThat(isHidden("story")).isTrue();
       browser().clickOn(selector);
-      browser().frame();
       assertThat(isHidden("story")).isFalse();
       assertThat(count("td.followed")).isPositive();
       press("Escape");
@@ -57,7 +52,7 @@ class StoryViewTest extends BrowserTest {
       service.reply(service.deliver(0, 1, ServiceRun.get()), 0, 1, "{'err':'ErrWrongLeader'}");
     }
     service.run.at(5);
-    browser().open(URI.create(write(service.page()).toUri() + "#view=cluster"), 1280, 720);
+    open(service.page(), "view=cluster", 1280, 720);
     assertThat(texts("#story summary b")).containsExactly("Attempts 1–29");
     assertThat(count("#story [data-message]")).isEqualTo(30);
     assertNoAxeFindings();
@@ -65,20 +60,19 @@ class StoryViewTest extends BrowserTest {
 
   @Test
   void marksTheReplicaWhoseReplyDisagreesWithItsLog() throws IOException {
-    openCluster(ServiceRun.staleAfterSnapshot());
+    openCluster(ServiceRun.staleAfterSnapshot().page());
     assertThat(texts("td.value span")).containsOnly("version 2");
     assertThat(texts("td.value.wrong small")).containsExactly("✗ replied v1");
     assertThat(texts("td.snapshot small")).containsExactly("1–2, its own", "1–2, from S0");
     double replied = number("page.cursor.micros");
     browser().clickOn(".finding button");
-    browser().frame();
     assertThat(number("page.cursor.micros")).isLessThan(replied);
     assertThat(count("td.value.wrong")).isZero();
   }
 
   @Test
   void drawsOnlyTheProofsOperationsInOrder() throws IOException {
-    openCluster(ServiceRun.staleAfterSnapshot());
+    openCluster(ServiceRun.staleAfterSnapshot().page());
     assertThat(texts("#proof-bars span"))
         .containsExactly(
             "C0: Put(\"k\", \"b\", version 1) → OK", "✗ C1: Get(\"k\") → \"a\", version 1");
@@ -87,13 +81,12 @@ class StoryViewTest extends BrowserTest {
     browser().prefer("dark");
     assertNoAxeFindings();
     browser().clickOn("#proof-bars button");
-    browser().frame();
     assertThat(textOf("story-title")).startsWith("C0: Put");
   }
 
   @Test
   void showsTheIndexAtWhichASubmitWaits() throws IOException {
-    openCluster(ServiceRun.overwrittenSubmit());
+    openCluster(ServiceRun.overwrittenSubmit().page());
     assertThat(textOf("story-body")).contains("overwritten by Inc from term 2");
     assertThat(texts("#calls em")).contains("→ waiting at index 2…");
   }
