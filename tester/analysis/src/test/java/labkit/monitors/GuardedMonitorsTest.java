@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("NullAway")
 class GuardedMonitorsTest {
 
-  private static final Event BREAKS_ONE_MONITOR = new Event.Threw(0, null, false, true);
+  private static final Event BREAKS_ONE_MONITOR = new Event.Threw(0, "", false, true, null);
   private static final Event BREAKS_SHARED_CODE = new Event.NetworkModeChanged(null, true);
 
   private final List<String> notes = new ArrayList<>();
