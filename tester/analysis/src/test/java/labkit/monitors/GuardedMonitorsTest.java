@@ -12,7 +12,7 @@ import labkit.events.Violation;
 import org.junit.jupiter.api.Test;
 
 /** The malformed events here stand in for bugs in monitors. */
-@SuppressWarnings("NullAway")
+@SuppressWarnings({"NullAway", "NullOptional"})
 class GuardedMonitorsTest {
 
   private static final Event BREAKS_ONE_MONITOR = new Event.Threw(0, "", false, true, null);

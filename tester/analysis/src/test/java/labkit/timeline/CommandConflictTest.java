@@ -20,8 +20,9 @@ class CommandConflictTest {
   @ParameterizedTest
   @CsvSource({"appendEntries, leaderCommit", "append_entries, leaderCommit", "appendEntries, note"})
   void describesTheReplicatingRpcByItsOwnNameWithoutACommitIndex(String method, String field) {
-    String request = "{'term':7,'prevLogIndex':4,'entries':[{'term':7},{'term':7}],'%s':3}";
-    run.send(0, 1, "Raft." + method, request.formatted(field)).accept(1, 7);
+    String request =
+        "{'term':7,'prevLogIndex':4,'entries':[{'term':7},{'term':7}],'" + field + "':3}";
+    run.send(0, 1, "Raft." + method, request).accept(1, 7);
     run.add(new Event.Applied(0, 5, "a")).add(new Event.Applied(1, 5, "b"));
     run.add(new Event.Conflict(5, 0, 1));
     CommandConflict conflict = CommandConflict.of(run.timeline()).orElseThrow();

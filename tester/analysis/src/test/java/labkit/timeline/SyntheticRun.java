@@ -159,8 +159,10 @@ public final class SyntheticRun {
   }
 
   public SyntheticRun requestVote(int from, int to, int term, int lastIndex) {
-    String request = "{'term':%d,'candidateId':%d,'lastLogIndex':%d,'lastLogTerm':1}";
-    return send(from, to, "Raft.requestVote", request.formatted(term, from, lastIndex));
+    String request =
+        "{'term':%d,'candidateId':%d,'lastLogIndex':%d,'lastLogTerm':1}"
+            .formatted(term, from, lastIndex);
+    return send(from, to, "Raft.requestVote", request);
   }
 
   public SyntheticRun vote(int server, int term) {

@@ -49,8 +49,8 @@ export function listedCalls(clients) {
   const indexes = [...proof, ...(hasReturned ? guilty : [])];
   const blamed = indexes.map((i) => callAt(i, cursor)).filter(Boolean);
   const doubtful = blamed.length > 0 && isAtProblem() ? doubtfulCalls() : [];
-  const related = new Map(doubtful.map((call) => [call.index, call]));
-  for (const call of blamed) related.set(call.index, { ...call, isBlamed: true });
+  const marked = blamed.map((call) => ({ ...call, isBlamed: true }));
+  const related = new Map([...doubtful, ...marked].map((call) => [call.index, call]));
   const latest = clients.map(({ call }) => call).filter((call) => call && !related.has(call.index));
   if (latest.length > 5) latest.sort((a, b) => Number(b.isPending) - Number(a.isPending));
   const first = [...related.values()].sort((a, b) => a.index - b.index);
