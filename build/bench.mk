@@ -49,7 +49,7 @@ races-bench:
 
 # The cost of recording the events for a timeline.
 events-bench:
-	@$(call IN_EACH_LAB,EventsBenchmark,-Xmn300m)
+	@$(call IN_EACH_LAB,EventsBenchmark,-Xmn64m)
 
 # The timeline of a large run, in a browser.
 page-bench:
@@ -57,7 +57,7 @@ page-bench:
 
 # A click in the playground: in the simulator process and in a browser.
 play-bench:
-	@$(call GREP_OUTPUT,$(call IN_LAB,SCRIPT=figure-8 raft1) @build/sim.args -Xmn300m bench.PlayBenchmark,"^|")
+	@$(call GREP_OUTPUT,$(call IN_LAB,SCRIPT=figure-8 raft1) @build/sim.args -Xmn64m bench.PlayBenchmark,"^|")
 	@$(BENCH) labkit.viewer.ClickBenchmark
 
 # Servers as processes: a restart, 20,000 Puts, and the IN_TURN tests with and without processes. PART selects which.
