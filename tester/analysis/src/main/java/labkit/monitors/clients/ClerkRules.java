@@ -142,17 +142,16 @@ public final class ClerkRules {
               ? found.version() < call.minVersion
               : returned.answer() == Event.Answer.REFUSED && call.minVersion > 0;
       if (isStale) {
-        String proof =
-            "the Put that created version %d finished before the Get began"
-                .formatted(call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         Optional<Evidence> suspect =
             operations.suspectReplySince(call.eventNumber, call.called.client(), call.operation);
         if (suspect.isPresent()) {
-          reportViolation(suspect.get()).because("%s; %s", suspect.get().details(), proof);
+          reportViolation(suspect.get());
         } else {
           reportViolation(kindOfWrongRead(call, returned))
-              .because("%s returned %s, but %s", describe(call), returned.text(), proof);
+              .because(
+                  "%s returned %s, but the Put that created version %d finished before the Get began",
+                  describe(call), returned.text(), call.minVersion);
         }
       }
     }

@@ -92,7 +92,7 @@ public final class FailureMinimizer {
 
   /** For runs too long to minimize within {@link Budget#QUICK}. */
   private static final String INCONCLUSIVE_VERDICT =
-      "the failure depends on timing or lost messages; to search longer, add why to"
+      "a quick search was inconclusive; to search longer, add why to"
           + " the replay command (make why ...)";
 
   /** With more kinds than this, comparing them across seeds is uninformative. */
@@ -249,7 +249,7 @@ public final class FailureMinimizer {
             Locale.ROOT, "%,d of %,d events", injections.size(), original.injected().size());
     int maxListed = budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED;
     if (injections.size() > maxListed) {
-      String verdict = "the failure depends on precise timing (it needs " + count + ")";
+      String verdict = "the failure probably depends on precise timing (the search kept " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
     }
     String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";
