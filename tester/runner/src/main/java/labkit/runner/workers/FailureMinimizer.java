@@ -249,7 +249,8 @@ public final class FailureMinimizer {
             Locale.ROOT, "%,d of %,d events", injections.size(), original.injected().size());
     int maxListed = budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED;
     if (injections.size() > maxListed) {
-      String verdict = "the failure probably depends on precise timing (the search kept " + count + ")";
+      String verdict =
+          "the failure probably depends on precise timing (the search kept " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
     }
     String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";

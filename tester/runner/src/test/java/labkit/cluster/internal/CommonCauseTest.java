@@ -1,12 +1,14 @@
 package labkit.cluster.internal;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import labkit.runner.execution.FailureText;
-import labkit.cluster.CheckFailedError;
-import labkit.events.Violation.Certainty;
-import labkit.events.Violation;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import labkit.cluster.CheckFailedError;
+import labkit.events.Violation;
+import labkit.events.Violation.Certainty;
+import labkit.runner.execution.FailureText;
+import org.junit.jupiter.api.Test;
+
 class CommonCauseTest {
 
   private static final String GUESS = "common cause: a retry";
