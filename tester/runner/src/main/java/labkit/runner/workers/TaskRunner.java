@@ -321,7 +321,9 @@ final class TaskRunner {
     report.fail(failure);
     Minimization search =
         setup.simulation() == null ? Minimization.NONE : setup.simulation().minimization();
-    if (search != Minimization.NONE) {
+    // An exploration's replay command runs the whole scenario, so the report must describe that
+    // run.
+    if (search != Minimization.NONE && exploration == null) {
       announceRerun(
           report, failure, "searching for the faults and delays that trigger the failure");
       reruns.ifPresent(it -> it.minimize(search, report));
