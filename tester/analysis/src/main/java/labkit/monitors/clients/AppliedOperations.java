@@ -164,7 +164,8 @@ public final class AppliedOperations extends Monitor {
 
   /** Whether the executed Puts are known, either from the log or from a server without one. */
   boolean knowsExecutedPuts() {
-    return knowsAllPuts() && (hasPuts || !executedPuts.isEmpty());
+    boolean hasGap = facts.maxApplied() >= results.size(); // the replay stops at a skipped entry
+    return !hasGap && knowsAllPuts() && (hasPuts || !executedPuts.isEmpty());
   }
 
   /** Whether the Put succeeded, in the log or in Lab 2's server, and was not wrongly rejected. */

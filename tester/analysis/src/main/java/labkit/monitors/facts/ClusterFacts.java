@@ -133,7 +133,7 @@ public final class ClusterFacts {
     return sides.stream().anyMatch(side -> side.contains(server) && !side.contains(other));
   }
 
-  int maxApplied() {
+  public int maxApplied() {
     return servers.values().stream().mapToInt(server -> server.maxApplied).max().orElse(0);
   }
 
