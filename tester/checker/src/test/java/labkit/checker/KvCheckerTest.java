@@ -160,7 +160,7 @@ class KvCheckerTest {
     keys.reversed().forEach(key -> history.call(2, new Get(key)).returned(new NoKey()));
 
     List<String> explanation =
-        ((CheckResult.Illegal) checker.check(history.operations())).explanation();
+        ((CheckResult.Illegal) checker.check(history.operations())).proof();
 
     assertThat(explanation)
         .startsWith("key \"z\": ErrNoKey after creation")
