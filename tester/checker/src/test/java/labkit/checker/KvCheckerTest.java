@@ -159,8 +159,7 @@ class KvCheckerTest {
     keys.forEach(key -> history.call(1, new Put(key, "a", 0)).returned(new Stored()));
     keys.reversed().forEach(key -> history.call(2, new Get(key)).returned(new NoKey()));
 
-    List<String> explanation =
-        ((CheckResult.Illegal) checker.check(history.operations())).proof();
+    List<String> explanation = ((CheckResult.Illegal) checker.check(history.operations())).proof();
 
     assertThat(explanation)
         .startsWith("key \"z\": ErrNoKey after creation")
