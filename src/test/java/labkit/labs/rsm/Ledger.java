@@ -155,8 +155,8 @@ final class Ledger implements StateMachine {
     if (isJustRestored && place > 0 && place != numbers.size() + 1) {
       throw CheckFailedError.unsafe(
           "server %d restored a snapshot that holds %d operations, and then executed"
-              + " the %s operation%s; the snapshot does not match the index that Raft has"
-              + " for it",
+              + " the %s operation%s; either the snapshot does not match the index that Raft has"
+              + " for it, or execution resumed from the wrong entry",
           server, numbers.size(), Book.ordinal(place), place <= numbers.size() ? " again" : "");
     }
   }

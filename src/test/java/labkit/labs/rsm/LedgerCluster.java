@@ -288,10 +288,9 @@ public final class LedgerCluster implements AttackTarget {
         .findFirst()
         .map(submit ->
             submit.server == server
-                ? ", which was submitted to the same server; each Op needs a unique ID,"
-                    + " even across terms and restarts"
-                : (", which was submitted to server %d; each Op needs an ID that is"
-                        + " unique across servers")
+                ? ", which was submitted to the same server; does submit() check an ID that is"
+                    + " unique across calls, terms and restarts?"
+                : ", which was submitted to server %d; does submit() check an ID that is unique across servers?"
                     .formatted(submit.server))
         .orElse("");
   }

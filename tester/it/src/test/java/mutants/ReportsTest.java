@@ -90,6 +90,26 @@ class ReportsTest {
     assertThat(RealState.verify(log)).contains("executed", "time");
   }
 
+  @ParameterizedTest
+  @Tag("soak")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          rsm/Rsm.java | raft.snapshot(index, | raft.snapshot(index + 1, | rsm1 | TestSnapshot4C | Raft has delivered nothing after
+          rsm/Rsm.java | opsSinceSnapshot++; | if (opsSinceSnapshot++ == 3) throw new Error(); | rsm1 | TestBasic4A | doOp for entry 3
+          kvraft/Clerk.java | ? Err.ErrMaybe | ? Err.OK | kvraft1 | TestUnreliable4B | the clerk last got ErrVersion from S
+          """)
+  void showsWhatCrossedTheBrokenContract(
+      String file, String correct, String wrong, String lab, String test, String evidence)
+      throws IOException {
+    PatchedSolution mutant =
+        mutant(BaseSolution.REFERENCE, new Patch(file, correct, wrong), lab, test);
+    Path classes = PatchedSolution.instrument(mutant.compileFiles(mutant.write(folder), folder));
+
+    assertThat(report(classes, mutant.detector())).anyMatch(it -> it.contains(evidence));
+  }
+
   @Test
   @Tag("soak")
   void diagnosesAServiceWhoseCommandsHaveUuids() throws IOException {

@@ -2,6 +2,7 @@ package labkit.monitors;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,8 @@ final class RequestSuspicions {
       final int lastApplied;
       long idleSinceNanos = facts.unpausedNanos();
       boolean mayBeInSnapshot;
+      List<Object> state = List.of(); // what a report would claim
+      long stateSinceNanos;
 
       Waiting(int serverId, String description) {
         server = facts.server(serverId);
@@ -109,11 +112,16 @@ final class RequestSuspicions {
       long maxIdleNanos = isSteady ? MAX_IDLE_NANOS : MAX_IDLE_NANOS_WITH_PAUSES;
       long silentNanos = facts.unpausedNanos() - lastActiveNanos.getOrDefault(server.id, 0L);
       boolean mayBePaused = !isSteady && silentNanos > MAX_IDLE_NANOS;
+      ViolationKind kind = diagnose(server, request);
+      List<Object> state = List.of(kind, server.lastApplied(), hasNothingToApply(server, request));
+      if (!state.equals(request.state)) {
+        request.state = state;
+        request.stateSinceNanos = facts.nowNanos();
+      }
       if (hasNothingToApply(server, request) && !mayBePaused) {
         if (facts.unpausedNanos() - request.idleSinceNanos <= maxIdleNanos) {
           return;
         }
-        ViolationKind kind = diagnose(server, request);
         String advice =
             switch (kind) {
               case NO_REPLY_AFTER_SNAPSHOT ->
@@ -125,11 +133,11 @@ final class RequestSuspicions {
         reportSuspicion(server, kind, request.description)
             .because(
                 server.lastApplied() > request.lastApplied
-                    ? "it has applied %s and has been idle for %d s; check that " + advice
-                    : "it has applied all that it can (%s) and has been idle for %d s",
+                    ? "it has applied %s, and the request is over %d s old; check that " + advice
+                    : "it has applied all that it can (%s), and the request is over %d s old",
                 Plurals.entries(server.lastApplied()),
                 maxIdleNanos / 1_000_000_000)
-            .since(facts.unpausedToTestNanos(request.idleSinceNanos))
+            .since(request.stateSinceNanos)
             .lastsWhile(() -> waiting.containsKey(key));
       }
       request.idleSinceNanos = facts.unpausedNanos();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.Predicate;
 import labkit.events.ContractEvent;
 import labkit.events.ContractEvent.StartReturned;
 import labkit.events.ContractEvent.SubmitCalled;
@@ -23,11 +24,10 @@ final class ContractCalls {
 
   private ContractCalls() {}
 
-  /** The server's calls since its last start, up to the blamed event. */
-  static List<RecordedEvent> upTo(Cause.Violated cause, int server, Timeline timeline) {
-    long lastNumber = cause.event().map(RecordedEvent::number).orElse(Long.MAX_VALUE);
+  /** The server's calls since its last start, up to the last event that matches. */
+  static List<RecordedEvent> upTo(Predicate<RecordedEvent> isLast, int server, Timeline timeline) {
     return timeline.entries().reversed().stream()
-        .filter(it -> it.number() <= lastNumber && it.nanos() <= cause.violation().nanos())
+        .dropWhile(isLast.negate())
         .takeWhile(it -> !it.event().equals(new Event.Started(server)))
         .filter(it -> it.event() instanceof ContractEvent call && call.server() == server)
         .toList()
@@ -67,13 +67,13 @@ final class ContractCalls {
         .toList();
   }
 
-  /** The last submit() that gave up although its server went on leading. That can be legitimate. */
+  /** The first submit() that gave up although its server kept leading. That can be legitimate. */
   static Optional<String> abandonedSubmitNote(Timeline timeline) {
     Map<List<Integer>, StartReturned> starts = new HashMap<>(); // by server and call
     record Refusal(int lastCall, String note) {}
     Map<Integer, Refusal> refusalsByTerm = new HashMap<>();
     Map<Integer, Integer> lastCalls = new HashMap<>(); // by server
-    String last = null;
+
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof SubmitCalled it) {
         lastCalls.put(it.server(), it.call());
@@ -81,19 +81,22 @@ final class ContractCalls {
         starts.put(List.of(it.server(), it.call()), it);
         // Only the start() of a later call proves that the server had not stepped down.
         Refusal refusal = it.index() > 0 ? refusalsByTerm.get(it.term()) : null;
-        last = refusal != null && refusal.lastCall < it.call() ? refusal.note : last;
+        if (refusal != null && refusal.lastCall < it.call()) {
+          return Optional.of(refusal.note);
+        }
       } else if (entry.event() instanceof SubmitRefused it) {
         StartReturned start = starts.get(List.of(it.server(), it.call()));
         if (start == null || start.index() < 0) {
           continue;
         }
         String note =
-            "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d"
+            "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d; a retry can execute it twice"
                 .formatted(
                     LogLine.seconds(entry.nanos()), it.server(), start.index(), start.term());
-        refusalsByTerm.put(start.term(), new Refusal(lastCalls.getOrDefault(it.server(), 0), note));
+        int lastCall = lastCalls.getOrDefault(it.server(), 0);
+        refusalsByTerm.putIfAbsent(start.term(), new Refusal(lastCall, note));
       }
     }
-    return Optional.ofNullable(last);
+    return Optional.empty();
   }
 }

@@ -3,7 +3,9 @@ package labkit.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -26,6 +28,7 @@ public final class FailureSummary {
   private static final int MAX_CALLS = 4;
   private static final int MAX_HISTORY_LINES = 9;
   private static final int MIN_SECTION_LINES = 3; // with the heading
+  private static final String LAST_CALLS = "last calls between the layers of S";
   private static final String INDENT = "    ";
 
   private final Timeline timeline;
@@ -62,7 +65,7 @@ public final class FailureSummary {
             yield calls.isEmpty() && !hasProof ? lastEvents(room) : calls;
           }
           case Cause.NotLinearizable _, Cause.Deadlock _ -> List.of(); // the message has the proof
-          case Cause.Thrown it when !it.event().isInRaft() -> lastEvents(room);
+          case Cause.Thrown it when !it.event().isInRaft() -> eventsBefore(it.event(), room);
           default -> raftEvidence(room);
         });
     return indented(lines);
@@ -132,25 +135,35 @@ public final class FailureSummary {
   /** The blamed submit() call, or else the last calls between the blamed server's layers. */
   private List<String> contractCalls(Cause.Violated violated, int rows) {
     Violation violation = violated.violation();
-    if (rows < MIN_SECTION_LINES
-        || violation.servers().isEmpty()
-        || violation.kind().isAboutSharding()) {
+    if (violation.servers().isEmpty() || violation.kind().isAboutSharding()) {
       return List.of();
     }
     int server = violation.servers().getFirst();
-    EventFormatter formatter = new EventFormatter(timeline);
-    List<RecordedEvent> calls = ContractCalls.upTo(violated, server, timeline);
+    long last = violated.event().map(RecordedEvent::number).orElse(Long.MAX_VALUE);
+    Predicate<RecordedEvent> isLast = it -> it.number() <= last && it.nanos() <= violation.nanos();
+    List<RecordedEvent> calls = ContractCalls.upTo(isLast, server, timeline);
     List<RecordedEvent> submit = ContractCalls.ofBlamedSubmit(violation.kind(), calls);
+    return submit.isEmpty()
+        ? callSection(LAST_CALLS + server, calls, rows)
+        : callSection("one submit() call on S" + server, submit, rows);
+  }
+
+  private List<String> eventsBefore(Event.Threw threw, int rows) {
+    int server = threw.server();
+    List<RecordedEvent> calls =
+        ContractCalls.upTo(it -> it.event().equals(threw), server, timeline);
+    return calls.isEmpty() ? lastEvents(rows) : callSection(LAST_CALLS + server, calls, rows);
+  }
+
+  private List<String> callSection(String heading, List<RecordedEvent> calls, int rows) {
+    EventFormatter formatter = new EventFormatter(timeline);
     List<String> lines =
-        (submit.isEmpty() ? calls : submit)
-            .reversed().stream()
-                .limit(Math.min(rows - 1, MAX_CALLS))
-                .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
-                .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
-                .toList();
-    String heading =
-        submit.isEmpty() ? "last calls between the layers of S" : "one submit() call on S";
-    return section(heading + server, lines.reversed());
+        calls.reversed().stream()
+            .limit(rows < MIN_SECTION_LINES ? 0 : Math.min(rows - 1, MAX_CALLS))
+            .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
+            .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
+            .toList();
+    return section(heading, lines.reversed());
   }
 
   private List<String> lastEvents(int rows) {

@@ -80,7 +80,7 @@ final class KeyExplainer {
     long before = history.stream().filter(it -> it.returnStamp() < firstIllegalStamp).count();
     if (before > 0) {
       lines.add(
-          "the history before %s is linearizable (completed operations: %d)"
+          "this key's history before %s is linearizable (completed operations: %d)"
               .formatted(proof.returnTime(culprit), before));
     }
     String commonCause = proof.kind.commonCause(conditions);

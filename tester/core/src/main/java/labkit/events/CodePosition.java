@@ -42,7 +42,9 @@ public record CodePosition(String thread, List<String> lines) {
         thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
     return lines.isEmpty()
         ? summary
-        : summary + ", in " + new CodePosition(thread.getName(), lines);
+        : summary
+            + (thread.getName().isEmpty() ? ", " : ", in ")
+            + new CodePosition(thread.getName(), lines);
   }
 
   /** The innermost line of the student's code in the stack trace; empty if there is none. */

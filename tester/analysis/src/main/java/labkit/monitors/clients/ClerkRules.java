@@ -46,6 +46,7 @@ public final class ClerkRules {
     private final RequestNumbers requestIds;
     private final Map<Integer, Call> calls = new HashMap<>(); // pending, by operation ID
     private final Map<Integer, Integer> sendCountByClient = new HashMap<>(); // in its latest call
+    private final Map<Integer, String> lastReplyByClient = new HashMap<>(); // likewise
     private final Map<String, Long> confirmedVersions = new HashMap<>(); // by key
 
     private final Map<KvOperation, Integer> callCounts = new HashMap<>();
@@ -61,13 +62,10 @@ public final class ClerkRules {
         case Event.Called called when called.request() instanceof KvOperation operation -> {
           callCounts.merge(operation, 1, Integer::sum);
           sendCountByClient.put(called.client(), 0);
-          calls.put(
-              called.operation(),
-              new Call(
-                  called,
-                  operation,
-                  facts.eventNumber(),
-                  confirmedVersions.getOrDefault(called.key(), 0L)));
+          lastReplyByClient.put(called.client(), "got no reply");
+          long minVersion = confirmedVersions.getOrDefault(called.key(), 0L);
+          Call call = new Call(called, operation, facts.eventNumber(), minVersion);
+          calls.put(called.operation(), call);
         }
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
@@ -86,6 +84,12 @@ public final class ClerkRules {
       sendCountByClient.merge(request.client, 1, Integer::sum);
     }
 
+    @Override
+    public void onClientReplyReceived(ClientExchange request) {
+      String reply = StringUtils.defaultIfEmpty(request.replyCode(), "a reply");
+      lastReplyByClient.put(request.client, "last got " + reply + " from S" + request.server);
+    }
+
     private void checkPut(Call call, Event.Returned returned) {
       KvOperation put = call.operation;
       int sendCount = sendCountByClient.getOrDefault(call.called.client(), 0);
@@ -94,7 +98,10 @@ public final class ClerkRules {
         case DONE -> {
           confirmedVersions.merge(call.called.key(), put.version() + 1, Math::max);
           if (!isExecuted && operations.knowsExecutedPuts()) {
-            reportViolation(ViolationKind.UNEXECUTED_PUT_RETURNED_OK).because("%s", describe(call));
+            reportViolation(ViolationKind.UNEXECUTED_PUT_RETURNED_OK)
+                .because(
+                    "%s; the clerk %s",
+                    describe(call), lastReplyByClient.get(call.called.client()));
           }
         }
         case REFUSED -> {

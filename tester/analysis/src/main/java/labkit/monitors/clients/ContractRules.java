@@ -40,6 +40,7 @@ public final class ContractRules extends Monitor {
   }
 
   private final Map<Integer, Calls> callsByServer = new HashMap<>();
+  private boolean hasSnapshotAhead;
 
   /** By index and server, what is wrong with each snapshot. It is harmless until it is loaded. */
   private final Map<Integer, Map<Integer, Optional<Evidence>>> snapshots = new HashMap<>();
@@ -104,6 +105,14 @@ public final class ContractRules extends Monitor {
       case SubmitRefused refused when !refused.isInterrupted() -> onRefused(refused, server, calls);
       case SnapshotCalled(_, int index, _, int executed) when executed > 0 -> {
         calls.lastSnapshot = facts.event();
+        // Reported at once, because Raft may throw or ignore the call.
+        if (index > Math.max(executed, server.lastApplied()) && !hasSnapshotAhead) {
+          hasSnapshotAhead = true;
+          reportSuspicion(server, ViolationKind.SNAPSHOT_INDEX_AHEAD, index, index)
+              .because("Raft has delivered nothing after entry %d", server.lastApplied())
+              .harms(Harm.DATA)
+              .lastsWhile(() -> true);
+        }
         boolean isOutdated = index > executed && calls.executionNanosByIndex.containsKey(index);
         ViolationKind kind =
             isOutdated

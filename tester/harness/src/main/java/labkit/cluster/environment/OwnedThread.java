@@ -20,7 +20,7 @@ public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node 
 
   /** The thread's name, followed by its owner's unless the name already includes that. */
   public String fullName() {
-    String name = thread.getName();
+    String name = thread.getName().isEmpty() ? "(unnamed)" : thread.getName();
     return name.contains(owner.toString()) ? name : name + " of " + owner;
   }
 
