@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.grader.InitializerOrders.Program;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.CompletedRun;
@@ -58,11 +58,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final Path folder;
   private final GradingIdentity inputHashes;
 
-  /**
-   * By class path and test class, the order of static initializers in a fresh JVM. A worker needs
-   * it to switch labs.
-   */
-  private final Map<List<String>, List<String>> initializerOrders = new ConcurrentHashMap<>();
+  private InitializerOrders initializerOrders = new InitializerOrders(List.of());
 
   private @Nullable JournalWriter journalWriter;
 
@@ -120,6 +116,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     }
     if (compileAndVerify(sandbox).isRunnable()) {
       journalWriter = JournalWriter.create(folder);
+      initializerOrders =
+          new InitializerOrders(
+              waiting.stream()
+                  .map(it -> new Program(classPath(it.raft()), testClass(it)))
+                  .toList());
       Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
     } else {
       waiting.clear();

@@ -13,6 +13,7 @@ import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Sampled;
+import labkit.grader.InitializerOrders.Program;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
@@ -64,6 +65,13 @@ class LabSwitchTest {
 
   private static final RunLimits LIMITS = new RunLimits(20, 256, 50);
 
+  private static final RunKey CHECKED =
+      IntStream.iterate(1, number -> number + 1)
+          .mapToObj(number -> new RunKey("test", RaftImplementation.OWN, number))
+          .filter(SubmissionRunner::needsDeterminismCheck)
+          .findFirst()
+          .orElseThrow();
+
   @TempDir static Path folder;
   private static String classPath;
   private static CompletedRun freshBlueFirst;
@@ -93,20 +101,33 @@ class LabSwitchTest {
 
   @Test
   void checksDeterminismWithoutANewJvmOnceTheOrderIsKnown() throws Exception {
-    RunKey checked =
-        IntStream.iterate(1, number -> number + 1)
-            .mapToObj(number -> new RunKey("test", RaftImplementation.OWN, number))
-            .filter(SubmissionRunner::needsDeterminismCheck)
-            .findFirst()
-            .orElseThrow();
+
     try (SubmissionRunner runner = runner()) {
       for (String lab : List.of("RedFirst", "BlueFirst", "RedFirst")) {
         run(runner, lab);
       }
       List<Long> before = workers();
 
-      assertSameRun(run(runner, "BlueFirst", checked), freshBlueFirst);
+      assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
       assertThat(workers()).hasSize(2).containsAll(before);
+    }
+  }
+
+  @Test
+  void needsOnlyTwoJvmsToCheckTwoLabs() throws Exception {
+    try (SubmissionRunner runner = runnerExpecting("BlueFirst")) {
+      assertThat(run(runner, "RedFirst", CHECKED).reason()).doesNotContain("not deterministic");
+      List<Long> before = workers();
+
+      assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
+      assertThat(workers()).hasSize(2).hasSameElementsAs(before);
+    }
+  }
+
+  @Test
+  void anUpcomingLabsFailedInitializerDoesNotAffectTheCurrentLab() throws Exception {
+    try (SubmissionRunner runner = runnerExpecting("FailsToInitialize")) {
+      assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
     }
   }
 
@@ -157,6 +178,12 @@ class LabSwitchTest {
 
   private static SubmissionRunner runner() {
     return new SubmissionRunner(new MemoryBudget(16_384, LIMITS), Isolation.NONE, classPath);
+  }
+
+  private static SubmissionRunner runnerExpecting(String lab) {
+    SubmissionRunner runner = runner();
+    runner.tune(Jit.QUICK, new InitializerOrders(List.of(new Program(classPath, "dice." + lab))));
+    return runner;
   }
 
   private static CompletedRun runInFreshJvm(String lab) throws Exception {

@@ -1,0 +1,60 @@
+package labkit.grader;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
+
+/**
+ * For each of a submission's labs, the order of static initializers in a fresh JVM, such as the one
+ * in which a student replays a seed. A warm worker needs it to switch labs. A JVM can supply only
+ * the order of its first lab, so each new one should start on a different lab. Thread-safe.
+ */
+@InvalidatesStoredRunsIfChanged
+final class InitializerOrders {
+
+  /** What a worker loads. */
+  record Program(String classPath, String testClass) {}
+
+  private final List<Program> expected;
+
+  // Guarded by this.
+  private final Map<Program, List<String>> orders = new HashMap<>();
+  private final Set<Program> claimed = new HashSet<>();
+
+  /** Takes the programs that will probably run, earliest first. */
+  InitializerOrders(List<Program> expected) {
+    this.expected = List.copyOf(expected);
+  }
+
+  /** Records that some worker is about to load this program. */
+  synchronized void claim(Program program) {
+    claimed.add(program);
+  }
+
+  /** Claims the next program on this class path that no worker has loaded. */
+  synchronized Optional<Program> claimNext(String classPath) {
+    for (Program program : expected) {
+      if (program.classPath.equals(classPath) && claimed.add(program)) {
+        return Optional.of(program);
+      }
+    }
+    return Optional.empty();
+  }
+
+  synchronized boolean contains(Program program) {
+    return orders.containsKey(program);
+  }
+
+  /** Empty if the order is not known yet, or could not be determined. */
+  synchronized List<String> get(Program program) {
+    return orders.getOrDefault(program, List.of());
+  }
+
+  synchronized void put(Program program, List<String> order) {
+    orders.put(program, order);
+  }
+}
