@@ -66,7 +66,7 @@ public final class Watchdog {
       return;
     }
     try {
-      Duration interval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
+      Duration interval = Duration.ofNanos(timeout.toNanos() / CHECKS_PER_TIMEOUT);
       do {
         Thread.sleep(interval);
       } while (!checkForHang(interval));

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
@@ -16,12 +15,16 @@ import labkit.events.WorkDone;
 import labkit.simulator.Simulation;
 import labrpc.NetworkObserver;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
-/** Records network activity as events, translating endpoint and server names to IDs. */
+/**
+ * Records network activity as events, translating endpoint and server names to IDs. It runs several
+ * times per RPC, so it avoids capturing lambdas, which are slow without the optimizing JIT.
+ */
 public final class NetworkRecorder implements NetworkObserver {
 
   private final EventLog events;
-  private final Optional<InFlightRpcs> inFlightRpcs;
+  private final @Nullable InFlightRpcs inFlightRpcs;
   private final CrashPoints crashPoints;
   private final FloodDetector floodDetector;
   private final OldRequests oldRequests = new OldRequests();
@@ -52,7 +55,7 @@ public final class NetworkRecorder implements NetworkObserver {
       Consumer<String> onFlood) {
     floodDetector = new FloodDetector(onFlood);
     this.events = events;
-    this.inFlightRpcs = inFlightRpcs;
+    this.inFlightRpcs = inFlightRpcs.orElse(null);
     this.crashPoints = crashPoints;
   }
 
@@ -76,19 +79,19 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void sent(long rpc, String endName, String serverName, String method, byte[] request) {
-    events.add(WorkDone.ONE_RPC);
-    inFlightRpcs.ifPresent(rpcs -> rpcs.onCalled(rpc));
-    if (Simulation.isRunning()) { // a flood of messages would stall virtual time
-      detectFlood(caller(endName), server(serverName), method);
-    }
-    record(() ->
-        new Event.Sent(
-            rpc, caller(endName), server(serverName), method, MessageJson.whole(request)));
-    oldRequests.onSent(
-        rpc, new OldRequests.OldRequest(endName, server(serverName), method, request));
     Caller from = caller(endName);
-    requestWatcher.accept(
-        new Request(rpc, from, server(serverName), method, request, endName, serverName));
+    int to = server(serverName);
+    events.add(WorkDone.ONE_RPC);
+    if (inFlightRpcs != null) {
+      inFlightRpcs.onCalled(rpc);
+    }
+    if (Simulation.isRunning()) { // a flood of messages would stall virtual time
+      detectFlood(from, to, method);
+    }
+    events.add(new Event.Sent(rpc, from, to, method, MessageJson.whole(request)));
+    oldRequests.onSent(rpc, new OldRequests.OldRequest(endName, to, method, request));
+
+    requestWatcher.accept(new Request(rpc, from, to, method, request, endName, serverName));
     if (from.kind() == Caller.Kind.SERVER) {
       crashPoints.onMoment(CrashPoints.Moment.SENT, from.number());
     }
@@ -96,16 +99,23 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void delivered(long rpc, String serverName) {
-    inFlightRpcs.ifPresent(rpcs -> rpcs.onHandlerStarted(rpc));
-    record(() -> new Event.Delivered(rpc, server(serverName)));
+    if (inFlightRpcs != null) {
+      inFlightRpcs.onHandlerStarted(rpc);
+    }
+    if (events.isOn()) {
+      events.add(new Event.Delivered(rpc, server(serverName)));
+    }
   }
 
   @Override
   public void answered(long rpc, String serverName, byte[] reply) {
-    inFlightRpcs.ifPresent(rpcs -> rpcs.onHandlerReturned(rpc));
-    record(() -> new Event.Answered(rpc, server(serverName), MessageJson.whole(reply)));
+    if (inFlightRpcs != null) {
+      inFlightRpcs.onHandlerReturned(rpc);
+    }
+    int server = server(serverName);
+    events.add(new Event.Answered(rpc, server, MessageJson.whole(reply)));
     oldRequests.onSettled(rpc); // the request may now be redelivered
-    crashPoints.onMoment(CrashPoints.Moment.ANSWERED, server(serverName));
+    crashPoints.onMoment(CrashPoints.Moment.ANSWERED, server);
   }
 
   /** The network has redelivered a request. */
@@ -126,14 +136,22 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void arrived(long rpc, String endName) {
-    inFlightRpcs.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
-    record(() -> new Event.Arrived(rpc, caller(endName)));
+    if (inFlightRpcs != null) {
+      inFlightRpcs.onCallEnded(rpc);
+    }
+    if (events.isOn()) {
+      events.add(new Event.Arrived(rpc, caller(endName)));
+    }
   }
 
   @Override
   public void lost(long rpc, String endName, Loss why) {
-    inFlightRpcs.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
-    record(() -> new Event.Lost(rpc, caller(endName), Event.Loss.valueOf(why.name())));
+    if (inFlightRpcs != null) {
+      inFlightRpcs.onCallEnded(rpc);
+    }
+    if (events.isOn()) {
+      events.add(new Event.Lost(rpc, caller(endName), Event.Loss.valueOf(why.name())));
+    }
     oldRequests.onSettled(rpc);
   }
 
@@ -141,13 +159,6 @@ public final class NetworkRecorder implements NetworkObserver {
   @Override
   public void treats(Treatment mode, boolean isOn) {
     events.add(new Event.NetworkModeChanged(Event.NetworkMode.valueOf(mode.name()), isOn));
-  }
-
-  /** Builds the event lazily, because the log is off for most runs of a multi-seed sweep. */
-  private void record(Supplier<Event> event) {
-    if (events.isOn()) {
-      events.add(event.get());
-    }
   }
 
   private void detectFlood(Caller from, int to, String method) {
