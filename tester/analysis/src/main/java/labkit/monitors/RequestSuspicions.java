@@ -133,10 +133,11 @@ final class RequestSuspicions {
         reportSuspicion(server, kind, request.description)
             .because(
                 server.lastApplied() > request.lastApplied
-                    ? "it has applied %s, and the request is over %d s old; check that " + advice
-                    : "it has applied all that it can (%s), and the request is over %d s old",
+                    ? "it has applied %s, and the request is still waiting at %.3f s; check that "
+                        + advice
+                    : "it has applied all that it can (%s), and the request is still waiting at %.3f s",
                 Plurals.entries(server.lastApplied()),
-                maxIdleNanos / 1_000_000_000)
+                facts.nowNanos() / 1e9)
             .since(request.stateSinceNanos)
             .lastsWhile(() -> waiting.containsKey(key));
       }

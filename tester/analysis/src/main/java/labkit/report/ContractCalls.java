@@ -73,7 +73,6 @@ final class ContractCalls {
     record Refusal(int lastCall, String note) {}
     Map<Integer, Refusal> refusalsByTerm = new HashMap<>();
     Map<Integer, Integer> lastCalls = new HashMap<>(); // by server
-
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof SubmitCalled it) {
         lastCalls.put(it.server(), it.call());

@@ -235,17 +235,15 @@ public class RaftMessage {
    * as unknown: no entry has it, so the sender must have lost the real term, perhaps to compaction.
    */
   public final int termAt(int index) {
-    int found = UNKNOWN;
     if (index == 0) {
       return 0;
-    } else if (isSnapshot()) {
+    }
+    int entry = index - prevLogIndex - 1;
+    int found = index == prevLogIndex ? prevLogTerm : UNKNOWN;
+    if (isSnapshot()) {
       found = index == lastIndex ? lastTerm : UNKNOWN;
-    } else if (index == prevLogIndex) {
-      found = prevLogTerm;
-    } else if (prevLogIndex >= 0
-        && index > prevLogIndex
-        && index <= prevLogIndex + entryTerms.length) {
-      found = entryTerms[index - prevLogIndex - 1];
+    } else if (prevLogIndex >= 0 && entry >= 0 && entry < entryTerms.length) {
+      found = entryTerms[entry];
     }
     return found == 0 ? UNKNOWN : found;
   }

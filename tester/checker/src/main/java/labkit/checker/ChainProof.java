@@ -29,8 +29,8 @@ final class ChainProof {
     KeyOperation evidence = Objects.requireNonNull(chain.firstProvenVersion().evidence);
     // A Get that saw the rejected Put's value, which suggests that the Put was executed after all.
     KeyOperation confirmingGet =
-        isSoleErrVersion(culprit, rejectedPuts)
-            ? culprit.findGetThatSawEffect(fullHistory).orElse(null)
+        rejectedPuts.size() == 1 && isErrVersion(rejectedPuts.getFirst()) && isErrVersion(culprit)
+            ? rejectedPuts.getFirst().findGetThatSawEffect(fullHistory).orElse(null)
             : null;
     List<@Nullable KeyOperation> used = new ArrayList<>(List.of(evidence));
     used.addAll(rejectedPuts);
@@ -38,7 +38,7 @@ final class ChainProof {
     used.add(confirmingGet);
     Proof proof =
         new Proof(kind(rejectedPuts, culprit, confirmingGet), used.toArray(new KeyOperation[0]));
-    proof.say("", headline(rejectedPuts), ":");
+    proof.say("", headline(rejectedPuts, proof.returnTime(culprit)), ":");
     String existed =
         "version %d existed by %s"
             .formatted(chain.firstProvenVersion().number, proof.returnTime(evidence));
@@ -61,18 +61,19 @@ final class ChainProof {
     return proof;
   }
 
-  private static boolean isSoleErrVersion(KeyOperation culprit, List<KeyOperation> rejectedPuts) {
-    return culprit.kind() == Kind.PUT_REJECTED // this kind excludes ErrMaybe
-        && rejectedPuts.size() == 1
-        && rejectedPuts.getFirst().id() == culprit.id();
+  private static boolean isErrVersion(KeyOperation put) {
+    return put.kind() == Kind.PUT_REJECTED; // this kind excludes ErrMaybe
   }
 
   private static KeyViolationKind kind(
       List<KeyOperation> rejectedPuts, KeyOperation culprit, @Nullable KeyOperation confirmingGet) {
-    if (isSoleErrVersion(culprit, rejectedPuts)) {
-      return confirmingGet != null
-          ? KeyViolationKind.FAILED_PUT_TOOK_EFFECT
-          : KeyViolationKind.SPURIOUS_ERR_VERSION;
+    if (confirmingGet != null) {
+      return KeyViolationKind.FAILED_PUT_TOOK_EFFECT;
+    }
+    if (isErrVersion(culprit)
+        && rejectedPuts.size() == 1
+        && rejectedPuts.getFirst().id() == culprit.id()) {
+      return KeyViolationKind.SPURIOUS_ERR_VERSION;
     }
     if (rejectedPuts.size() > 1 || culprit.kind() != Kind.GET_FOUND) {
       return KeyViolationKind.CONTRADICTION;
@@ -82,14 +83,13 @@ final class ChainProof {
         : KeyViolationKind.STALE_READ_OR_SPURIOUS_ERR_VERSION;
   }
 
-  private static String headline(List<KeyOperation> rejectedPuts) {
+  private static String headline(List<KeyOperation> rejectedPuts, String endTime) {
     if (rejectedPuts.size() > 1) {
       return "each step follows from the ones above it, but the last one contradicts them";
     }
     KeyOperation put = rejectedPuts.getFirst();
-    return ("a Put with version %d returned %s, but the other replies imply that the key"
-            + " was at version %d throughout the call")
-        .formatted(put.version(), put.describeResult(), put.version());
+    return "a Put with version %d returned %s, but the replies up to %s leave no other version for it to find"
+        .formatted(put.version(), put.describeResult(), endTime);
   }
 
   private static void addContradiction(Proof proof, Version version) {
@@ -98,13 +98,14 @@ final class ChainProof {
     if (witness == null) {
       proof.say(
           "  ",
-          "but version %d never existed: no Put could have created it".formatted(version.number),
+          "but according to the replies, no Put had created version %d by then"
+              .formatted(version.number),
           "");
     } else {
       String when =
           witness.equals(version.firstCandidatePut) ? ", when the first Put for it was called" : "";
       String conclusion =
-          "but version %d did not exist before %s"
+          "but according to the replies, version %d did not exist before %s"
               .formatted(version.number, proof.callTime(witness));
       addStep(proof, conclusion + when, witness);
     }

@@ -45,7 +45,10 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
             .orElseGet(() -> defaultSuspicion(evidence));
     Proof proof = new Proof(suspicion.kind, evidence, suspicion.operation);
     return buildProof(
-        proof, evidence, "but no Put could have created " + versionAndValue(), suspicion);
+        proof,
+        evidence,
+        "but according to the replies, no Put had created " + versionAndValue(),
+        suspicion);
   }
 
   private String versionAndValue() {

@@ -85,9 +85,13 @@ final class PairProof {
     if (rivalPut != null) {
       proof.say("another Put with version %d also succeeded".formatted(evidence.version()));
     } else if (laterSighting != null) {
-      proof.say("version %d was not lost, because a later Get saw it".formatted(version));
+      proof.say(
+          "a later Get returned version %d, so the data was probably not lost"
+              .formatted(laterSighting.version()));
     } else if (!laterGets.isEmpty()) {
-      proof.say("no later Get saw version %d, so it may have been lost".formatted(version));
+      proof.say(
+          "no Get called after %s saw version %d or higher, so it may have been lost"
+              .formatted(proof.returnTime(reader), version));
     }
     return proof.appendOperations();
   }

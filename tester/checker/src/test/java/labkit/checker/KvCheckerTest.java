@@ -62,6 +62,7 @@ class KvCheckerTest {
           EXECUTED_TWICE          | 1 0-2 put a 0 OK; 1 3-9 put b 1 ErrMaybe; 2 10-12 get b 3
           FAILED_PUT_TOOK_EFFECT  | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion; 1 10-12 get b 2
           FAILED_PUT_TOOK_EFFECT  | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion; 1 5-7 get b 2
+          FAILED_PUT_TOOK_EFFECT  | 1 0-2 put a 0 OK; 2 3-8 put b 1 ErrVersion; 3 4-9 put c 1 ErrVersion; 1 10-12 get b 2
           FAILED_PUT_TOOK_EFFECT  | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 5-6 put c 2 ErrVersion; 1 10-12 get c 3
           IMPOSSIBLE_ANSWER       | 1 0-1 get OK
           IMPOSSIBLE_ANSWER       | 1 0-1 get ErrMaybe

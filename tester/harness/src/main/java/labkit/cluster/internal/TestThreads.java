@@ -64,7 +64,8 @@ public final class TestThreads {
   /** Starts a thread whose failure fails the test. */
   public Thread start(Thread.Builder builder, String threadName, Body body) {
     Thread thread = Ownership.newThread(run, builder, threadName, () -> runOrFail(body));
-    if (run.events().retainsEvents() && !threads.isEmpty()) { // the first thread is the body
+    // Targeted fault injection forks from a server's thread, whose stack is unrelated to any check.
+    if (run.events().retainsEvents() && contains(Thread.currentThread())) {
       origins.put(thread.threadId(), new Throwable(null, currentOrigin()));
     }
     threads.add(thread);

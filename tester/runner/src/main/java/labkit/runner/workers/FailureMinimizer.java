@@ -206,7 +206,7 @@ public final class FailureMinimizer {
 
   private FailureExplanation explainNothingInjected(long runSeed) {
     String suffix = runSeed == seed ? "" : ", as seed " + runSeed + " shows";
-    String verdict = "the failure does not depend on any injected fault or delay" + suffix;
+    String verdict = "the failure needs no faults or delays beyond the test's fixed steps" + suffix;
     List<String> comparisons =
         budget.equals(Budget.THOROUGH) ? compareOtherSeeds(runSeed) : List.of();
     return new FailureExplanation(
