@@ -98,6 +98,7 @@ class ReportsTest {
           """
           rsm/Rsm.java | raft.snapshot(index, | raft.snapshot(index + 1, | rsm1 | TestSnapshot4C | Raft has delivered nothing after
           rsm/Rsm.java | opsSinceSnapshot++; | if (opsSinceSnapshot++ == 3) throw new Error(); | rsm1 | TestBasic4A | doOp for entry 3
+          raft/Applier.java | return List.of(snapshot); | return List.of(); | rsm1 | TestScriptSkippedIndex4C | nor delivered one
           kvraft/Clerk.java | ? Err.ErrMaybe | ? Err.OK | kvraft1 | TestUnreliable4B | the clerk last got ErrVersion from S
           """)
   void showsWhatCrossedTheBrokenContract(

@@ -121,6 +121,20 @@ class TestRunTest {
   }
 
   @Test
+  void failureShowsWhereItsThreadWasForkedUnlessAServerForkedIt() {
+    assertThat(hangingAfter(TestRunTest::forkFailingCheck).failure().orElseThrow())
+        .hasStackTraceContaining(".forkFailingCheck(");
+    Runnable onServer = () -> Thread.startVirtualThread(TestRunTest::forkFailingCheck);
+    assertThat(
+            hangingAfter(() -> Clusters.startOne(onServer)).failure().orElseThrow().getStackTrace())
+        .noneMatch(frame -> frame.getMethodName().equals("forkFailingCheck"));
+  }
+
+  private static void forkFailingCheck() {
+    Future<?> _ = fork(() -> CheckFailedError.fatal("wrong"));
+  }
+
+  @Test
   void fatalEndsTheTestEvenIfItsThreadContinues() {
     Outcome outcome = hangingAfter(() -> TestRun.current().fatal("server %d is wrong", 1));
     assertThat(outcome.message()).isEqualTo("server 1 is wrong");
