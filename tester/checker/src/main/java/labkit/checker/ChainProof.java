@@ -105,7 +105,7 @@ final class ChainProof {
       String when =
           witness.equals(version.firstCandidatePut) ? ", when the first Put for it was called" : "";
       String conclusion =
-          "but according to the replies, version %d did not exist before %s"
+          "but version %d did not exist before %s"
               .formatted(version.number, proof.callTime(witness));
       addStep(proof, conclusion + when, witness);
     }
