@@ -127,7 +127,7 @@ public final class ServiceAnswers extends Monitor implements Monitor.SingleGroup
     }
     return replica.restoreNanos < 0
         ? "; Rsm has not called restore() since that snapshot arrived"
-        : "; Rsm last called restore() at  " + LogLine.seconds(replica.restoreNanos);
+        : "; Rsm last called restore() at " + LogLine.seconds(replica.restoreNanos);
   }
 
   @Override
