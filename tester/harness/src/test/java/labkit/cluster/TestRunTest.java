@@ -13,7 +13,9 @@ import fixtures.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import labkit.cluster.environment.OtherProcesses;
+import labkit.cluster.environment.ProcessControl;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -216,6 +220,36 @@ class TestRunTest {
     }
     assertThat(outcome.message()).startsWith("test took longer than 1 seconds");
     assertThat(outcome.output()).contains("busy ticker");
+  }
+
+  @Test
+  void otherProcessesAreDescribedEvenIfNoVirtualThreadCanRun() {
+    OtherProcesses processes = new OtherProcesses();
+    processes.add(new IdleProcess());
+    AtomicBoolean released = new AtomicBoolean();
+    spinUntil(released::get);
+    try {
+      assertThat(CompletableFuture.supplyAsync(processes::describe, Thread.ofPlatform()::start))
+          .succeedsWithin(Duration.ofSeconds(20))
+          .isEqualTo(List.of("IdleProcess[]: asleep"));
+    } finally {
+      released.set(true);
+    }
+  }
+
+  private record IdleProcess() implements ProcessControl {
+    @Override
+    public boolean hasRunFor(Duration time, long sinceNanos) {
+      return true;
+    }
+
+    @Override
+    public Optional<String> threadLocations(Duration limit) {
+      return Optional.of("asleep");
+    }
+
+    @Override
+    public void killProcess() {}
   }
 
   /** Starts more virtual threads than there are processors. They never block. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
@@ -19,6 +20,11 @@ public final class OtherProcesses {
 
   /** Ample, because the kit replies on a thread that the student's code cannot block. */
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * A test may have timed out because no virtual thread can run, so its report must not need one.
+   */
+  private static final Executor PLATFORM_THREADS = task -> Thread.ofPlatform().daemon().start(task);
 
   private static final String UNRESPONSIVE =
       " is not responding: its process has stopped or is very busy";
@@ -65,8 +71,7 @@ public final class OtherProcesses {
   private Stream<Status> askAll() {
     List<CompletableFuture<Status>> statuses =
         processes.stream()
-            .map(process ->
-                CompletableFuture.supplyAsync(() -> ask(process), Thread::startVirtualThread))
+            .map(process -> CompletableFuture.supplyAsync(() -> ask(process), PLATFORM_THREADS))
             .toList();
     return statuses.stream().map(CompletableFuture::join);
   }

@@ -14,7 +14,8 @@ public interface ProcessControl {
   boolean hasRunFor(Duration time, long sinceNanos);
 
   /**
-   * Describes where the process's threads are, or returns empty if it has exited.
+   * Describes where the process's threads are, or returns empty if it has exited. Works even if no
+   * virtual thread can run.
    *
    * @throws TimeoutException if the process does not reply
    */

@@ -253,7 +253,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     Duration extended = limit.multipliedBy((long) loadFactor());
     try {
       String locations =
-          CompletableFuture.supplyAsync(node::describeThreads, Thread::startVirtualThread)
+          CompletableFuture.supplyAsync(node::describeThreads, Thread.ofPlatform().daemon()::start)
               .get(extended.toNanos(), TimeUnit.NANOSECONDS);
       return Optional.of(
           locations.substring(0, Math.min(MAX_LOCATIONS_LENGTH, locations.length())));
