@@ -69,6 +69,11 @@ public final class NodeCommand {
 
   private NodeCommand() {}
 
+  /** Whether the grader has replaced the command, using {@link #write}. */
+  static boolean isForGrader() {
+    return OVERRIDE_FILE != null;
+  }
+
   /** A node's command, unless {@link #write} replaced it. Extra flags turn off the AOT cache. */
   static List<String> withFlags(List<String> moreFlags) {
     if (OVERRIDE_FILE != null) {

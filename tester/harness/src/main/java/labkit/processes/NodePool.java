@@ -8,8 +8,9 @@ import java.util.List;
  * Keeps idle {@link Node} processes ready, so that starting a server need not wait for a JVM.
  *
  * <p>A process in use is replaced as soon as it exits. That is a good time, because its server has
- * crashed and the CPU is free until the restart. All nodes exit when this process does, since their
- * input closes.
+ * crashed and the CPU is free until the restart. While grading, no core is free and no other test
+ * follows, so a replacement starts only on demand. All nodes exit when this process does, since
+ * their input closes.
  *
  * <p>Threading: any thread.
  */
@@ -57,7 +58,9 @@ public final class NodePool {
 
   private synchronized void onProcessExited() {
     inUse--;
-    refill();
+    if (!NodeCommand.isForGrader()) {
+      refill();
+    }
   }
 
   private synchronized void refill() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -57,6 +58,18 @@ class TestSettingsTest {
         .withTimeLimitOf(testClass)
         .limit()
         .toSeconds();
+  }
+
+  @Test
+  void settingsSurviveBeingPassedThroughJUnit() {
+    for (TraceLevel traces : TraceLevel.values()) {
+      RunSettings settings = new RunSettings(7, Set.of("vote"), traces);
+      Map<String, String> parameters = settings.asParameters();
+
+      assertThat(RunSettings.ofParameters(name -> Optional.ofNullable(parameters.get(name))))
+          .isEqualTo(settings);
+    }
+    assertThat(RunSettings.ofParameters(_ -> Optional.empty()).traces()).isEqualTo(TraceLevel.FULL);
   }
 
   @Test
