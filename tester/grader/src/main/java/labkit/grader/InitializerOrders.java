@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 
@@ -24,10 +23,15 @@ final class InitializerOrders {
   // Guarded by this.
   private final Map<Program, List<String>> orders = new HashMap<>();
   private final Set<Program> claimed = new HashSet<>();
+  private int sharesLeft;
 
-  /** Takes the programs that will probably run, earliest first. */
-  InitializerOrders(List<Program> expected) {
-    this.expected = List.copyOf(expected);
+  /**
+   * Takes the programs that will probably run, earliest first, and how many threads will probably
+   * share them.
+   */
+  InitializerOrders(List<Program> expected, int threads) {
+    this.expected = expected.stream().distinct().toList();
+    sharesLeft = threads;
   }
 
   /** Records that some worker is about to load this program. */
@@ -35,14 +39,20 @@ final class InitializerOrders {
     claimed.add(program);
   }
 
-  /** Claims the next program on this class path that no worker has loaded. */
-  synchronized Optional<Program> claimNext(String classPath) {
-    for (Program program : expected) {
-      if (program.classPath.equals(classPath) && claimed.add(program)) {
-        return Optional.of(program);
-      }
-    }
-    return Optional.empty();
+  /**
+   * Claims one thread's share of the programs on this class path that no worker has loaded. Other
+   * threads have to start a JVM anyway, so some programs are left for them.
+   */
+  synchronized List<Program> claimShare(String classPath) {
+    List<Program> unclaimed =
+        expected.stream()
+            .filter(it -> it.classPath.equals(classPath) && !claimed.contains(it))
+            .toList();
+    List<Program> share =
+        unclaimed.subList(0, Math.ceilDiv(unclaimed.size(), Math.max(1, sharesLeft)));
+    sharesLeft--;
+    claimed.addAll(share);
+    return share;
   }
 
   synchronized boolean contains(Program program) {

@@ -58,7 +58,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final Path folder;
   private final GradingIdentity inputHashes;
 
-  private InitializerOrders initializerOrders = new InitializerOrders(List.of());
+  private InitializerOrders initializerOrders = new InitializerOrders(List.of(), 1);
 
   private @Nullable JournalWriter journalWriter;
 
@@ -118,9 +118,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       journalWriter = JournalWriter.create(folder);
       initializerOrders =
           new InitializerOrders(
-              waiting.stream()
-                  .map(it -> new Program(classPath(it.raft()), testClass(it)))
-                  .toList());
+              waiting.stream().map(it -> new Program(classPath(it.raft()), testClass(it))).toList(),
+              expectedThreads);
       Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
     } else {
       waiting.clear();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -54,6 +55,9 @@ class LabSwitchTest {
       }
       class BlueFirst {
         @Test void test() { throw new AssertionError(Blue.ROLL + " " + Red.ROLL); }
+      }
+      class OnlyRed {
+        @Test void test() { throw new AssertionError(Red.ROLL); }
       }
       class FailsToInitialize {
         @Test void test() { throw new AssertionError(Red.ROLL + " " + Broken.ROLL); }
@@ -114,12 +118,13 @@ class LabSwitchTest {
   }
 
   @Test
-  void needsOnlyTwoJvmsToCheckTwoLabs() throws Exception {
-    try (SubmissionRunner runner = runnerExpecting("BlueFirst")) {
+  void theSameTwoJvmsRunAndCheckAllLabs() throws Exception {
+    try (SubmissionRunner runner = runnerExpecting("BlueFirst", "OnlyRed")) {
       assertThat(run(runner, "RedFirst", CHECKED).reason()).doesNotContain("not deterministic");
       List<Long> before = workers();
 
       assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
+      assertThat(run(runner, "OnlyRed", CHECKED).reason()).doesNotContain("not deterministic");
       assertThat(workers()).hasSize(2).hasSameElementsAs(before);
     }
   }
@@ -180,9 +185,11 @@ class LabSwitchTest {
     return new SubmissionRunner(new MemoryBudget(16_384, LIMITS), Isolation.NONE, classPath);
   }
 
-  private static SubmissionRunner runnerExpecting(String lab) {
+  private static SubmissionRunner runnerExpecting(String... labs) {
     SubmissionRunner runner = runner();
-    runner.tune(Jit.QUICK, new InitializerOrders(List.of(new Program(classPath, "dice." + lab))));
+    List<Program> programs =
+        Stream.of(labs).map(lab -> new Program(classPath, "dice." + lab)).toList();
+    runner.tune(Jit.QUICK, new InitializerOrders(programs, 1));
     return runner;
   }
 
