@@ -99,6 +99,9 @@ final class EncodedElements {
     int unwritten = 0; // consecutive reusable elements are copied together
     for (boolean hasNext = true; hasNext; hasNext = remaining.hasNext(), index++) {
       Object element = remaining.next();
+      if (index == 0) {
+        discardBefore(element);
+      }
       boolean isSame = index < count && elements[index] == element;
       if (isSame && index == checkedCount) {
         immutable[checkedCount++] = Immutability.isImmutable(element);
@@ -116,6 +119,27 @@ final class EncodedElements {
       unwritten = index + 1;
     }
     out.append(json, offsets[unwritten], offsets[index]);
+  }
+
+  /** A snapshot trims the start of a log, but the JSON of the remaining entries is still valid. */
+  private void discardBefore(@Nullable Object element) {
+    int first = 0;
+    while (first < count && elements[first] != element) {
+      first++;
+    }
+    if (first == 0 || first == count) {
+      return;
+    }
+    int kept = count - first;
+    int start = offsets[first];
+    System.arraycopy(json, start, json, 0, offsets[count] - start);
+    System.arraycopy(elements, first, elements, 0, kept);
+    System.arraycopy(immutable, first, immutable, 0, kept);
+    for (int i = 0; i <= kept; i++) {
+      offsets[i] = offsets[first + i] - start;
+    }
+    checkedCount = Math.max(0, checkedCount - first);
+    truncate(kept);
   }
 
   private void truncate(int newCount) {

@@ -111,6 +111,11 @@ class EncodedElementsTest {
     cached.write(QuickWriter.acquire(), recorder, log.iterator());
 
     assertThat(encoded).containsExactly(log.get(5), log.getLast());
+
+    encoded.clear();
+    cached.write(QuickWriter.acquire(), recorder, log.listIterator(3));
+
+    assertThat(encoded).as("after a snapshot has trimmed the log").containsExactly(log.get(5));
   }
 
   @Test
