@@ -75,6 +75,13 @@ class QuickWriterTest {
     assertThat(new String(Json.encode(number), UTF_8)).isEqualTo(Long.toString(number));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {511, 65_535, 65_536, 65_537, 1_000_000})
+  void escapesEveryCharacterOfALongString(int length) {
+    assertThat(new String(Json.encode("\"".repeat(length)), UTF_8))
+        .isEqualTo('"' + "\\\"".repeat(length) + '"');
+  }
+
   @Test
   void stringsSurviveARoundTrip() {
     for (String text : sampleStrings()) {
