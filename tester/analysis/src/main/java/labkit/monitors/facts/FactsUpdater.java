@@ -1,8 +1,10 @@
 package labkit.monitors.facts;
 
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class FactsUpdater {
 
   public final ClusterFacts facts = new ClusterFacts();
-  private Monitor[] monitors;
+  private final EnumMap<Callback, Monitor[]> subscribers = new EnumMap<>(Callback.class);
   private final BiConsumer<Monitor, Throwable> onFailure;
   private final FactsFromMessages messageFacts = new FactsFromMessages(facts);
   private final Map<String, LogCommand> commandsByText = new HashMap<>();
@@ -35,7 +37,10 @@ public final class FactsUpdater {
 
   /** If a monitor throws, it is dropped and passed to {@code onFailure}. */
   public FactsUpdater(List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
-    this.monitors = monitors.toArray(Monitor[]::new);
+    for (Callback callback : Callback.values()) {
+      subscribers.put(
+          callback, monitors.stream().filter(callback::isOverriddenBy).toArray(Monitor[]::new));
+    }
     this.onFailure = onFailure;
     monitors.forEach(monitor -> monitor.facts = facts);
   }
@@ -51,9 +56,10 @@ public final class FactsUpdater {
     drop(monitor -> monitor.reliesOn(assumption));
   }
 
-  /** Builds a new array, because {@link #publish} may be iterating over the old one. */
+  /** Builds new arrays, because {@link #publish} may be iterating over an old one. */
   private void drop(Predicate<Monitor> filter) {
-    monitors = Stream.of(monitors).filter(filter.negate()).toArray(Monitor[]::new);
+    subscribers.replaceAll(
+        (_, monitors) -> Stream.of(monitors).filter(filter.negate()).toArray(Monitor[]::new));
   }
 
   public void update(RecordedEvent recorded) {
@@ -75,7 +81,7 @@ public final class FactsUpdater {
       case Event.Saved saved when saved.server() >= 0 -> {
         ServerFacts server = facts.server(saved.server());
         server.onSaved(saved, facts);
-        publish(it -> it.onSaved(server, saved));
+        publish(Callback.SAVED, it -> it.onSaved(server, saved));
       }
       case Event.Applied(int server, int index, Object command) ->
           onApplied(server, index, command);
@@ -104,20 +110,24 @@ public final class FactsUpdater {
     ClientExchange request = facts.clientRequest().orElse(null);
     if (request != null) {
       switch (event) {
-        case Event.Sent _ -> publish(it -> it.onClientRequestSent(request));
-        case Event.Delivered _ -> publish(it -> it.onClientRequestDelivered(request));
-        case Event.Answered _ -> publish(it -> it.onClientReplySent(request));
-        case Event.Arrived _ -> publish(it -> it.onClientReplyReceived(request));
+        case Event.Sent _ ->
+            publish(Callback.CLIENT_REQUEST_SENT, it -> it.onClientRequestSent(request));
+        case Event.Delivered _ ->
+            publish(Callback.CLIENT_REQUEST_DELIVERED, it -> it.onClientRequestDelivered(request));
+        case Event.Answered _ ->
+            publish(Callback.CLIENT_REPLY_SENT, it -> it.onClientReplySent(request));
+        case Event.Arrived _ ->
+            publish(Callback.CLIENT_REPLY_RECEIVED, it -> it.onClientReplyReceived(request));
         default -> {}
       }
     }
-    publish(it -> it.onEvent(event));
+    publish(Callback.EVENT, it -> it.onEvent(event));
   }
 
-  private void publish(Consumer<Monitor> callback) {
-    for (Monitor monitor : monitors) {
+  private void publish(Callback callback, Consumer<Monitor> call) {
+    for (Monitor monitor : Objects.requireNonNull(subscribers.get(callback))) {
       try {
-        callback.accept(monitor);
+        call.accept(monitor);
       } catch (RuntimeException | Error thrown) {
         drop(monitor::equals);
         onFailure.accept(monitor, thrown);
@@ -136,7 +146,7 @@ public final class FactsUpdater {
     if (rpc.isFromLeader()) {
       messageFacts.learnLeaderLog(rpc, sender);
     }
-    publish(it -> it.onRequestSent(rpc, sender));
+    publish(Callback.REQUEST_SENT, it -> it.onRequestSent(rpc, sender));
     messageFacts.onRequestSent(rpc, sender);
   }
 
@@ -168,7 +178,8 @@ public final class FactsUpdater {
   }
 
   private void publishCustomRpc(RaftExchange rpc) {
-    publish(it -> it.onCustomRpc(facts.server(rpc.from), facts.server(rpc.to)));
+    publish(
+        Callback.CUSTOM_RPC, it -> it.onCustomRpc(facts.server(rpc.from), facts.server(rpc.to)));
   }
 
   private void onDuplicate(Event.Sent copy) {
@@ -193,7 +204,7 @@ public final class FactsUpdater {
     }
     ServerFacts receiver = facts.server(rpc.to);
     messageFacts.recordReceiverState(rpc, receiver);
-    publish(it -> it.onRequestDelivered(rpc, receiver));
+    publish(Callback.REQUEST_DELIVERED, it -> it.onRequestDelivered(rpc, receiver));
     messageFacts.onRequestDelivered(rpc, receiver);
   }
 
@@ -217,7 +228,7 @@ public final class FactsUpdater {
             && rpc.replyTerm() < 0
             && !rpc.hasReadableResult();
     messageFacts.recordEffect(rpc, receiver);
-    publish(it -> it.onReplySent(rpc, receiver));
+    publish(Callback.REPLY_SENT, it -> it.onReplySent(rpc, receiver));
     messageFacts.onReplySent(rpc, receiver);
   }
 
@@ -229,7 +240,7 @@ public final class FactsUpdater {
     ServerFacts sender = facts.server(rpc.from);
     if (sender.isUp && rpc.senderIncarnation == sender.incarnation) {
       messageFacts.onReplyReceived(rpc, sender);
-      publish(it -> it.onReplyReceived(rpc, sender));
+      publish(Callback.REPLY_RECEIVED, it -> it.onReplyReceived(rpc, sender));
     }
   }
 
@@ -250,7 +261,7 @@ public final class FactsUpdater {
         commandsByText.computeIfAbsent(
             CommandReader.text(command).orElse(""),
             text -> new LogCommand(text, RequestReader.readStandard(command)));
-    publish(it -> it.onApplied(serverFacts, index, parsed));
+    publish(Callback.APPLIED, it -> it.onApplied(serverFacts, index, parsed));
     serverFacts.onApplied(index);
   }
 }
