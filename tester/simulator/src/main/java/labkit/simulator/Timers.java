@@ -24,6 +24,9 @@ final class Timers extends ScheduledThreadPoolExecutor {
   private long nowNanos = START_NANOS;
   private long nextSequence;
 
+  /** No timer is due before this time, so most calls to {@link #hasDueTimer} skip the queue. */
+  private long earliestNanos;
+
   Timers(Scheduler scheduler) {
     super(
         0,
@@ -52,7 +55,11 @@ final class Timers extends ScheduledThreadPoolExecutor {
   }
 
   boolean hasDueTimer() {
+    if (nowNanos < earliestNanos) {
+      return false;
+    }
     Timer next = pending.peek();
+    earliestNanos = next == null ? Long.MAX_VALUE : next.atNanos;
     return next != null && next.atNanos <= nowNanos;
   }
 
@@ -97,7 +104,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     long delayNanos = Math.max(1, nanos);
     long atNanos = nowNanos + Math.min(delayNanos, Long.MAX_VALUE - nowNanos);
     Timer timer = new Timer(command, atNanos, nextSequence++, host);
-    pending.add(timer);
+    add(timer);
     return timer;
   }
 
@@ -107,7 +114,12 @@ final class Timers extends ScheduledThreadPoolExecutor {
     pending.removeIf(timer -> host.equals(timer.host));
     affected.forEach(
         timer -> timer.atNanos = nowNanos + newRemaining.applyAsLong(timer.atNanos - nowNanos));
-    pending.addAll(affected);
+    affected.forEach(this::add);
+  }
+
+  private void add(Timer timer) {
+    pending.add(timer);
+    earliestNanos = Math.min(earliestNanos, timer.atNanos);
   }
 
   /** Not a FutureTask, whose atomic operations are too costly for every sleep and message. */
