@@ -26,6 +26,11 @@ public enum Jit {
       "-XX:LoopOptsCount=5",
       "-XX:LoopUnrollLimit=0",
       "-XX:-UseSuperWord",
+      "-XX:-UseLoopPredicate",
+      "-XX:-PartialPeelLoop",
+      "-XX:-LoopUnswitching",
+      "-XX:-SplitIfBlocks",
+      "-XX:-RangeCheckElimination",
       // Each test takes new paths, so code that C2 compiles early is often compiled again.
       "-XX:Tier4InvocationThreshold=20000",
       "-XX:Tier4MinInvocationThreshold=2500",
