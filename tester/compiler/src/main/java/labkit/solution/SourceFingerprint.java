@@ -20,7 +20,7 @@ public final class SourceFingerprint {
           String.join(
               "|",
               "//[^\\r\\n]*+",
-              "/\\*(?:[^*]|\\*(?!/))*+(?:\\*/)?",
+              "/\\*(?:[^*]++|\\*(?!/))*+(?:\\*/)?",
               "\"\"\"(?:[^\"\\\\]|\\\\.|\"(?!\"\"))*+(?:\"\"\")?",
               "\"(?:[^\"\\\\]|\\\\.)*+\"?",
               "'(?:[^'\\\\]|\\\\.)*+'?",
@@ -32,7 +32,8 @@ public final class SourceFingerprint {
 
   /** A hash of the source's tokens. It is not meant to resist deliberate collisions. */
   public static String of(String source) {
-    String tokens = tokens(source.replaceAll("\\r\\n?", "\n")).collect(Collectors.joining(" "));
+    String tokens =
+        tokens(source.replace("\r\n", "\n").replace('\r', '\n')).collect(Collectors.joining(" "));
     return UUID.nameUUIDFromBytes(tokens.getBytes(UTF_8)).toString();
   }
 

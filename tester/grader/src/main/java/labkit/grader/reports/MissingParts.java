@@ -57,17 +57,22 @@ public final class MissingParts {
     standardParts =
         testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
     plan = PlanFile.tryRead(classResults.resultsFolder().resolve(PlanFile.NAME), testList);
+    List<SubmissionResult> failing =
+        classResults.results().stream()
+            .filter(result -> !result.tests().stream().allMatch(TestResult::hasPassed))
+            .toList();
+    if (failing.isEmpty()) {
+      return; // parsing the starter code would load the compiler for nothing
+    }
     UnimplementedParts detector = new UnimplementedParts(testList.project().skeletons());
-    for (SubmissionResult result : classResults.results()) {
-      if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
-        Path sources = classResults.folder(result).resolve("src");
-        SortedSet<String> notSubmitted = detector.notSubmitted(sources);
-        notSubmittedById.put(result.id(), notSubmitted);
-        SortedSet<String> parts = detector.unchangedIn(sources);
-        parts.removeIf(part -> isProvenByTests(result, part));
-        parts.addAll(notSubmitted);
-        unimplementedById.put(result.id(), parts);
-      }
+    for (SubmissionResult result : failing) {
+      Path sources = classResults.folder(result).resolve("src");
+      SortedSet<String> notSubmitted = detector.notSubmitted(sources);
+      notSubmittedById.put(result.id(), notSubmitted);
+      SortedSet<String> parts = detector.unchangedIn(sources);
+      parts.removeIf(part -> isProvenByTests(result, part));
+      parts.addAll(notSubmitted);
+      unimplementedById.put(result.id(), parts);
     }
   }
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,7 +105,7 @@ public final class Worker implements AutoCloseable {
   private final List<String> strayLines = new ArrayList<>();
 
   private List<TestMethod> tests;
-  private List<ProcessHandle> processTree = List.of();
+  private @Nullable ProcessHandle jvm;
   private boolean hasEnded;
 
   /** A progress line while the worker analyzes a failure; empty while the test runs. */
@@ -218,14 +219,20 @@ public final class Worker implements AutoCloseable {
     return hasEnded;
   }
 
-  /** The CPU time used so far by the worker's JVM and the sandbox around it, if any. */
+  /** The CPU time used so far by the worker's JVM; zero once it has exited. */
   public Duration cpuTime() {
-    if (processTree.isEmpty()) { // only once, because this scans every process on the machine
-      processTree = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    if (jvm == null) { // only once, because this scans every process on the machine
+      // A sandbox adds processes of its own, but they only wait for the JVM.
+      jvm =
+          Stream.concat(Stream.of(process.toHandle()), process.descendants())
+              .max(Comparator.comparing(Worker::cpuTimeOf))
+              .orElseThrow();
     }
-    return processTree.stream()
-        .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
-        .reduce(Duration.ZERO, Duration::plus);
+    return cpuTimeOf(jvm);
+  }
+
+  private static Duration cpuTimeOf(ProcessHandle handle) {
+    return handle.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   /** Whether a user or the kernel sent the worker SIGKILL. */
