@@ -3,6 +3,7 @@ package labkit.grader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -52,7 +53,7 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     GradingSettings settings = options.createSettings(project(), folder);
     List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
-        Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()))
+        Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()), Optional.empty())
             .map(GradingSummary::exitStatus)
             .orElse(GraderCommand.EXIT_INCOMPLETE);
     if (status != GraderCommand.EXIT_OK) {

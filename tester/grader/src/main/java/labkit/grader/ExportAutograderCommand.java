@@ -11,8 +11,11 @@ import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
 import labkit.grader.reports.AutograderPackager;
+import labkit.grader.reports.AutograderPackager.Assignment;
+import labkit.grader.reports.Visibility;
 import labkit.runner.UsageException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,6 +31,9 @@ import picocli.CommandLine.Parameters;
         "  build/grade export-autograder gradescope upload --plan plan.json --key plan.json.key",
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
 final class ExportAutograderCommand extends GraderCommand.Subcommand {
+
+  /** Compiling a submission and writing its results can take half of this. */
+  private static final int MIN_SECONDS = 60;
 
   @Parameters(index = "0", paramLabel = "HOST", description = "One of ${COMPLETION-CANDIDATES}.")
   private AutograderPackager.Host host = AutograderPackager.Host.GRADESCOPE;
@@ -52,8 +58,23 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
       description = "The secret key for the hidden seeds; created if it does not exist.")
   private Path keyFile = Path.of("");
 
+  @Option(
+      names = "--time-limit",
+      paramLabel = "SECONDS",
+      defaultValue = "600",
+      description =
+          "The timeout that is set on the host; default: ${DEFAULT-VALUE}. Results are written before it.")
+  private int timeLimitSeconds;
+
+  @Mixin private VisibilityOption visibility = new VisibilityOption();
+
   @Override
   public Integer call() throws Exception {
+    if (timeLimitSeconds < MIN_SECONDS) {
+      throw new UsageException(
+          "--time-limit must be at least %d, not %d".formatted(MIN_SECONDS, timeLimitSeconds));
+    }
+    Visibility shown = visibility.get(host == AutograderPackager.Host.GRADESCOPE);
     TestList testList = TestList.read(project());
     Plan plan = PlanFile.read(planFile, testList);
     testList.requireRunnable(plan);
@@ -69,11 +90,15 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     Set<String> packages = Lab.packagesOf(plan.labs(testList));
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
-    AutograderPackager.write(host, libraries, plan.name(), packages, planFile, keyFile, folder);
+    Assignment assignment = new Assignment(plan.name(), packages, timeLimitSeconds, shown);
+    AutograderPackager.write(host, libraries, assignment, planFile, keyFile, folder);
     Path zip = AutograderPackager.zipOf(folder);
     AutograderPackager.zip(folder, zip);
     System.err.println(
         "warning: a hosted autograder's points are not audited for shared memory; to audit them, download the submissions and grade them here with \"audit\": \"processes\"");
+    System.out.printf(
+        "grading ends within %d s; if the host's timeout differs, export again with --time-limit%n",
+        timeLimitSeconds);
     System.out.println(
         folder + " and " + zip + " contain the key and the reference solution: keep them secret");
     return GraderCommand.EXIT_OK;

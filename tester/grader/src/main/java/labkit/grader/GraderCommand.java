@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -228,11 +229,12 @@ public final class GraderCommand {
   int export(
       @Parameters(paramLabel = "FORMAT", description = "One of ${COMPLETION-CANDIDATES}.")
           Exports.Format format,
-      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out)
+      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out,
+      @Mixin VisibilityOption visibility)
       throws IOException {
     ResultsFolder results = ResultsFolder.open(out);
     new EditGuard(results).adoptEarlierFiles();
-    Exports.write(format, results.path()).forEach(System.err::println);
+    Exports.write(format, results.path(), visibility.get(format == Exports.Format.GRADESCOPE)).forEach(System.err::println);
     results.auditWarnings(TestList.read(project)).forEach(System.err::println);
     System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;

@@ -1,7 +1,6 @@
 package labkit.grader;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,14 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Grading {
 
-  /** Audit retries get spare cores, so that a busy machine is unlikely to fail them. */
-  private static final int CORES_PER_AUDIT_RETRY = 4;
-
-  /** First attempts can share a core, because an audit mostly waits for elections and clients. */
-  private static final int AUDITS_PER_CORE = 2;
-
   private final GradingSettings settings;
   private final int threads;
+  private final Optional<RunOrder> order;
   private final GradingProgress progress;
   private final WorkQueue queue;
   private final GradingSummary summary = new GradingSummary();
@@ -39,20 +33,29 @@ final class Grading {
 
   private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
 
-  private Grading(GradingSettings settings, int threads, GradingProgress progress) {
+  private volatile boolean isOutOfTime;
+
+  private Grading(
+      GradingSettings settings, int threads, Optional<TimeLimit> limit, GradingProgress progress) {
     this.settings = settings;
+    order = limit.map(_ -> RunOrder::mostInformativeFirst);
     this.threads = threads;
     this.progress = progress;
     queue = new WorkQueue(settings::newRunner, this::abort);
   }
 
-  /** Returns empty if a signal interrupts grading. Completed runs are kept. */
+  /**
+   * Returns empty if a signal interrupts grading. Completed runs are kept.
+   *
+   * @param limit once it has passed, the submissions are graded on the runs so far
+   */
   static Optional<GradingSummary> run(
-      GradingSettings settings, List<Submission> submissions, int threads)
+      GradingSettings settings, List<Submission> submissions, int threads, Optional<TimeLimit> limit)
       throws IOException, InterruptedException {
     try (GradingProgress progress =
         new GradingProgress("submissions", submissions.size(), settings.maxRunsPerSubmission())) {
-      Grading grading = new Grading(settings, threads, progress);
+      Grading grading = new Grading(settings, threads, limit, progress);
+      limit.ifPresent(grading::enforce);
       DuplicateSubmissions duplicates =
           new DuplicateSubmissions(settings.resultsFolder(), submissions);
       boolean completed =
@@ -109,7 +112,7 @@ final class Grading {
   private Job preparationJob(Submission submission, int expectedThreads) {
     return runner -> {
       SubmissionGrader grader =
-          new SubmissionGrader(settings, submission, progress, expectedThreads);
+          new SubmissionGrader(settings, submission, order, progress::countRun, expectedThreads);
       for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
         System.err.println(submission.id() + ": " + problem);
@@ -121,7 +124,7 @@ final class Grading {
 
   private void finish(SubmissionGrader grader) throws IOException {
     unfinished.remove(grader);
-    SubmissionResult result = grader.writeResult();
+    SubmissionResult result = isOutOfTime ? grader.writeResultSoFar() : grader.writeResult();
     progress.countFinished();
     SubmissionAudit audit = grader.newAudit();
     if (audit.pendingTests().isEmpty()) {
@@ -139,43 +142,30 @@ final class Grading {
     settings.resultsFolder().log(line);
   }
 
-  // ---- Audits
-
-  /**
-   * Audits run in real time, where a busy machine can fail correct code. So first attempts run in
-   * parallel, and failures are retried afterward with fewer running at once.
-   */
-  private void runAudits() throws InterruptedException, IOException {
+  private void runAudits() throws InterruptedException {
     progress.startPhase("audits", unaudited.size());
-    queue.run(unaudited.stream().<Job>map(audit -> audit::chooseTests).toList(), threads);
-    List<Job> firstTries = new ArrayList<>();
-    for (SubmissionAudit audit : unaudited) {
-      audit.pendingTests().forEach(test -> firstTries.add(firstAuditJob(audit, test)));
-    }
-    queue.run(firstTries, AUDITS_PER_CORE * threads);
-    List<Job> retries = unaudited.stream().map(this::auditRetryJob).toList();
-    queue.run(retries, Math.max(1, threads / CORES_PER_AUDIT_RETRY));
-  }
-
-  private Job firstAuditJob(SubmissionAudit audit, String test) {
-    return runner -> {
-      // True only if this audit passed and was the submission's last missing one.
-      if (audit.tryOnce(runner.auditor(), test)) {
-        finishAudit(audit);
-      }
-    };
-  }
-
-  private Job auditRetryJob(SubmissionAudit audit) {
-    return runner -> {
-      audit.complete(runner);
-      finishAudit(audit);
-    };
+    new AuditRounds(List.copyOf(unaudited), this::finishAudit).run(queue, threads);
   }
 
   private void finishAudit(SubmissionAudit audit) throws IOException {
     unaudited.remove(audit);
     report(audit.writeResult());
     progress.countFinished();
+  }
+
+  // ---- Time limit
+
+  private void enforce(TimeLimit limit) {
+    limit.beforeSearch(() -> {
+      if (unfinished.stream().anyMatch(grader -> grader.failedRunTime().isPositive())) {
+        runOutOfTime();
+      }
+    });
+    limit.atEnd(this::runOutOfTime);
+  }
+
+  private void runOutOfTime() {
+    isOutOfTime = true;
+    queue.stop();
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.Lab;
@@ -50,7 +51,7 @@ final class PublicSeedSearch {
    *
    * @param budgetSeconds the CPU time per submission; null to derive it from the cost of grading
    */
-  record SearchLimits(int lastSeed, @Nullable Integer budgetSeconds) {
+  record SearchLimits(int lastSeed, @Nullable Integer budgetSeconds, Optional<TimeLimit> time) {
 
     private static final double SHARE_OF_GRADING = 0.25;
 
@@ -109,6 +110,7 @@ final class PublicSeedSearch {
         reportAborted(e, progress);
       }
       WorkQueue queue = new WorkQueue(settings::newRunner, e -> reportAborted(e, progress));
+      limits.time().ifPresent(time -> time.atEnd(queue::stop));
       Signals.runInterruptibly(queue::stop, () -> queue.run(jobs, threads));
     }
     duplicates.shareReplays();

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,14 @@ final class RunCommand extends GraderCommand.Subcommand {
       hidden = true)
   private boolean skipsReports;
 
+  /** For hosted autograders, which are stopped if they take too long. */
+  @Option(
+      names = "--time-limit",
+      paramLabel = "SECONDS",
+      description = "Grades on the runs that finish in this time.",
+      hidden = true)
+  private @Nullable Integer timeLimitSeconds;
+
   @Override
   public Integer call() throws Exception {
     MakeVariables.ignoredVariableNotes().forEach(System.err::println);
@@ -126,7 +135,9 @@ final class RunCommand extends GraderCommand.Subcommand {
       }
     }
     int jobs = options.chooseParallelRuns(settings.plan());
-    Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
+    Optional<TimeLimit> limit =
+        Optional.ofNullable(timeLimitSeconds).map(Duration::ofSeconds).map(TimeLimit::new);
+    Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs, limit);
     writeReports(settings);
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
@@ -134,7 +145,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     int status = summary.get().exitStatus();
     if (status != GraderCommand.EXIT_INCOMPLETE && publicSeedCount > 0) {
       PublicSeedSearch.run(
-          settings, chosen, new SearchLimits(publicSeedCount, replayBudgetSeconds), jobs);
+          settings, chosen, new SearchLimits(publicSeedCount, replayBudgetSeconds, limit), jobs);
       writeReports(settings);
     }
     notes.possibleDuplicates(ids).forEach(System.err::println);

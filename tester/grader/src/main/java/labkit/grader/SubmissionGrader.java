@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JournalWriter;
+import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile;
@@ -51,9 +53,13 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   /** With fewer seeds left, starting another worker takes longer than running them. */
   private static final int MIN_SEEDS_TO_SHARE = 5;
 
+  /** The rank of a test that is not to be run. */
+  private static final int UNWANTED = Integer.MAX_VALUE;
+
   private final GradingSettings settings;
   private final Submission submission;
-  private final GradingProgress progress;
+  private final Optional<RunOrder> order; // empty if every test runs to its end anyway
+  private final Runnable onRunFinished;
   private final int expectedThreads; // how many will probably share this submission
   private final Path folder;
   private final GradingIdentity inputHashes;
@@ -66,16 +72,19 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private RunJournal journal = new RunJournal();
   private final Queue<SeedBatch> waiting = new ArrayDeque<>();
   private final Map<SeedBatch, Claims> running = new LinkedHashMap<>();
+  private Map<String, Integer> ranks = Map.of();
   private long failedRunNanos;
 
   SubmissionGrader(
       GradingSettings settings,
       Submission submission,
-      GradingProgress progress,
+      Optional<RunOrder> order,
+      Runnable onRunFinished,
       int expectedThreads) {
     this.expectedThreads = expectedThreads;
     this.settings = settings;
-    this.progress = progress;
+    this.order = order;
+    this.onRunFinished = onRunFinished;
     this.submission = submission;
     folder = settings.resultsFolder().submissionFolder(submission.id());
     inputHashes = settings.scorer().gradingIdentity(submission.hash());
@@ -111,7 +120,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
         .tests()
         .sorted(Comparator.comparingInt(test -> settings.testList().sortIndex(test.name())))
         .forEach(test -> nextBatch(test).ifPresent(waiting::add));
-    if (storedIntake.isPresent() && isCompiled() && waiting.isEmpty()) {
+    updateRanks();
+    if (storedIntake.isPresent() && isCompiled() && isDone()) {
       return journal.problems();
     }
     if (compileAndVerify(sandbox).isRunnable()) {
@@ -170,6 +180,26 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return settings.scorer().nextRaftToRun(test, journal).map(raft -> new SeedBatch(test, raft));
   }
 
+  // ---- Order
+
+  synchronized List<PartProgress> progress() {
+    return PartProgress.of(settings.scorer(), journal);
+  }
+
+  private void updateRanks() {
+    order.ifPresent(it -> ranks = it.rank(progress()));
+  }
+
+  private synchronized int rank(SeedBatch batch) {
+    return order.isEmpty() ? 0 : ranks.getOrDefault(batch.test().name(), UNWANTED);
+  }
+
+  /** The batches of the lowest rank, in their given order. */
+  private List<SeedBatch> mostUrgent(Collection<SeedBatch> batches) {
+    int lowest = batches.stream().mapToInt(this::rank).min().orElse(UNWANTED);
+    return batches.stream().filter(batch -> rank(batch) == lowest && lowest != UNWANTED).toList();
+  }
+
   // ---- Runs
 
   /** Prefers a lab that no other thread is testing. */
@@ -177,11 +207,12 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   public synchronized Optional<Job> claimJob() {
     Set<String> busyTestClasses =
         running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
+    List<SeedBatch> candidates = mostUrgent(waiting);
     Optional<SeedBatch> next =
-        waiting.stream()
+        candidates.stream()
             .filter(batch -> !busyTestClasses.contains(testClass(batch)))
             .findFirst()
-            .or(() -> Optional.ofNullable(waiting.peek()));
+            .or(() -> candidates.stream().findFirst());
     next.ifPresent(waiting::remove);
     return next.map(this::joinBatch);
   }
@@ -194,6 +225,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   @Override
   public synchronized Optional<Job> helpWithTest() {
     return running.keySet().stream()
+        .filter(batch -> rank(batch) != UNWANTED)
         .filter(batch -> seedNumbersLeft(batch).count() >= MIN_SEEDS_TO_SHARE)
         .findFirst()
         .map(this::joinBatch);
@@ -206,7 +238,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   @Override
   public synchronized boolean isDone() {
-    return running.isEmpty() && waiting.isEmpty();
+    return running.isEmpty() && mostUrgent(waiting).isEmpty();
   }
 
   @Override
@@ -214,13 +246,17 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return Duration.ofNanos(failedRunNanos);
   }
 
-  /** Runs a batch until it is done, or until slow failures make it yield to other submissions. */
+  /**
+   * Runs a batch until it is done, until its rank changes, or until slow failures make it yield to
+   * other submissions.
+   */
   private void runBatch(SeedBatch batch, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = batch.test().name();
     String classPath = classPath(batch.raft());
     runner.tune(jitFor(batch), initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
+    int rank = rank(batch);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
@@ -232,10 +268,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
         journal.add(run);
         claims(batch).seedNumbers.remove(key.seedNumber());
         failedRunNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
+        updateRanks();
       }
-      progress.countRun();
+      onRunFinished.run();
       seedNumber =
-          failedRunTime().compareTo(yieldAtFailedTime) < 0
+          failedRunTime().compareTo(yieldAtFailedTime) < 0 && rank(batch) == rank
               ? claimSeedNumber(batch)
               : OptionalInt.empty();
     }
@@ -290,10 +327,18 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Computes and writes the result, using only the files in the submission's folder. */
   SubmissionResult writeResult() throws IOException {
+    return write(settings.calculator().compute(intake()));
+  }
+
+  /** Like {@link #writeResult}, but grades on the runs so far, without an audit. */
+  synchronized SubmissionResult writeResultSoFar() throws IOException {
+    return write(settings.scorer().scoreSoFar(intake(), journal));
+  }
+
+  private SubmissionResult write(SubmissionResult result) throws IOException {
     if (journalWriter != null) {
       journalWriter.close();
     }
-    SubmissionResult result = settings.calculator().compute(intake());
     settings.calculator().write(result);
     return result;
   }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
@@ -57,7 +58,7 @@ final class PartScorer {
     suspectsByPart.put(
         part.name(),
         eligible.stream()
-            .filter(test -> !counted.contains(test) || !result(test).hasPassed())
+            .filter(test -> !counted.contains(test) || hasFailed(test))
             .toList());
     List<String> unmetPrerequisites =
         part.needs().stream().filter(name -> !earnedAtLeastHalf(name)).toList();
@@ -74,6 +75,10 @@ final class PartScorer {
 
   private TestResult result(PlannedTest test) {
     return scored(test).result();
+  }
+
+  private boolean hasFailed(PlannedTest test) {
+    return result(test).failed() > 0;
   }
 
   private boolean isWaived(PlannedTest test) {
@@ -105,9 +110,7 @@ final class PartScorer {
   private Stream<String> failedEarlierParts(PlannedTest test) {
     return earlierSuspects(test)
         .flatMap(earlier ->
-            result(earlier).hasPassed()
-                ? failedEarlierParts(earlier)
-                : Stream.of(result(earlier).part()));
+            hasFailed(earlier) ? Stream.of(result(earlier).part()) : failedEarlierParts(earlier));
   }
 
   private double points(List<PlannedTest> subset) {
@@ -138,6 +141,7 @@ final class PartScorer {
     if (eligible.isEmpty()) {
       return scoreWithoutTests(part, why);
     }
+    whyUnfinished(eligible).ifPresent(why::add);
     List<PlannedTest> excluded = eligible.stream().filter(test -> !counted.contains(test)).toList();
     List<PlannedTest> possiblyCausedEarlier =
         failed(eligible).stream().filter(this::hasEarlierSuspect).toList();
@@ -180,7 +184,7 @@ final class PartScorer {
   }
 
   private List<PlannedTest> failed(List<PlannedTest> subset) {
-    return subset.stream().filter(test -> !result(test).hasPassed()).toList();
+    return subset.stream().filter(this::hasFailed).toList();
   }
 
   private String namesOfFailedParts(List<PlannedTest> subset) {
@@ -199,6 +203,16 @@ final class PartScorer {
     return failed.isEmpty()
         ? why
         : why + " You lose no points for failing " + String.join(", ", failed) + ".";
+  }
+
+  private Optional<String> whyUnfinished(List<PlannedTest> eligible) {
+    List<String> names =
+        eligible.stream().filter(test -> !scored(test).isFinished()).map(PlannedTest::name).toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Time ran out before these tests had finished, and the seeds that did not run earn nothing: %s."
+                .formatted(String.join(", ", names)));
   }
 
   private List<String> whyTestsDoNotCount(LabPart part) {

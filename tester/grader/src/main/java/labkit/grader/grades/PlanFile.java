@@ -123,7 +123,7 @@ public final class PlanFile {
 
   // ---- Defaults
 
-  /** Fills in missing fields. The top-level {@code seeds} is the default for every test. */
+  /** Fills in missing fields, at any depth. The top-level {@code seeds} is the default for every test. */
   private static void addDefaults(JsonObject plan) {
     JsonElement seeds = plan.remove("seeds");
     Map<String, Object> testDefaults =
@@ -139,8 +139,11 @@ public final class PlanFile {
 
   private static void addMissing(JsonObject json, Map<String, ?> fields) {
     fields.forEach((name, value) -> {
+      JsonElement standard = GSON.toJsonTree(value);
       if (!json.has(name)) {
-        json.add(name, GSON.toJsonTree(value));
+        json.add(name, standard);
+      } else if (json.get(name) instanceof JsonObject given && standard instanceof JsonObject all) {
+        addMissing(given, all.asMap());
       }
     });
   }

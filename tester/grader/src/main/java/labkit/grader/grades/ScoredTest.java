@@ -7,8 +7,10 @@ import java.util.Optional;
 /**
  * A test's result, and its skipped runs, in which the solution never reached the state that the
  * test checks.
+ *
+ * @param isFinished false if grading ended before the test had all its runs
  */
-record ScoredTest(TestResult result, List<SkippedRuns> skipped) {
+record ScoredTest(TestResult result, List<SkippedRuns> skipped, boolean isFinished) {
 
   /**
    * The most frequent reason for skipping if no run counted; empty if the test counts toward the

@@ -58,6 +58,23 @@ public record Scorer(
    * @param intake the outcome of compiling and verifying the submission
    */
   public SubmissionResult score(IntakeFile intake, RunJournal journal) {
+    List<String> unfinished =
+        plan.tests()
+            .filter(test -> nextRaftToRun(test, journal).isPresent())
+            .map(PlannedTest::name)
+            .toList();
+    if (intake.isRunnable() && !unfinished.isEmpty()) {
+      List<String> why = List.of(incompleteMessage(unfinished));
+      return result(intake, journal, Status.INCOMPLETE, why, List.of(), List.of());
+    }
+    return scoreSoFar(intake, journal);
+  }
+
+  /**
+   * Like {@link #score}, but grades even if runs are missing. They earn nothing, but neither do they
+   * incur the penalties for a failure.
+   */
+  public SubmissionResult scoreSoFar(IntakeFile intake, RunJournal journal) {
     if (!intake.isRunnable()) {
       List<PartResult> parts =
           plan.parts().stream()
@@ -66,15 +83,8 @@ public record Scorer(
       return result(intake, journal, intake.status(), intake.why(), parts, List.of());
     }
     List<ScoredTest> tests = new ArrayList<>();
-    List<String> missing = new ArrayList<>();
     for (LabPart part : plan.parts()) {
-      for (PlannedTest test : part.tests()) {
-        bestResult(part, test, journal).ifPresentOrElse(tests::add, () -> missing.add(test.name()));
-      }
-    }
-    if (!missing.isEmpty()) {
-      List<String> why = List.of(incompleteMessage(missing));
-      return result(intake, journal, Status.INCOMPLETE, why, List.of(), List.of());
+      part.tests().forEach(test -> tests.add(bestResult(part, test, journal)));
     }
     List<PartResult> parts = PartScorer.score(plan, testList, intake.id(), tests);
     return result(intake, journal, Status.GRADED, List.of(), parts, tests);
@@ -138,15 +148,16 @@ public record Scorer(
     return Optional.empty();
   }
 
-  /** The best result across the plan's Rafts; empty if runs are missing. */
-  private Optional<ScoredTest> bestResult(LabPart part, PlannedTest test, RunJournal journal) {
-    return nextRaftToRun(test, journal).isPresent()
-        ? Optional.empty()
-        : plan.rafts(testList.lab(test.name())).stream()
-            .map(raft -> journal.countedRuns(test, raft, plan.stops()))
-            .filter(counted -> counted.nextSeedNumber().isEmpty())
-            .map(counted -> new ScoredTest(testResult(part, test, counted), skipped(part, counted)))
-            .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best);
+  /** The best result across the plan's Rafts. */
+  private ScoredTest bestResult(LabPart part, PlannedTest test, RunJournal journal) {
+    boolean isFinished = nextRaftToRun(test, journal).isEmpty();
+    return plan.rafts(testList.lab(test.name())).stream()
+        .map(raft -> journal.countedRuns(test, raft, plan.stops()))
+        .filter(counted -> !isFinished || counted.nextSeedNumber().isEmpty())
+        .map(counted ->
+            new ScoredTest(testResult(part, test, counted), skipped(part, counted), isFinished))
+        .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best)
+        .orElseThrow();
   }
 
   /**
@@ -167,7 +178,8 @@ public record Scorer(
     // withFailures multiplies a lab part's points if any run fails. If it is set, PartScorer
     // deducts the floors (see credit) from the part's total instead.
     double floor = part.withFailures() == null ? test.floor() : 0;
-    double credit = credit(passed, seeds, floor);
+    double maxCredit = counted.runs().stream().anyMatch(CompletedRun::hasFailed) ? MAX_CREDIT_WITH_FAILURE : 1;
+    double credit = passed == seeds ? 1 : credit((double) passed / seeds, floor, maxCredit);
     return new TestResult(
         test.name(),
         part.name(),
@@ -182,16 +194,13 @@ public record Scorer(
   }
 
   /**
-   * The fraction of a test's points that it earns, from 0 to 1.
+   * The fraction of its points that a test earns if only some of its seeds passed.
    *
    * @param floor the fraction of seeds that even the starter code passes; those earn nothing
+   * @param maxCredit what the test would earn as its pass rate approaches 1
    */
-  private static double credit(int passed, int seeds, double floor) {
-    if (passed == seeds) {
-      return 1;
-    }
-    double rate = (double) passed / seeds;
-    return rate <= floor ? 0 : rounded(MAX_CREDIT_WITH_FAILURE * (rate - floor) / (1 - floor));
+  private static double credit(double rate, double floor, double maxCredit) {
+    return rate <= floor ? 0 : rounded(maxCredit * (rate - floor) / (1 - floor));
   }
 
   /** Rounds to the four decimals that results store. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The result of one test, in a lab part such as 3B, across all its seeds.
  *
  * @param seeds the planned seeds minus the skipped runs; includes seeds that never ran because the
- *     test was stopped after too many failures
+ *     test was stopped after too many failures, or because time ran out
  * @param low with {@code high}, the 95% confidence interval for the pass rate
  * @param credit the fraction of its points that the test earns, from 0 to 1
  * @param failures most frequent first
@@ -122,6 +122,7 @@ public record TestResult(
   /** Whether no run passed, and every failure was a missing class. */
   boolean failedForMissingClasses() {
     return passed == 0
+        && !failures.isEmpty()
         && failures.stream().allMatch(group -> group.reason().contains("NoClassDefFoundError"));
   }
 

@@ -81,18 +81,34 @@ public final class AutograderPackager {
   }
 
   /**
+   * What the host's scripts and pages need to know.
+   *
+   * @param packages the packages that students submit
+   */
+  public record Assignment(
+      String planName, Set<String> packages, int timeLimitSeconds, Visibility visibility) {
+
+    private String fillIn(String template) {
+      String names =
+          packages.stream().map("<code>%s</code>"::formatted).collect(Collectors.joining(", "));
+      return template
+          .replace("@packages", names)
+          .replace("@time-limit", Integer.toString(timeLimitSeconds))
+          .replace("@visibility", visibility.toString());
+    }
+  }
+
+  /**
    * Writes the folder to upload.
    *
    * @param libraries the jars that the kit depends on
-   * @param packages the packages that students submit
    * @param to a missing or empty folder, or an earlier PrairieLearn export. That export's question
    *     is left unchanged, because a new UUID would orphan its existing submissions.
    */
   public static void write(
       Host host,
       List<Path> libraries,
-      String planName,
-      Set<String> packages,
+      Assignment assignment,
       Path planFile,
       Path keyFile,
       Path to)
@@ -118,7 +134,7 @@ public final class AutograderPackager {
     }
     Files.createDirectories(to);
     try {
-      writeTemplates(host, packages, to);
+      writeTemplates(host, assignment, to);
       writeKit(libraries, to.resolve(KIT_FOLDER));
       Files.copy(planFile, to.resolve(PLAN_FILE), REPLACE_EXISTING);
       Path keyCopy = Files.copy(keyFile, to.resolve(KEY_FILE), REPLACE_EXISTING);
@@ -129,7 +145,7 @@ public final class AutograderPackager {
       }
     }
     if (host == Host.PRAIRIELEARN && !isReexport) {
-      Files.writeString(to.resolve(INFO_FILE), questionInfo(planName));
+      Files.writeString(to.resolve(INFO_FILE), questionInfo(assignment));
     }
   }
 
@@ -157,18 +173,17 @@ public final class AutograderPackager {
     }
   }
 
-  private static void writeTemplates(Host host, Set<String> packages, Path to) throws IOException {
+  private static void writeTemplates(Host host, Assignment assignment, Path to) throws IOException {
     for (String file : host.templates) {
       Path target = to.resolve(file);
       if (file.equals(QUESTION_FILE) && Files.exists(target)) {
         continue;
       }
       try (InputStream from = AutograderPackager.class.getResourceAsStream(host + "/" + file)) {
-        Files.copy(Objects.requireNonNull(from, file), target, REPLACE_EXISTING);
+        byte[] template = Objects.requireNonNull(from, file).readAllBytes();
+        Files.writeString(target, assignment.fillIn(new String(template, StandardCharsets.UTF_8)));
       }
-      if (file.equals(QUESTION_FILE)) {
-        fillInPackages(packages, target);
-      } else if (!file.equals("Dockerfile")) {
+      if (!List.of(QUESTION_FILE, "Dockerfile").contains(file)) {
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
     }
@@ -190,12 +205,6 @@ public final class AutograderPackager {
     for (Path jar : List.of(KitJar.path(), KitJar.path().resolveSibling("hooks.jar"))) {
       copy(jar, to.resolve(jar));
     }
-  }
-
-  private static void fillInPackages(Set<String> packages, Path question) throws IOException {
-    String names =
-        packages.stream().map("<code>%s</code>"::formatted).collect(Collectors.joining(", "));
-    Files.writeString(question, Files.readString(question).replace("PACKAGES", names));
   }
 
   private static void requireNoOtherFiles(Path folder, List<String> allowed) throws IOException {
@@ -224,7 +233,7 @@ public final class AutograderPackager {
    * the same when the rest of the plan changes. Older servers grade nothing without {@code
    * enabled}, and newer ones still accept it.
    */
-  private static String questionInfo(String planName) {
+  private static String questionInfo(Assignment assignment) {
     return """
     {
       "uuid": "%s",
@@ -237,11 +246,11 @@ public final class AutograderPackager {
         "enabled": true,
         "image": "NAME/raft-lab-grader",
         "entrypoint": "/grader/grade.sh",
-        "timeout": 600
+        "timeout": %d
       }
     }
     """
-        .formatted(UUID.nameUUIDFromBytes(planName.getBytes(StandardCharsets.UTF_8)));
+        .formatted(UUID.nameUUIDFromBytes(assignment.planName().getBytes(StandardCharsets.UTF_8)), assignment.timeLimitSeconds());
   }
 
   /** Zips an exported folder with file permissions, in a deterministic order. */

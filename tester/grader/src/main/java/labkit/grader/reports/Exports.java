@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.GraderFiles;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
@@ -74,6 +75,12 @@ public final class Exports {
    * {@code OUT/ID/exports}. Returns a note for each submission that could not be exported.
    */
   public static List<String> write(Format format, Path out) throws IOException {
+    return write(format, out, Visibility.VISIBLE);
+  }
+
+  /** The same, with a visibility for Gradescope. */
+  public static List<String> write(Format format, Path out, Visibility visibility)
+      throws IOException {
     ClassResults all = ClassResults.read(out);
     List<String> notes = new ArrayList<>();
     all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.reason()));
@@ -92,7 +99,8 @@ public final class Exports {
       new GraderFiles(all.folder(result)).requireUnedited(all.folder(result).resolve(name));
     }
     for (SubmissionResult result : all.results()) {
-      String text = formatSubmission(format, result).orElse("");
+      ReplaysFile replays = ReplaysFile.read(all.folder(result), result);
+      String text = formatSubmission(format, result, replays, visibility).orElse("");
       writeOrDelete(new GraderFiles(all.folder(result)), all.folder(result).resolve(name), text);
       if (text.isEmpty()) {
         String lack = result.isDecided() ? "no scores by part" : "no grade yet";
@@ -138,24 +146,27 @@ public final class Exports {
   }
 
   /** Empty if the format requires a grade and the result has none. */
-  private static Optional<String> formatSubmission(Format format, SubmissionResult result) {
+  private static Optional<String> formatSubmission(Format format, SubmissionResult result, ReplaysFile replays, Visibility visibility) {
     return switch (format) {
       case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
-      case GRADESCOPE -> GradescopeOutput.format(result);
-      case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.format(result));
-      case AUTOLAB -> formatAutolab(result);
-      case JUNIT -> Optional.of(JUnitXml.format(result));
+      case GRADESCOPE -> GradescopeOutput.format(result, replays, visibility);
+      case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.format(result, replays));
+      case AUTOLAB -> formatAutolab(result, replays);
+      case JUNIT -> Optional.of(JUnitXml.format(result, replays));
     };
   }
 
   /** Autolab reads one score per part from the last line. Empty if there is no grade. */
-  static Optional<String> formatAutolab(SubmissionResult result) {
+  static Optional<String> formatAutolab(SubmissionResult result, ReplaysFile replays) {
     if (result.points().isEmpty() || (result.isDecided() && result.parts().isEmpty())) {
       return Optional.empty();
     }
     StringBuilder text = new StringBuilder(FeedbackText.describeStatus(result)).append('\n');
     for (TestResult test : result.tests()) {
       text.append(test.name()).append(": ").append(FeedbackText.describeOutcome(test)).append('\n');
+      test.failures().stream()
+          .flatMap(failure -> FeedbackText.replayLine(test, failure, replays).stream())
+          .forEach(line -> text.append(line).append('\n'));
     }
     Map<String, Double> scores = new LinkedHashMap<>();
     for (PartResult part : result.parts()) {

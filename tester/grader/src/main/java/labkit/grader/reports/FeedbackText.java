@@ -10,6 +10,7 @@ import labkit.events.Violation.Certainty;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -112,21 +113,31 @@ final class FeedbackText {
     return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " not run";
   }
 
-  /** A test's result, then its failures with messages cut to {@code maxLength}; 0 omits them. */
-  static String describeDetails(TestResult test, int maxLength) {
+  /**
+   * A test's result, then its failures with their replay commands. Messages are cut to {@code
+   * maxLength}; 0 omits the failures.
+   */
+  static String describeDetails(TestResult test, ReplaysFile replays, int maxLength) {
     List<String> lines = new ArrayList<>();
     String score = PlainText.formatScore(test.points(), test.maxPoints());
     lines.add(describeOutcome(test) + ": " + score + " points");
     if (maxLength > 0) {
-      test.failures().stream()
-          .limit(MAX_FAILURES_PER_TEST)
-          .forEach(failure -> lines.add(describeFailure(failure, maxLength)));
+      for (FailureGroup failure : test.failures().stream().limit(MAX_FAILURES_PER_TEST).toList()) {
+        lines.add(describeFailure(failure, maxLength));
+        replayLine(test, failure, replays).ifPresent(lines::add);
+      }
       if (test.failures().size() > MAX_FAILURES_PER_TEST) {
         lines.add(
             "and " + (test.failures().size() - MAX_FAILURES_PER_TEST) + " more kinds of failure");
       }
     }
     return String.join("\n", lines);
+  }
+
+  static Optional<String> replayLine(TestResult test, FailureGroup failure, ReplaysFile replays) {
+    return replays
+        .replayFor(test.name(), failure)
+        .map(replay -> "  replay: " + PlainText.sanitizeLine(replay.command(), MAX_MESSAGE_LENGTH));
   }
 
   private static String describeFailure(FailureGroup failure, int maxLength) {

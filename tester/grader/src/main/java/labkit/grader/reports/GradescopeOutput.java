@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult;
 
 /** Formats a result as {@code /autograder/results/results.json} for Gradescope. */
@@ -19,6 +21,7 @@ final class GradescopeOutput {
       @SerializedName("execution_time") long executionTime,
       String output,
       @SerializedName("output_format") String outputFormat,
+      String visibility,
       @SerializedName("stdout_visibility") String stdoutVisibility,
       @SerializedName("extra_data") Map<String, String> extraData,
       List<Test> tests) {}
@@ -33,8 +36,12 @@ final class GradescopeOutput {
       @SerializedName("output_format") String outputFormat,
       String visibility) {}
 
-  /** Empty if there is no grade, because Gradescope requires a score. */
-  static Optional<String> format(SubmissionResult result) {
+  /**
+   * Empty if there is no grade, because Gradescope requires a score. A submission that could not be
+   * tested is always visible, so that the student can correct it before the deadline.
+   */
+  static Optional<String> format(
+      SubmissionResult result, ReplaysFile replays, Visibility visibility) {
     if (result.points().isEmpty()) {
       return Optional.empty();
     }
@@ -44,13 +51,14 @@ final class GradescopeOutput {
             Math.round(result.cost().cpuSeconds()),
             FeedbackText.describeStatus(result),
             "text",
-            "hidden",
+            (result.status() == Status.GRADED ? visibility : Visibility.VISIBLE).toString(),
+            Visibility.HIDDEN.toString(),
             extraData(result),
-            tests(result));
+            tests(result, replays, visibility));
     return Optional.of(Exports.PRETTY_JSON.toJson(results) + "\n");
   }
 
-  private static List<Test> tests(SubmissionResult result) {
+  private static List<Test> tests(SubmissionResult result, ReplaysFile replays, Visibility visibility) {
     List<Test> tests = new ArrayList<>();
     for (TestResult test : result.tests()) {
       tests.add(
@@ -60,9 +68,9 @@ final class GradescopeOutput {
               test.points(),
               test.maxPoints(),
               test.hasPassed() ? "passed" : "failed",
-              FeedbackText.describeDetails(test, FeedbackText.MAX_MESSAGE_LENGTH),
+              FeedbackText.describeDetails(test, replays, FeedbackText.MAX_MESSAGE_LENGTH),
               "text",
-              "visible"));
+              visibility.toString()));
     }
     return tests;
   }

@@ -8,6 +8,7 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult;
@@ -21,11 +22,11 @@ final class JUnitXml {
     this.out = out;
   }
 
-  static String format(SubmissionResult result) {
+  static String format(SubmissionResult result, ReplaysFile replays) {
     StringWriter text = new StringWriter();
     try {
       XMLStreamWriter out = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
-      new JUnitXml(out).write(result);
+      new JUnitXml(out).write(result, replays);
       out.close();
     } catch (XMLStreamException e) {
       throw new IllegalStateException("cannot write XML to a string", e);
@@ -33,7 +34,7 @@ final class JUnitXml {
     return text + "\n";
   }
 
-  private void write(SubmissionResult result) throws XMLStreamException {
+  private void write(SubmissionResult result, ReplaysFile replays) throws XMLStreamException {
     // An extra test case reports the status: a submission can pass every test yet have no grade.
     boolean isGraded = result.status() == Status.GRADED;
     boolean hasStatusCase = result.tests().isEmpty() || !isGraded;
@@ -59,7 +60,7 @@ final class JUnitXml {
             hasFailed ? "failure" : "error",
             hasFailed ? test.failures().getFirst().kind() : "undecided",
             FeedbackText.describeOutcome(test), // mentions any runs that are still missing
-            FeedbackText.describeDetails(test, MAX_MESSAGE_LENGTH));
+            FeedbackText.describeDetails(test, replays, MAX_MESSAGE_LENGTH));
       }
       out.writeEndElement();
     }

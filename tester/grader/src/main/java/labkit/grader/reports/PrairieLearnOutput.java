@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 
 /** Formats a result as {@code /grade/results/results.json} for PrairieLearn. */
@@ -33,11 +34,11 @@ final class PrairieLearnOutput {
       String output) {}
 
   /** A result without a grade is reported as not gradable, so the student loses no attempt. */
-  static String format(SubmissionResult result) {
+  static String format(SubmissionResult result, ReplaysFile replays) {
     String status = FeedbackText.describeStatus(result);
     // Shorten the tests' details until the file fits; as a last resort, omit the tests.
     return IntStream.of(FeedbackText.MAX_MESSAGE_LENGTH, 500, 100, 0)
-        .mapToObj(maxDetailLength -> toJson(result, status, tests(result, maxDetailLength)))
+        .mapToObj(maxDetailLength -> toJson(result, status, tests(result, replays, maxDetailLength)))
         .filter(PrairieLearnOutput::fits)
         .findFirst()
         .orElseGet(() ->
@@ -48,7 +49,7 @@ final class PrairieLearnOutput {
     return text.getBytes(StandardCharsets.UTF_8).length <= MAX_FILE_BYTES;
   }
 
-  private static List<Test> tests(SubmissionResult result, int maxDetailLength) {
+  private static List<Test> tests(SubmissionResult result, ReplaysFile replays, int maxDetailLength) {
     return result.tests().stream()
         .map(test ->
             new Test(
@@ -56,7 +57,7 @@ final class PrairieLearnOutput {
                 test.maxPoints(),
                 test.points(),
                 FeedbackText.describeOutcome(test),
-                FeedbackText.describeDetails(test, maxDetailLength)))
+                FeedbackText.describeDetails(test, replays, maxDetailLength)))
         .toList();
   }
 

@@ -60,9 +60,9 @@ class ExportsTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
   void gradescopeFileMatchesItsSchema(SubmissionResult result) throws IOException {
-    GradescopeOutput.format(result)
+    gradescope(result)
         .ifPresent(text -> assertThat(schemaErrors("gradescope.schema.json", text)).isEmpty());
-    assertThat(GradescopeOutput.format(result).isPresent()).isEqualTo(result.points().isPresent());
+    assertThat(gradescope(result).isPresent()).isEqualTo(result.points().isPresent());
   }
 
   @ParameterizedTest
@@ -73,7 +73,7 @@ class ExportsTest {
     "'\"max_score\": 5.0', '\"max_score\": \"5\"'"
   })
   void gradescopeSchemaRejectsAnInvalidFile(String original, String replacement) {
-    String text = GradescopeOutput.format(result("ada")).orElseThrow();
+    String text = gradescope(result("ada")).orElseThrow();
     assertThat(text).contains(original);
     assertThat(schemaErrors("gradescope.schema.json", text.replace(original, replacement)))
         .isNotEmpty();
@@ -82,7 +82,7 @@ class ExportsTest {
   @Test
   void gradescopeFileHasTheScoreAndEveryTest() {
     JsonObject file =
-        JsonParser.parseString(GradescopeOutput.format(result("ada")).orElseThrow())
+        JsonParser.parseString(gradescope(result("ada")).orElseThrow())
             .getAsJsonObject();
     assertThat(file.get("score").getAsDouble()).isEqualTo(result("ada").points().orElseThrow());
     assertThat(file.getAsJsonArray("tests")).hasSize(8);
@@ -102,7 +102,7 @@ class ExportsTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
   void prairieLearnFileMatchesItsSchema(SubmissionResult result) throws IOException {
-    String text = PrairieLearnOutput.format(result);
+    String text = PrairieLearnOutput.format(result, NONE);
     assertThat(schemaErrors("prairielearn.schema.json", text)).isEmpty();
     // PrairieLearn's database rejects this character.
     assertThat(text).doesNotContainPattern("(?<!\\\\)(\\\\\\\\)*\\\\u0000");
@@ -113,7 +113,7 @@ class ExportsTest {
 
   @Test
   void prairieLearnSchemaRejectsAnInvalidFile() throws IOException {
-    String text = PrairieLearnOutput.format(result("ada"));
+    String text = PrairieLearnOutput.format(result("ada"), NONE);
     String number = "\"score\": " + result("ada").points().orElseThrow() / 40;
     assertThat(text).contains(number);
     assertThat(schemaErrors("prairielearn.schema.json", text.replace(number, "\"score\": 33.1")))
@@ -134,7 +134,7 @@ class ExportsTest {
       tests.add(new TestResult("Test" + i, "3A", 0, 10, 0, 1, 0, 0, 0.1, failures));
     }
     String text =
-        PrairieLearnOutput.format(Samples.result("ada", tests.toArray(TestResult[]::new)));
+        PrairieLearnOutput.format(Samples.result("ada", tests.toArray(TestResult[]::new)), NONE);
     assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(1_000_000);
     assertThat(schemaErrors("prairielearn.schema.json", text)).isEmpty();
     assertThat(JsonParser.parseString(text).getAsJsonObject().getAsJsonArray("tests")).hasSize(200);
@@ -145,7 +145,7 @@ class ExportsTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
   void failureMessagesCannotForgeAutolabScores(SubmissionResult result) {
-    Exports.formatAutolab(result)
+    Exports.formatAutolab(result, NONE)
         .ifPresent(text -> {
           String last = text.lines().toList().getLast();
           JsonObject scores =
@@ -157,7 +157,7 @@ class ExportsTest {
                   assertThat(scores.get(part.name()).getAsDouble()).isEqualTo(part.points()));
           assertThat(text.lines().filter(line -> line.contains("scores"))).hasSize(1);
         });
-    assertThat(Exports.formatAutolab(result).isPresent()).isEqualTo(result.points().isPresent());
+    assertThat(Exports.formatAutolab(result, NONE).isPresent()).isEqualTo(result.points().isPresent());
   }
 
   // ---- JUnit
@@ -165,12 +165,12 @@ class ExportsTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
   void junitFileMatchesItsSchema(SubmissionResult result) throws Exception {
-    validateXml(JUnitXml.format(result));
+    validateXml(JUnitXml.format(result, NONE));
   }
 
   @Test
   void junitSchemaRejectsAnInvalidFile() {
-    String text = JUnitXml.format(result("ada"));
+    String text = JUnitXml.format(result("ada"), NONE);
     assertThatThrownBy(() ->
             validateXml(text.replace("<failure ", "<failed ").replace("</failure>", "</failed>")))
         .isInstanceOf(SAXException.class);
@@ -180,15 +180,15 @@ class ExportsTest {
 
   @Test
   void unfinishedResultsAreNeverExportedAsPassed() {
-    assertThat(JUnitXml.format(result("refused")))
+    assertThat(JUnitXml.format(result("refused"), NONE))
         .contains("errors=\"1\"")
         .contains("<error type=\"REFUSED\"");
-    assertThat(JUnitXml.format(result("review"))).contains("<error type=\"REVIEW\"");
+    assertThat(JUnitXml.format(result("review"), NONE)).contains("<error type=\"REVIEW\"");
     TestResult half = new TestResult("TestX", "3A", 40, 100, 0.3, 0.5, 0, 0, 1, List.of());
-    assertThat(JUnitXml.format(Samples.result("ada", half)))
+    assertThat(JUnitXml.format(Samples.result("ada", half), NONE))
         .contains("errors=\"1\"")
         .containsSubsequence("40 of 100", "60");
-    assertThat(GradescopeOutput.format(Samples.result("ada", half)).orElseThrow())
+    assertThat(gradescope(Samples.result("ada", half)).orElseThrow())
         .contains("\"failed\"");
   }
 

@@ -42,7 +42,7 @@ class ReportWordingTest {
         "exports",
         results().stream()
             .map(result ->
-                Exports.formatAutolab(result).orElse(FeedbackText.describeStatus(result) + "\n"))
+                Exports.formatAutolab(result, NONE).orElse(FeedbackText.describeStatus(result) + "\n"))
             .collect(Collectors.joining("\n")));
   }
 

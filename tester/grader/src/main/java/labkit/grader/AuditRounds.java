@@ -1,0 +1,64 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import labkit.grader.WorkQueue.Job;
+import org.apache.commons.lang3.function.FailableConsumer;
+
+/**
+ * Schedules audits. They run in real time, where a busy machine can fail correct code. So first
+ * attempts run in parallel, and failures are retried afterward with fewer running at once.
+ */
+final class AuditRounds {
+
+  /** Retries get spare cores, so that a busy machine is unlikely to fail them. */
+  private static final int CORES_PER_RETRY = 4;
+
+  /** First attempts can share a core, because an audit mostly waits for elections and clients. */
+  private static final int AUDITS_PER_CORE = 2;
+
+  private final Queue<SubmissionAudit> unfinished;
+  private final FailableConsumer<SubmissionAudit, IOException> onFinished;
+
+  AuditRounds(
+      List<SubmissionAudit> audits, FailableConsumer<SubmissionAudit, IOException> onFinished) {
+    unfinished = new ConcurrentLinkedQueue<>(audits);
+    this.onFinished = onFinished;
+  }
+
+  /** Returns once every audit has finished or the queue has been stopped. */
+  void run(WorkQueue queue, int threads) throws InterruptedException {
+    queue.run(unfinished.stream().<Job>map(audit -> audit::chooseTests).toList(), threads);
+    List<Job> firstTries = new ArrayList<>();
+    for (SubmissionAudit audit : unfinished) {
+      audit.pendingTests().forEach(test -> firstTries.add(firstTry(audit, test)));
+    }
+    queue.run(firstTries, AUDITS_PER_CORE * threads);
+    List<Job> retries = unfinished.stream().map(this::retry).toList();
+    queue.run(retries, Math.max(1, threads / CORES_PER_RETRY));
+  }
+
+  private Job firstTry(SubmissionAudit audit, String test) {
+    return runner -> {
+      // True only if this test passed and was the submission's last missing one.
+      if (audit.tryOnce(runner.auditor(), test)) {
+        finish(audit);
+      }
+    };
+  }
+
+  private Job retry(SubmissionAudit audit) {
+    return runner -> {
+      audit.complete(runner);
+      finish(audit);
+    };
+  }
+
+  private void finish(SubmissionAudit audit) throws IOException {
+    unfinished.remove(audit);
+    onFinished.accept(audit);
+  }
+}

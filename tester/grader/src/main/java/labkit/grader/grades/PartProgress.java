@@ -1,0 +1,70 @@
+package labkit.grader.grades;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import labkit.grader.grades.CompletedRun.Outcome;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.Plan.RaftImplementation;
+
+/** How far the runs of one part have got, and what has failed so far. */
+public record PartProgress(LabPart part, List<TestProgress> tests) {
+
+  /** Once a part's failures have taken this long, more of them are not worth waiting for. */
+  private static final Duration SLOW_FAILURES = Duration.ofSeconds(10);
+
+  /**
+   * @param runs the runs so far, on the student's Raft first
+   * @param failure the first failed run on the last Raft that the plan tries
+   */
+  public record TestProgress(
+      PlannedTest test,
+      List<CompletedRun> runs,
+      boolean isFinished,
+      Optional<CompletedRun> failure) {}
+
+  public static List<PartProgress> of(Scorer scorer, RunJournal journal) {
+    return scorer.plan().parts().stream()
+        .map(part ->
+            new PartProgress(
+                part, part.tests().stream().map(test -> of(test, scorer, journal)).toList()))
+        .toList();
+  }
+
+  private static TestProgress of(PlannedTest test, Scorer scorer, RunJournal journal) {
+    Plan plan = scorer.plan();
+    List<RaftImplementation> rafts = plan.rafts(scorer.testList().lab(test.name()));
+    List<CompletedRun> runs =
+        rafts.stream()
+            .flatMap(raft -> journal.countedRuns(test, raft, plan.stops()).runs().stream())
+            .toList();
+    return new TestProgress(
+        test,
+        runs,
+        scorer.nextRaftToRun(test, journal).isEmpty(),
+        runs.stream()
+            .filter(run -> run.hasFailed() && run.key().raft() == rafts.getLast())
+            .findFirst());
+  }
+
+  public boolean isFinished() {
+    return tests.stream().allMatch(TestProgress::isFinished);
+  }
+
+  /** The failures, in the plan's order of tests. */
+  public List<CompletedRun> failures() {
+    return tests.stream().flatMap(test -> test.failure().stream()).toList();
+  }
+
+  /** Whether a run has hung or killed its worker, or the failed runs have taken a long time. */
+  public boolean hasSlowFailures() {
+    List<CompletedRun> failed =
+        tests.stream()
+            .flatMap(test -> test.runs().stream())
+            .filter(CompletedRun::hasFailed)
+            .toList();
+    return failed.stream().anyMatch(run -> run.outcome() == Outcome.CRASHED)
+        || failed.stream().mapToLong(CompletedRun::cpuMs).sum() >= SLOW_FAILURES.toMillis();
+  }
+}
