@@ -30,12 +30,13 @@ include build/kit.mk
 test: kit-tests simulated smoke
 
 # The students' folder and zip, for the labs in PARTS. What they need from other labs is included compiled, and so is
-# RAFT, if set. The shell reads OUT and PARTS from its environment, so they may contain any character. An OUT that
-# another program has exported does not count.
+# RAFT, if set. PLAN is the grading plan for the students' `make grade`. The shell reads these variables from its
+# environment, so they may contain any character. An OUT or PLAN that another program has exported does not count.
 HANDOUT_FOLDER := $(if $(filter command override,$(origin OUT)),$$OUT,target/handout)
+HANDOUT_PLAN := $(if $(filter command override,$(origin PLAN)),$$PLAN)
 handout: target/kit.jar
 	@sh lab check-targets
-	@$(JAVA) labkit.handout.HandoutCommand "$(HANDOUT_FOLDER)" "$${PARTS-3 4}"
+	@$(JAVA) labkit.handout.HandoutCommand "$(HANDOUT_FOLDER)" "$${PARTS-3 4}" "$(HANDOUT_PLAN)"
 
 # Grades a class; see docs/grading.md. The variables reach the grader exactly as they were typed.
 grade: export GRADE_TYPED := $(GRADE_TYPED)
@@ -48,7 +49,7 @@ javadoc: target/kit.jar
 
 help::
 	@echo
-	@echo '  handout           build the student folder and zip: PARTS="3 4"'
+	@echo '  handout           build the student folder and zip: PARTS="3 4" PLAN=FILE'
 	@echo '  grade             grade a class; see docs/grading.md'
 	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'

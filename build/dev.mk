@@ -90,7 +90,7 @@ golden scenarios:
 
 target/handout-raft.jar: target/kit.jar
 	@rm -rf target/raft && mkdir target/raft && $(JAVA) labkit.solution.SolutionCommand raft target/raft
-	@$(JAVA) labkit.handout.Archive "$@" target/raft ""
+	@$(JAVA) labkit.packaging.Archive "$@" target/raft ""
 
 # Freezes this commit's interfaces in src/test/fixtures/released; see CONTRIBUTING.md.
 freeze: target/handout-raft.jar tools

@@ -11,8 +11,8 @@ ifeq ($(wildcard build/labs),)
 $(error build/labs is missing. Unpack the archive again. If this is a clone, check that build/ was committed)
 endif
 LABS := $(shell LC_ALL=C sed -n 's/^\([a-z][a-z0-9_-]*\) .*/\1/p' build/labs | awk '!seen[$$0]++')
-# The kit's own repository defines its own test target, which also tests the kit.
-COMMANDS := $(sort $(LABS) all $(if $(wildcard lib/kit.jar),test) check check-submission serve)
+# The kit's own repository defines its own test and grade targets, which test the kit and grade a class.
+COMMANDS := $(sort $(LABS) all $(if $(wildcard lib/kit.jar),test grade) check check-submission serve)
 MODIFIERS := why play $(filter-out $(LABS),explore)
 
 # Every target that has a rule, including those of a file that includes this one.

@@ -1,6 +1,7 @@
 package labkit;
 
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -41,9 +42,11 @@ public final class AtomicFile {
         out -> out.write(text.getBytes(StandardCharsets.UTF_8)),
         StandardOpenOption.CREATE_NEW,
         StandardOpenOption.SYNC);
-    // The new name is part of the folder, which must reach the disk too.
-    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-      folder.force(true);
+    // The new name is part of the folder, which must reach the disk too. Windows cannot open one.
+    if (File.separatorChar == '/') {
+      try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
+        folder.force(true);
+      }
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
 import labkit.TesterSources;
-import labkit.handout.Archive;
+import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Tag;

@@ -14,6 +14,7 @@ import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.UsageException;
+import labkit.simulator.rewriting.RewrittenClassCache;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -117,6 +118,8 @@ final class RunOptions {
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
     KitClasses kit = KitClasses.open(project);
+    // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
+    RewrittenClassCache.ensureCached();
     Sandbox.open(resolvedIsolation).close();
     return new GradingSettings(plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out));
   }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import labkit.Lab;
@@ -31,12 +30,9 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static SandboxedWorker start(
       Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
       throws IOException, Worker.NotStartedException {
-    // The shell merges stderr into stdout. "worker" is only its $0.
-    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker"));
-    command.addAll(
+    List<String> command =
         WorkerCommand.withJit(
-            jit,
-            WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb())));
+            jit, WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
     Process process =
         sandbox.start(
             command,

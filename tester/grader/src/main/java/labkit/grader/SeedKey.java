@@ -34,6 +34,9 @@ public final class SeedKey {
 
   private static final long SEED_MASK = (1L << 48) - 1;
 
+  /** Yields the seeds 1, 2, 3 and so on, which {@code make grade} uses in a handout. */
+  static final SeedKey PUBLIC = new SeedKey(new byte[0]);
+
   private final byte[] key;
 
   private SeedKey(byte[] key) {
@@ -45,6 +48,9 @@ public final class SeedKey {
       create(file);
     }
     String text = JsonFile.withoutByteOrderMark(Files.readString(file)).strip();
+    if (text.equals("public")) {
+      return PUBLIC;
+    }
     try {
       byte[] key = HexFormat.of().parseHex(text);
       if (key.length == KEY_BYTES) {
@@ -79,6 +85,9 @@ public final class SeedKey {
 
   /** Derives one of a test's seeds, which are numbered from 1. */
   public long seed(String planName, String test, int number) {
+    if (key.length == 0) {
+      return number;
+    }
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key, ALGORITHM));

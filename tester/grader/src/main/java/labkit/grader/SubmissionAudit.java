@@ -36,10 +36,10 @@ final class SubmissionAudit {
   // Guarded by this.
   private Audits audits;
 
-  SubmissionAudit(GradingSettings settings, IntakeFile intake) throws IOException {
+  SubmissionAudit(GradingSettings settings, IntakeFile intake, Audits audits) {
     this.settings = settings;
     this.intake = intake;
-    audits = settings.calculator().audits(intake);
+    this.audits = audits;
   }
 
   synchronized List<String> pendingTests() {

@@ -28,6 +28,7 @@ import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile;
@@ -331,8 +332,13 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   /** Like {@link #writeResult}, but grades on the runs so far, without an audit. */
-  synchronized SubmissionResult writeResultSoFar() throws IOException {
-    return write(settings.scorer().scoreSoFar(intake(), journal));
+  SubmissionResult writeResultSoFar() throws IOException {
+    return write(scoreSoFar(settings.plan()));
+  }
+
+  /** Scores the runs so far for some or all of the plan's parts. */
+  synchronized SubmissionResult scoreSoFar(Plan parts) throws IOException {
+    return settings.scorer(parts).scoreSoFar(intake(), journal);
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {
@@ -343,14 +349,14 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return result;
   }
 
-  private IntakeFile intake() throws IOException {
+  IntakeFile intake() throws IOException {
     return IntakeFile.read(folder)
         .orElseThrow(() -> new IOException(folder + " has no " + IntakeFile.NAME));
   }
 
   /** Call this once all runs are done. */
   SubmissionAudit newAudit() throws IOException {
-    return new SubmissionAudit(settings, intake());
+    return new SubmissionAudit(settings, intake(), settings.calculator().audits(intake()));
   }
 
   private String classPath(RaftImplementation raft) {

@@ -18,12 +18,14 @@ import labkit.command.ShellWord;
 import labkit.runner.UsageException;
 import labkit.solution.AllowList;
 import labkit.solution.SolutionRejectedException;
+import labkit.packaging.Archive;
 
 /**
  * {@code make handout}: writes what students receive, as the folder {@code raft-labs} and as a zip.
  * It replaces an earlier handout only if nobody has changed it.
  *
- * <p>Arguments: the output folder, and the labs to include (such as {@code "3 4"}). Packages that
+ * <p>Arguments: the output folder, the labs to include (such as {@code "3 4"}), and optionally the
+ * course's grading plan. Packages that
  * they need from other labs are included precompiled, and so is the Raft implementation in the
  * folder that the variable {@code RAFT} names, if it is set.
  */
@@ -37,7 +39,9 @@ public final class HandoutCommand {
     ProjectLayout project = ProjectLayout.CURRENT;
     Path out = Path.of(HomeFolder.expand(arguments[0]));
     try {
-      run(project, selectLabs(project, arguments[1]), new HandoutFolder(out));
+      Optional<Path> plan =
+          Stream.of(arguments).skip(2).filter(name -> !name.isBlank()).findFirst().map(HomeFolder::expand).map(Path::of);
+      run(project, selectLabs(project, arguments[1]), plan, new HandoutFolder(out));
     } catch (UsageException | SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -65,7 +69,7 @@ public final class HandoutCommand {
     return all.stream().filter(lab -> parts.contains(lab.part())).toList();
   }
 
-  private static void run(ProjectLayout project, List<Lab> labs, HandoutFolder destination)
+  private static void run(ProjectLayout project, List<Lab> labs, Optional<Path> plan, HandoutFolder destination)
       throws IOException, SolutionRejectedException {
     requireNoWork(destination);
     try {
@@ -78,12 +82,13 @@ public final class HandoutCommand {
       throw new UsageException(String.join("\n", leaks.errors()));
     }
     leaks.notes().forEach(HandoutWriter::printNote);
+    Optional<HandoutGrading> grading = prepareGrading(project, labs, plan);
 
     // Build it elsewhere first, so that a failure leaves the previous handout intact.
     HandoutFolder staging =
         new HandoutFolder(Files.createTempDirectory(project.target(), "staging-"));
     try {
-      new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(leaks);
+      new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(leaks, grading);
       staging.seal();
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
@@ -92,7 +97,26 @@ public final class HandoutCommand {
     }
     leaks.copiesIn(destination.folder()).forEach(HandoutWriter::printNote);
     DeadLinks.find(destination.folder()).forEach(System.err::println);
+    if (plan.isEmpty() && grading.isPresent()) {
+      System.out.println(
+          "Students' make grade uses the plan that `%s` writes; PLAN=FILE gives them yours."
+              .formatted(grading.get().planCommand()));
+    }
     printNextSteps(destination, labs.getFirst());
+  }
+
+  /** A lab that cannot be graded yet, for example for lack of a solution, still gets a handout. */
+  private static Optional<HandoutGrading> prepareGrading(
+      ProjectLayout project, List<Lab> labs, Optional<Path> plan) throws IOException {
+    try {
+      return Optional.of(new HandoutGrading(project, labs, plan));
+    } catch (UsageException | IOException e) {
+      if (plan.isPresent()) {
+        throw new UsageException(String.valueOf(e.getMessage()));
+      }
+      HandoutWriter.printNote("make grade will not work in this handout: " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private static void requireNoWork(HandoutFolder destination) throws IOException {

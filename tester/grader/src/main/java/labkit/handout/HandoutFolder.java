@@ -13,6 +13,7 @@ import labkit.FileTree;
 import labkit.GeneratedFolder;
 import labkit.ProjectLayout;
 import labkit.TargetFolder;
+import labkit.packaging.Archive;
 
 /** Where a handout goes: a folder and its zip, side by side in {@code out}. */
 record HandoutFolder(Path out) {

@@ -23,6 +23,8 @@ import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.TesterSources;
 import labkit.solution.KitFiles;
+import labkit.packaging.Archive;
+import labkit.packaging.ThirdPartyNotices;
 
 /** The {@code lib} folder of the students' starter project: the kit, its sources and libraries. */
 final class HandoutLibraries {
@@ -34,6 +36,8 @@ final class HandoutLibraries {
   private static final Map<String, String> GROUP_BY_ARTIFACT =
       Map.ofEntries(
           entry("apiguardian-api", "org.apiguardian"),
+          entry("commons-compress", "org.apache.commons"),
+          entry("commons-io", "commons-io"),
           entry("commons-lang3", "org.apache.commons"),
           entry("commons-text", "org.apache.commons"),
           entry("gson", "com.google.code.gson"),
@@ -48,7 +52,9 @@ final class HandoutLibraries {
           entry("opentest4j", "org.opentest4j"),
           entry("picocli", "info.picocli"));
 
-  private static final List<String> INSTRUCTOR_ONLY = List.of("labkit/grader/", "labkit/handout/");
+  /** Students get the rest of the grader, for {@code make grade}. */
+  private static final List<String> INSTRUCTOR_ONLY =
+      List.of("labkit/grader/copies/", "labkit/grader/gradebook/", "labkit/handout/");
 
   private final ProjectLayout project;
   private final Path folder;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -43,7 +44,7 @@ final class HandoutWriter {
   private static final String COPIED_FILES =
       """
       LICENSE lab
-      build/allowed build/jdk build/jvm.args build/kit-files build/lab build/usage
+      build/allowed build/jdk build/jvm.args build/kit-files build/lab
       docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md docs/common-bugs.md
       docs/models.md docs/rpc.md docs/scripts.md docs/serve.md docs/simulated-test.md docs/simulation.md docs/threads.md
       docs/script-reference.md docs/timeline.md docs/fields.md docs/explore.md
@@ -84,7 +85,7 @@ final class HandoutWriter {
     System.err.println("note: " + message);
   }
 
-  void write(SolutionLeaks leaks) throws IOException, SolutionRejectedException {
+  void write(SolutionLeaks leaks, Optional<HandoutGrading> grading) throws IOException, SolutionRejectedException {
     HandoutLibraries libraries =
         new HandoutLibraries(project, new ProjectLayout(folder).lib(), neededPackages);
     writeLibraries(libraries);
@@ -95,6 +96,9 @@ final class HandoutWriter {
     copyPackages(project.mainSources(), neededPackages, KitFiles::isContract);
     copyTests(leaks.privateTests());
     copyImportedContracts();
+    if (grading.isPresent()) {
+      grading.get().write(new ProjectLayout(folder), studentPackages);
+    }
     Map<String, String> replacements =
         new HashMap<>(new LabTexts(project, folder, labs, precompiledPackages).placeholders());
     replacements.put("@libraries", libraries.dependencies());
@@ -174,6 +178,8 @@ final class HandoutWriter {
         KitFiles.labTestSources(project).stream()
             .map(file -> project.testSources().relativize(file) + "\n");
     writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
+    Path usage = project.buildFile("usage");
+    writeText(usage, LabTexts.addGraderTargets(Files.readString(usage), labs));
     Path flags = project.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
   }

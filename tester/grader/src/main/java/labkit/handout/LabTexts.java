@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.command.HandoutGrader;
 
 /**
  * Generates the lab-specific text in a handout's README and IDE settings. It is derived from the
@@ -61,9 +63,28 @@ record LabTexts(
     return PACKAGE_TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(rows.toString()));
   }
 
+  /** Adds the targets that only a handout has to the text of {@code make help}. */
+  static String addGraderTargets(String usage, List<Lab> labs) {
+    StringBuilder rows = new StringBuilder();
+    graderTargets(labs).forEach((name, purpose) -> rows.append("  %-18s%s\n".formatted(name, purpose)));
+    return usage.replace("@labs", rows + "\n@labs");
+  }
+
+  private static Map<String, String> graderTargets(List<Lab> labs) {
+    Map<String, String> targets = new LinkedHashMap<>();
+    targets.put("grade", "show your points for each part, and what to fix next");
+    for (Lab lab : labs) {
+      targets.put(
+          HandoutGrader.handInTarget(lab.part()),
+          "check the submission rules, and pack %s for upload".formatted(displayName(lab.part())));
+    }
+    return targets;
+  }
+
   /** The README's make commands, without the torture tests, which hunt for rare bugs. */
   private List<String> commands() {
     List<String> commands = new ArrayList<>();
+    graderTargets(labs).forEach((name, purpose) -> commands.add(command(name, purpose)));
     labs.stream()
         .filter(lab -> !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import labkit.grader.PublicSeedSearch.SearchLimits;
 import labkit.grader.grades.SubmissionResult.Cost;
 import org.junit.jupiter.api.Test;
@@ -41,8 +42,8 @@ class SearchBudgetTest {
 
   @Test
   void theDefaultIsAQuarterOfTheCostOfGrading() {
-    assertThat(new SearchLimits(200, null).budgetMs(new Cost(714, 120))).isEqualTo(30_000);
-    assertThat(new SearchLimits(200, null).budgetMs(new Cost(3, 2))).isEqualTo(10_000);
-    assertThat(new SearchLimits(200, 3).budgetMs(new Cost(714, 120))).isEqualTo(3_000);
+    assertThat(new SearchLimits(200, null, Optional.empty()).budgetMs(new Cost(714, 120))).isEqualTo(30_000);
+    assertThat(new SearchLimits(200, null, Optional.empty()).budgetMs(new Cost(3, 2))).isEqualTo(10_000);
+    assertThat(new SearchLimits(200, 3, Optional.empty()).budgetMs(new Cost(714, 120))).isEqualTo(3_000);
   }
 }

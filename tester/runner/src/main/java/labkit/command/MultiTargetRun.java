@@ -60,16 +60,42 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     List<String> overrides = List.of("SEEDS=" + seeds, "SOME_SEEDS=", "SEED=", "RUN=");
     List<Lab> chosen = studentLabs(labs);
     int status = runAll(chosen, /* stopsAtFailure= */ false, overrides);
-    // After a failure, a search would mostly find the same bug again. Flags are meant for the
-    // tests.
-    if (status != 0
-        || !args.flags().isEmpty()
-        || labs.stream().anyMatch(lab -> lab.name().equals(LabCommand.EXPLORE))) {
+    if (!args.flags().isEmpty()) { // they are meant for the tests above
       return status;
     }
-    return explore(
-        Lab.explorable(chosen).stream().map(Lab::name).toList(),
-        List.of("SEEDS=", "SOME_SEEDS=", "SEED=", "RUN=", "FAULTS=", "ONLY="));
+    HandoutGrader grader = HandoutGrader.load();
+    boolean isGraded = false;
+    List<String> unexplored = new ArrayList<>();
+    for (Lab lab : labs) {
+      List<String> graded = grader.gradedTests(lab);
+      isGraded |= !graded.isEmpty();
+      // After a failure, harsher tests would mostly find the same bug again.
+      if (lab.isTorture() && !graded.isEmpty() && status == 0) {
+        List<String> arguments = new ArrayList<>(overrides);
+        arguments.add("RUN=-run '^(%s)$'".formatted(String.join("|", graded).replaceAll("@[^|]*", "")));
+        status = runChild(lab.name(), arguments, Map.of());
+      }
+      if (Lab.explorable(chosen).contains(lab) && (!gradesThisCode() || graded.stream().noneMatch(Lab::isExplorationTest))) {
+        unexplored.add(lab.name());
+      }
+    }
+    List<String> cleared = List.of("SEEDS=", "SOME_SEEDS=", "SEED=", "RUN=", "FAULTS=", "ONLY=");
+    if (status == 0 && !hasLab(labs, LabCommand.EXPLORE)) {
+      status = explore(unexplored, cleared);
+    }
+    // Even after a failure, because its table says which parts pass.
+    return isGraded && gradesThisCode() && !hasLab(labs, GradeCommand.NAME)
+        ? worseStatus(status, runChild(GradeCommand.NAME, cleared, Map.of()))
+        : status;
+  }
+
+  /** The grader knows nothing of another Raft or of extra libraries. */
+  private boolean gradesThisCode() {
+    return variables.get("RAFT").isEmpty() && variables.get("LIBS").isEmpty();
+  }
+
+  private static boolean hasLab(List<Lab> labs, String name) {
+    return labs.stream().anyMatch(lab -> lab.name().equals(name));
   }
 
   /** Explores each lab, even after one has failed. */

@@ -9,9 +9,9 @@ import java.time.Duration;
 
 /**
  * Shows progress on stderr. On a terminal it redraws one line. Elsewhere it prints an occasional
- * line when there has been no other output. Guarded by the lock of its {@link Reporter}.
+ * line when there has been no other output. Not thread-safe.
  */
-final class ProgressLine {
+public final class ProgressLine {
 
   private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(100);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
@@ -28,19 +28,22 @@ final class ProgressLine {
     this.minInterval = minInterval;
   }
 
-  static ProgressLine onStderr(boolean isTerminal) {
+  public static ProgressLine onStderr(boolean isTerminal) {
     return new ProgressLine(
         new FileOutputStream(FileDescriptor.err),
         isTerminal,
         isTerminal ? TERMINAL_INTERVAL : LOG_INTERVAL);
   }
 
-  void show(String text) {
-    long now = System.nanoTime();
-    if (now - lastOutputNanos < minInterval.toNanos()) {
-      return;
+  /** Shows the text, unless something was printed very recently. */
+  public void show(String text) {
+    if (System.nanoTime() - lastOutputNanos >= minInterval.toNanos()) {
+      showNow(text);
     }
-    lastOutputNanos = now;
+  }
+
+  public void showNow(String text) {
+    lastOutputNanos = System.nanoTime();
     if (redrawsInPlace) {
       print("\r" + text + " ".repeat(Math.max(0, shownLength - text.length())));
       shownLength = text.length();
@@ -50,7 +53,7 @@ final class ProgressLine {
   }
 
   /** Erases the progress line, so that regular output can be printed. */
-  void clear() {
+  public void clear() {
     lastOutputNanos = System.nanoTime();
     if (shownLength > 0) {
       print("\r" + " ".repeat(shownLength) + "\r");

@@ -22,8 +22,6 @@ import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.PlanId;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult.FailureGroup;
-import org.apache.commons.statistics.interval.BinomialConfidenceInterval;
-import org.apache.commons.statistics.interval.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 public record Scorer(
     Plan plan, TestList testList, String kitHash, String keyHash, @Nullable String kitVersion) {
 
-  /** The significance level for a 95% confidence interval of a test's pass rate. */
-  private static final double ALPHA = 0.05;
+  /** The standard normal quantile for a 95% confidence interval of a test's pass rate. */
+  private static final double Z_95 = 1.959963984540054;
 
   private static final double MAX_CREDIT_WITH_FAILURE = 0.9;
 
@@ -174,7 +172,6 @@ public record Scorer(
     if (seeds == 0) { // every run was skipped, so the pass rate could be anything from 0 to 1
       return new TestResult(test.name(), part.name(), 0, 0, 0, 1, 0, 0, test.points(), List.of());
     }
-    Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ALPHA);
     // withFailures multiplies a lab part's points if any run fails. If it is set, PartScorer
     // deducts the floors (see credit) from the part's total instead.
     double floor = part.withFailures() == null ? test.floor() : 0;
@@ -185,8 +182,8 @@ public record Scorer(
         part.name(),
         passed,
         seeds,
-        Math.max(0, rounded(interval.getLowerBound())),
-        Math.min(1, rounded(interval.getUpperBound())),
+        Math.max(0, rounded(wilsonBound(passed, seeds, -Z_95))),
+        Math.min(1, rounded(wilsonBound(passed, seeds, Z_95))),
         credit,
         rounded(credit * test.points()),
         test.points(),
@@ -201,6 +198,12 @@ public record Scorer(
    */
   private static double credit(double rate, double floor, double maxCredit) {
     return rate <= floor ? 0 : rounded(maxCredit * (rate - floor) / (1 - floor));
+  }
+
+  /** One end of the Wilson score interval. A library for it would add nine jars to every handout. */
+  private static double wilsonBound(int passed, int seeds, double z) {
+    double variance = (double) passed * (seeds - passed) / seeds;
+    return (passed + z * z / 2 + z * Math.sqrt(variance + z * z / 4)) / (seeds + z * z);
   }
 
   /** Rounds to the four decimals that results store. */

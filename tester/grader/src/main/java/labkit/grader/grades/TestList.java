@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
+import labkit.grader.grades.CompiledTests.LabTests;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.runner.UsageException;
 import labkit.runner.execution.TestFinder.Found;
 import labkit.solution.KitFiles;
@@ -44,9 +46,13 @@ public final class TestList {
   private final CompiledTests compiled;
 
   TestList(ProjectLayout project, List<Lab> labs) throws IOException {
+    this(project, labs, CompiledTests.of(project, labs));
+  }
+
+  private TestList(ProjectLayout project, List<Lab> labs, CompiledTests compiled) {
     this.project = project;
     this.labs = labs;
-    compiled = CompiledTests.of(project, labs);
+    this.compiled = compiled;
     List<Entry> found = new ArrayList<>();
     compiled
         .byLab()
@@ -136,6 +142,28 @@ public final class TestList {
       CACHE.put(project, list);
     }
     return list;
+  }
+
+  /** The tests that a handout grades with, which exclude any that the student has added. */
+  public static TestList ofHandout(ProjectLayout handout, PublishedTests published)
+      throws IOException {
+    Map<Lab, LabTests> byLab = new LinkedHashMap<>();
+    for (Lab lab : LabList.read(handout)) {
+      List<Found> tests = published.testsByTarget().get(lab.name());
+      if (tests != null) {
+        byLab.put(lab, new LabTests(tests, Optional.empty()));
+      }
+    }
+    return new TestList(
+        handout, List.copyOf(byLab.keySet()), new CompiledTests(byLab, new TreeSet<>()));
+  }
+
+  /** Every test that this make target runs, including other labs' tests. */
+  public List<Found> found(String target) {
+    return compiled.byLab().entrySet().stream()
+        .filter(each -> each.getKey().name().equals(target))
+        .flatMap(each -> each.getValue().tests().stream())
+        .toList();
   }
 
   public ProjectLayout project() {
@@ -254,19 +282,28 @@ public final class TestList {
    * only before running a plan, so that stored results still open after a test has been disabled.
    */
   public void requireRunnable(Plan plan) {
-    for (Entry entry : plan.tests().map(test -> entry(test.name())).toList()) {
-      if (entry.isDisabled()) {
-        throw new UsageException(
-            entry.name() + " is disabled, so make skips it; enable it, or remove it from the plan");
-      }
-      Optional<String> obstacle =
-          Objects.requireNonNull(compiled.byLab().get(entry.lab())).whyNotSimulated();
+    for (PlannedTest test : plan.tests().toList()) {
+      Optional<String> obstacle = whyNotRunnable(entry(test.name()));
       if (obstacle.isPresent()) {
-        throw new UsageException(
-            "cannot grade %s, because the grader simulates every test. %s"
-                .formatted(entry.lab().name(), obstacle.get()));
+        throw new UsageException(obstacle.get());
       }
     }
+  }
+
+  public boolean isRunnable(String test) {
+    return problemWithName(test).isEmpty() && whyNotRunnable(entry(test)).isEmpty();
+  }
+
+  private Optional<String> whyNotRunnable(Entry entry) {
+    if (entry.isDisabled()) {
+      return Optional.of(
+          entry.name() + " is disabled, so make skips it; enable it, or remove it from the plan");
+    }
+    return Objects.requireNonNull(compiled.byLab().get(entry.lab()))
+        .whyNotSimulated()
+        .map(obstacle ->
+            "cannot grade %s, because the grader simulates every test. %s"
+                .formatted(entry.lab().name(), obstacle));
   }
 
   private String suggestion(String test) {

@@ -25,7 +25,7 @@ import labkit.GeneratedFolder;
 import labkit.KitJar;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ShortHash;
-import labkit.handout.ThirdPartyNotices;
+import labkit.packaging.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 

@@ -17,9 +17,10 @@ import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
+import labkit.packaging.Archive;
 import labkit.runner.UsageException;
-import labkit.simulator.rewriting.RewrittenClassCache;
 import labkit.solution.AllowList;
 import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
@@ -31,7 +32,10 @@ import labkit.solution.TaskInstrumenter;
  */
 public final class KitClasses {
 
-  private static final String TEST_SOURCES = "test-sources";
+  /** The subfolders of {@link #folder} that hold the tests' classes and sources. */
+  public static final String TESTS = "tests";
+
+  public static final String TEST_SOURCES = "test-sources";
 
   private final ProjectLayout project;
   private final String hash;
@@ -58,9 +62,16 @@ public final class KitClasses {
     Path folder = project.graderTarget().resolve("tests-" + hash);
     KitClasses kit = new KitClasses(project, hash, reference, folder);
     FileTree.createOnce(folder, kit::compileInto);
-    // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
-    RewrittenClassCache.ensureCached();
     return kit;
+  }
+
+  /** Opens the tests that came with a handout, which has no reference solution. */
+  public static KitClasses ofHandout(ProjectLayout handout) throws IOException {
+    String hash = KitHash.ofHandout(handout);
+    Path folder = handout.graderTarget().resolve("tests-" + hash);
+    FileTree.createOnce(folder, into -> Archive.extract(PublishedTests.archive(handout), into));
+    Submission none = new Submission("", "", folder, new TreeMap<>(), List.of(), List.of());
+    return new KitClasses(handout, hash, none, folder);
   }
 
   private static Submission readKitSources(ProjectLayout project, Path sources) throws IOException {
@@ -89,7 +100,7 @@ public final class KitClasses {
     Path referenceClasses = Files.createDirectories(newFolder.resolve("solution"));
     compile(FileTree.files(newFolder.resolve("src")), List.of(), referenceClasses);
     List<Path> tests = TestList.read(project).sources();
-    compile(tests, List.of(referenceClasses), Files.createDirectories(newFolder.resolve("tests")));
+    compile(tests, List.of(referenceClasses), Files.createDirectories(newFolder.resolve(TESTS)));
     for (Path test : tests) {
       Path relative = project.testSources().relativize(test);
       FileTree.copy(test, newFolder.resolve(TEST_SOURCES).resolve(relative));
@@ -117,9 +128,17 @@ public final class KitClasses {
     return hash;
   }
 
+  public Path folder() {
+    return folder;
+  }
+
+  public String classPath(Path submissionFolder, RaftImplementation raft) {
+    return classPath(classesFolder(submissionFolder, raft));
+  }
+
   private String classPath(Path classes) {
     return Compilation.classPath(
-        List.of(folder.resolve("tests").toAbsolutePath(), classes.toAbsolutePath()));
+        List.of(folder.resolve(TESTS).toAbsolutePath(), classes.toAbsolutePath()));
   }
 
   /** A worker's class path for each Raft (the student's or the kit's); empty if not compiled. */
@@ -134,6 +153,21 @@ public final class KitClasses {
       classPaths.put(raft, classPath(classes));
     }
     return classPaths;
+  }
+
+  /** Whether a submission has classes for all the packages that a lab's tests need. */
+  public static boolean isCompiled(Path submissionFolder, RaftImplementation raft, Lab lab) {
+    Path classes = classesFolder(submissionFolder, raft);
+    return lab.packages().stream().allMatch(name -> Files.isDirectory(classes.resolve(name)));
+  }
+
+  /** A handout's jars for the labs' packages that these sources lack. */
+  List<Path> givenJars(Path sources, List<Lab> labs) {
+    return Lab.packagesOf(labs).stream()
+        .filter(name -> !Files.isDirectory(sources.resolve(name)))
+        .map(project::givenJar)
+        .filter(Files::exists)
+        .toList();
   }
 
   static Path classesFolder(Path submissionFolder, RaftImplementation raft) {

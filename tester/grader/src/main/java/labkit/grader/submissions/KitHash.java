@@ -8,12 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
+import java.util.zip.ZipFile;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
-import labkit.handout.Archive;
+import labkit.packaging.Archive;
 
 /**
  * Hashes everything that a run depends on besides the submission and the grading plan. Stored runs
@@ -28,7 +30,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
    * Left out of the hash unless annotated with {@link InvalidatesStoredRunsIfChanged}, so that
    * scoring, reports and the handout can be corrected without repeating any run.
    */
-  private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
+  private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout|packaging)/.*");
 
   static KitHash of(ProjectLayout project) throws IOException {
     List<Path> files = new ArrayList<>(TestList.read(project).sources());
@@ -38,7 +40,23 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
         KitJar.classPath().stream()
             .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
             .toList();
-    return new KitHash(Path.of(Sandbox.KIT_JAR), libraries, files, Lab.all(project));
+    return new KitHash(KitJar.path(), libraries, files, Lab.all(project));
+  }
+
+  /** The hash of a handout's kit. It must be quick, so it reads only the checksums in each zip. */
+  static String ofHandout(ProjectLayout handout) throws IOException {
+    ShortHash hash = new ShortHash().add("JDK " + Runtime.version().feature());
+    List<Path> archives = new ArrayList<>(List.of(KitJar.path(), PublishedTests.archive(handout)));
+    Lab.allPackages(handout).stream().map(handout::givenJar).filter(Files::exists).forEach(archives::add);
+    for (Path archive : archives) {
+      try (ZipFile zip = new ZipFile(archive.toFile())) {
+        zip.stream().forEach(entry -> hash.add(Long.toString(entry.getCrc())));
+      }
+    }
+    for (String name : List.of("sim.args", "jvm.args")) {
+      hash.add(Files.readAllBytes(handout.buildFile(name)));
+    }
+    return hash.toString();
   }
 
   /** Includes the reference solution's hash, because students may be given its packages. */

@@ -26,9 +26,10 @@ import labkit.solution.LabTestCheck;
  *
  * @param labs the labs to be tested; if empty, the whole submission must compile
  * @param notes receives a message if only some of the labs can be tested
+ * @param givenJars the precompiled packages that the submission builds on
  */
 record LabCompiler(
-    ProjectLayout project, Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
+    ProjectLayout project, Sandbox sandbox, List<Lab> labs, Collection<String> notes, List<Path> givenJars) {
 
   /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
@@ -38,7 +39,7 @@ record LabCompiler(
     SandboxedCompiler compiler = new SandboxedCompiler(sandbox);
     Optional<String> error =
         compiler
-            .compile(sources, classes)
+            .compile(sources, classes, Set.of(), givenJars)
             .map(errors -> CompilerErrors.summarizeForSolution(errors, Lab.allPackages(project)));
     if (error.isEmpty()) {
       return error;
@@ -52,7 +53,7 @@ record LabCompiler(
       stillExcluded.removeAll(lab.packages());
       // With nothing excluded, this would repeat the compilation that just failed.
       boolean isWorthTrying = excluded.contains(lab.testPackage()) && !stillExcluded.isEmpty();
-      if (isWorthTrying && compiler.compile(sources, classes, stillExcluded).isEmpty()) {
+      if (isWorthTrying && compiler.compile(sources, classes, stillExcluded, givenJars).isEmpty()) {
         excluded = stillExcluded;
         anyLabCompiles = true;
       }

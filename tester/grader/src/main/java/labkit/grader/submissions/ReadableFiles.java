@@ -13,11 +13,6 @@ import labkit.FileTree;
 /** Makes files world-readable, for a sandbox's user. It never descends into a linked folder. */
 public final class ReadableFiles {
 
-  private static final Set<PosixFilePermission> FILE_PERMISSIONS =
-      PosixFilePermissions.fromString("r--r--r--");
-  private static final Set<PosixFilePermission> FOLDER_PERMISSIONS =
-      PosixFilePermissions.fromString("rwxr-xr-x");
-
   private ReadableFiles() {}
 
   /** Whether the file, or the folder and everything in it, is world-readable. */
@@ -46,7 +41,7 @@ public final class ReadableFiles {
           createFolder(copy);
         } else {
           Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-          Files.setPosixFilePermissions(copy, FILE_PERMISSIONS);
+          setPermissions(copy, "r--r--r--");
           // The JVM ignores a class cache if a jar's modification time has changed.
           Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
         }
@@ -64,6 +59,13 @@ public final class ReadableFiles {
 
   public static void createFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
-    Files.setPosixFilePermissions(folder, FOLDER_PERMISSIONS);
+    setPermissions(folder, "rwxr-xr-x");
+  }
+
+  /** Does nothing on Windows, where students grade their own work without a sandbox. */
+  static void setPermissions(Path path, String permissions) throws IOException {
+    if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
+    }
   }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.stream.Collectors;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.grader.submissions.SandboxedProgram.Result;
+import labkit.packaging.Archive;
 
 /**
  * Compiles a submission in a sandbox, with only the kit and JSpecify on the class path. Javac sees
@@ -49,16 +49,21 @@ public final class SandboxedCompiler {
    * folder. Returns the compiler's errors or another failure message; empty on success.
    */
   public Optional<String> compile(Path sources, Path classes) throws IOException {
-    return compile(sources, classes, Set.of());
+    return compile(sources, classes, Set.of(), List.of());
   }
 
-  Optional<String> compile(Path sources, Path classes, Set<String> excludedPackages)
+  /** The classes of the given jars, which only a handout has, are added to the compiled ones. */
+  Optional<String> compile(
+      Path sources, Path classes, Set<String> excludedPackages, List<Path> givenJars)
       throws IOException {
     try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), cpuLimit)) {
       Path sourceCopy = javac.folder().resolve("src");
       Path output = Files.createDirectory(javac.folder().resolve("classes"));
       ReadableFiles.copy(sources, sourceCopy);
-      Files.setPosixFilePermissions(output, PosixFilePermissions.fromString("rwxrwxrwx"));
+      ReadableFiles.setPermissions(output, "rwxrwxrwx");
+      for (Path jar : givenJars) {
+        Archive.extract(jar, output);
+      }
       Result result =
           javac.run(
               arguments(javac.folder(), quotedSources(sourceCopy, excludedPackages), output),
@@ -86,10 +91,10 @@ public final class SandboxedCompiler {
     ReadableFiles.createFolder(emptySourcePath);
     Path files = folder.resolve("files.args");
     Files.write(files, sources);
-    Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("r--r--r--"));
+    ReadableFiles.setPermissions(files, "r--r--r--");
     List<String> arguments = new ArrayList<>(List.of("com.sun.tools.javac.Main"));
     arguments.addAll(OPTIONS);
-    arguments.addAll(List.of("-cp", classPath(), "-sourcepath", emptySourcePath.toString()));
+    arguments.addAll(List.of("-cp", classPath() + File.pathSeparator + classes, "-sourcepath", emptySourcePath.toString()));
     arguments.addAll(List.of("-d", classes.toString(), "@" + files));
     return arguments;
   }

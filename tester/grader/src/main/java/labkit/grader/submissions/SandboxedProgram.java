@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -68,10 +67,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
 
   /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
   Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
-    List<String> command = new ArrayList<>();
-    // The shell merges stderr into stdout, which keeps their lines in order.
-    command.addAll(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "java"));
-    command.addAll(Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options()));
+    List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(arguments);
     for (int attempt = 1; ; attempt++) {

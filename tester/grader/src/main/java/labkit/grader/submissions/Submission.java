@@ -166,7 +166,7 @@ public record Submission(
     return hasCommonFile;
   }
 
-  boolean hasPackage(String packageName) {
+  public boolean hasPackage(String packageName) {
     return !FileNames.filesUnder(packageName, files).isEmpty();
   }
 

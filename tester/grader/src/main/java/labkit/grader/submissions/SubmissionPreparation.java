@@ -109,7 +109,8 @@ public final class SubmissionPreparation {
     if (raft == RaftImplementation.GIVEN) {
       kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
     }
-    LabCompiler compiler = new LabCompiler(kit.project(), sandbox, job.labs, job.notes);
+    List<Path> givenJars = kit.givenJars(sources, job.labs);
+    LabCompiler compiler = new LabCompiler(kit.project(), sandbox, job.labs, job.notes, givenJars);
     if (raft == RaftImplementation.OWN
         && !job.submission.hasPackage(RAFT)
         && rafts.contains(RaftImplementation.GIVEN)) {
@@ -152,7 +153,7 @@ public final class SubmissionPreparation {
   private boolean compileWithoutRaft(List<Lab> labs, Path sources, Path classes)
       throws IOException {
     return labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
-        && new LabCompiler(kit.project(), sandbox, labs, new ArrayList<>())
+        && new LabCompiler(kit.project(), sandbox, labs, new ArrayList<>(), List.of())
             .compile(sources, classes)
             .isEmpty();
   }

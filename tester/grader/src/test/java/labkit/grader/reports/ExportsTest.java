@@ -1,5 +1,6 @@
 package labkit.grader.reports;
 
+import static labkit.grader.grades.ReplaysFile.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,13 +19,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
+import labkit.FileTree;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.GraderFiles;
+import labkit.grader.grades.ReplaysFile;
+import labkit.grader.grades.ReplaysFile.Replay;
+import labkit.grader.grades.ReplaysFile.SeedSource;
 import labkit.grader.grades.SampleClass;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
@@ -38,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.SAXException;
@@ -95,6 +102,30 @@ class ExportsTest {
             "40 runs",
             "first wrong: S0 votes for S1",
             "expected 0, found 9");
+  }
+
+  @Test
+  void gradescopeHidesResultsButNotARefusal() {
+    String graded = GradescopeOutput.format(result("ada"), NONE, Visibility.AFTER_DUE_DATE).get();
+    assertThat(schemaErrors("gradescope.schema.json", graded)).isEmpty();
+    assertThat(graded).contains("\n  \"visibility\": \"after_due_date\"").doesNotContain("\"visible\"");
+    assertThat(GradescopeOutput.format(result("refused"), NONE, Visibility.HIDDEN).get())
+        .contains("\"visibility\": \"visible\"");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GRADESCOPE", "PRAIRIELEARN", "AUTOLAB", "JUNIT"})
+  void aStudentsExportHasTheReplayCommands(Exports.Format format) throws IOException {
+    SampleClass.write(out);
+    TestResult test = result("ada").tests().get(3);
+    Replay replay = new Replay(test.name(), test.failures().getFirst().run(), SeedSource.PUBLIC, "make rerun-it");
+    new ReplaysFile(result("ada").submissionHash(), List.of(replay)).write(out.resolve("ada"));
+
+    Exports.write(format, out);
+
+    assertThat(FileTree.files(out.resolve("ada").resolve(Exports.FOLDER)).getFirst())
+        .content()
+        .contains("replay: make rerun-it");
   }
 
   // ---- PrairieLearn
@@ -275,6 +306,10 @@ class ExportsTest {
   }
 
   // ---- Helpers
+
+  private static Optional<String> gradescope(SubmissionResult result) {
+    return GradescopeOutput.format(result, NONE, Visibility.VISIBLE);
+  }
 
   private static SubmissionResult result(String id) {
     return results().filter(each -> each.id().equals(id)).findFirst().orElseThrow();

@@ -1,5 +1,7 @@
 package labkit.grader.reports;
 
+import static labkit.grader.grades.ReplaysFile.NONE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

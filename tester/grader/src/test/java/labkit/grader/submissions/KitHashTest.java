@@ -33,7 +33,7 @@ class KitHashTest {
     "labkit/grader/grades/PartScorer.class, false",
     "labkit/grader/grades/package-info.class, false",
     "labkit/grader/grades/tests.txt, false",
-    "labkit/handout/Archive.class, false"
+    "labkit/packaging/Archive.class, false"
   })
   void dependsOnWhatRunsReadFromTheJar(String entry, boolean repeatsRuns) throws IOException {
     String before = new KitHash(jar(entry, "old"), List.of(), List.of(), List.of()).compute("");

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GeneratedFolder;
 import labkit.grader.GradeCommand;
-import labkit.handout.ThirdPartyNotices;
+import labkit.packaging.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,7 +119,7 @@ class AutogradersTest {
 
     List<Path> shipped = FileTree.files(to.resolve("kit/lib"));
     assertThat(ThirdPartyNotices.write(shipped, folder))
-        .as("jars that labkit/handout/libraries.txt lacks")
+        .as("jars that labkit/packaging/libraries.txt lacks")
         .isEmpty();
     Path notices = to.resolve("kit").resolve(ThirdPartyNotices.NAME);
     assertThat(notices).hasSameTextualContentAs(folder.resolve(ThirdPartyNotices.NAME));

@@ -1,4 +1,4 @@
-package labkit.handout;
+package labkit.packaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package labkit.handout;
+package labkit.packaging;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Reads zip files, and writes reproducible ones: {@code labkit.handout.Archive ZIP ROOT FOLDER}
+ * Reads zip files, and writes reproducible ones: {@code labkit.packaging.Archive ZIP ROOT FOLDER}
  * packs a folder with names relative to the root.
  *
  * <p>Entries are uncompressed, and only files that start with {@code #!} are executable. Timestamps
@@ -45,7 +45,7 @@ public final class Archive {
     write(Path.of(arguments[0]), root, root.resolve(arguments[2]));
   }
 
-  static void write(Path zip, Path root, Path folder) throws IOException {
+  public static void write(Path zip, Path root, Path folder) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (Path file : FileTree.files(folder)) {
       files.put(entryName(root, file), Files.readAllBytes(file));
@@ -53,12 +53,12 @@ public final class Archive {
     write(zip, files);
   }
 
-  static String entryName(Path root, Path file) {
+  public static String entryName(Path root, Path file) {
     return root.relativize(file).toString().replace('\\', '/');
   }
 
   /** Writes the entries in the map's order. */
-  static void write(Path zip, Map<String, byte[]> files) throws IOException {
+  public static void write(Path zip, Map<String, byte[]> files) throws IOException {
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
         out.putArchiveEntry(entry(file.getKey(), file.getValue()));
@@ -81,11 +81,18 @@ public final class Archive {
     return files;
   }
 
+  /** Unpacks one of the kit's own archives, whose names can be trusted. */
+  public static void extract(Path zip, Path folder) throws IOException {
+    for (Map.Entry<String, byte[]> file : read(zip, _ -> true).entrySet()) {
+      Files.write(FileTree.withParents(folder.resolve(file.getKey())), file.getValue());
+    }
+  }
+
   /**
    * Whether a file is a zip with nothing but entries that this class wrote. An entry that someone
    * has added or edited has a timestamp that does not match its contents.
    */
-  static boolean isOriginal(Path zip) throws IOException {
+  public static boolean isOriginal(Path zip) throws IOException {
     if (!Files.isRegularFile(zip, LinkOption.NOFOLLOW_LINKS)) {
       return false;
     }

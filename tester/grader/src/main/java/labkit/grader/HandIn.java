@@ -1,0 +1,174 @@
+package labkit.grader;
+
+import static labkit.command.HandoutGrader.handInTarget;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import labkit.AtomicFile;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.command.HandoutGrader;
+import labkit.command.HandoutGrader.Request;
+import labkit.events.Plurals;
+import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Isolation;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.TestList.Part;
+import labkit.grader.submissions.KitClasses;
+import labkit.grader.submissions.MachineException;
+import labkit.grader.submissions.Sandbox;
+import labkit.grader.submissions.Submission;
+import labkit.grader.submissions.SubmissionPreparation;
+import labkit.packaging.Archive;
+import org.apache.commons.text.WordUtils;
+
+/**
+ * {@code make lab4a} and the like: checks that the grader would accept the student's files, and
+ * zips them. Every target of a lab packs all of that lab's packages, since a part's tests may need
+ * them to compile. It runs no tests, so unfinished work can be handed in.
+ */
+final class HandIn {
+
+  private static final int EXIT_FAILED = 1;
+  private static final int WIDTH = 96;
+
+  private final String target;
+  private final Request request;
+  private final HandoutCourse course;
+  private final Path zip;
+
+  HandIn(String target, Request request) throws IOException {
+    this.target = target;
+    this.request = request;
+    course = HandoutCourse.read(request.project());
+    zip = request.project().target().resolve("handin").resolve(target + ".zip");
+  }
+
+  static List<String> targets(HandoutCourse course) {
+    return course.testList().parts().stream()
+        .filter(part -> course.published().labs().contains(part.lab()))
+        .flatMap(part -> Stream.of(part.name(), part.lab()))
+        .map(HandoutGrader::handInTarget)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the exit status. */
+  int run() throws IOException, MachineException {
+    Part part =
+        course.testList().parts().stream()
+            .filter(it -> List.of(handInTarget(it.name()), handInTarget(it.lab())).contains(target))
+            .findFirst()
+            .orElseThrow();
+    List<Lab> needed = labsOf(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
+    List<Lab> packed =
+        Stream.of(needed, labsOf(part.lab()), course.plan().labs(course.testList()))
+            .flatMap(List::stream)
+            .filter(lab -> lab.part().equals(part.lab()))
+            .distinct()
+            .toList();
+    Submission submission = HandoutCourse.readSolution(request.solution(), packed);
+    if (!isAccepted(submission, packed, needed)) {
+      System.out.println(
+          Files.exists(zip)
+              ? "No zip was written, so %s still holds an earlier version.".formatted(zip)
+              : "No zip was written.");
+      return EXIT_FAILED;
+    }
+    write(submission.files());
+    describe(submission.files().keySet());
+    return 0;
+  }
+
+  private List<Lab> labsOf(String labOrPart) {
+    return DefaultPlan.of(course.testList(), List.of(labOrPart)).labs(course.testList());
+  }
+
+  /** Prints the grader's notes, and its objections if it has any. */
+  private boolean isAccepted(Submission submission, List<Lab> packed, List<Lab> needed)
+      throws IOException, MachineException {
+    KitClasses kit = KitClasses.ofHandout(request.project());
+    try (Sandbox sandbox = Sandbox.open(Isolation.NONE)) {
+      Path folder = sandbox.newFolder();
+      IntakeFile intake =
+          new SubmissionPreparation(kit, sandbox, Set.of(RaftImplementation.OWN))
+              .prepare(submission, folder, List.of(), packed);
+      AboutFile.read(folder).stream()
+          .flatMap(about -> about.notes().stream())
+          .forEach(note -> System.out.println("note: " + note));
+      if (!intake.isRunnable()) {
+        System.out.println("The grader would give this submission no points:");
+        intake.why().forEach(why -> System.out.println("    " + why));
+        return false;
+      }
+      if (!needed.stream().allMatch(lab -> KitClasses.isCompiled(folder, RaftImplementation.OWN, lab))) {
+        System.out.println("The grader could not run all of the tests, for the reason above.");
+        return false;
+      }
+      return true;
+    }
+  }
+
+  private void write(SortedMap<String, byte[]> files) throws IOException {
+    SortedMap<String, byte[]> entries = new TreeMap<>();
+    files.forEach((name, bytes) -> entries.put(ProjectLayout.DEFAULT_SOLUTION + "/" + name, bytes));
+    if (Files.exists(zip, LinkOption.NOFOLLOW_LINKS) && !holds(entries)) {
+      moveAside();
+    }
+    // The entries get the current time, by which the grader can tell which upload is the newest.
+    AtomicFile.write(
+        FileTree.withParents(zip),
+        bytes -> {
+          ZipOutputStream out = new ZipOutputStream(bytes);
+          for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+            out.putNextEntry(new ZipEntry(entry.getKey()));
+            out.write(entry.getValue());
+          }
+          out.close();
+        });
+  }
+
+  private boolean holds(Map<String, byte[]> entries) {
+    try {
+      Map<String, byte[]> old = Archive.read(zip, _ -> true);
+      return old.keySet().equals(entries.keySet())
+          && old.entrySet().stream().allMatch(it -> Arrays.equals(it.getValue(), entries.get(it.getKey())));
+    } catch (IOException _) { // not a zip
+      return false;
+    }
+  }
+
+  /** An earlier zip may be the only copy of that version of the student's work. */
+  private void moveAside() throws IOException {
+    Path folder = Files.createDirectories(zip.resolveSibling("earlier"));
+    int number = 1;
+    while (Files.exists(folder.resolve(target + "-" + number + ".zip"), LinkOption.NOFOLLOW_LINKS)) {
+      number++;
+    }
+    Path moved = Files.move(zip, folder.resolve(target + "-" + number + ".zip"));
+    System.out.println("Moved the previous zip to " + moved + ".");
+  }
+
+  private void describe(Set<String> files) {
+    System.out.printf("Wrote %s with %s:%n", zip, Plurals.of(files.size(), "file", "files"));
+    String names = String.join(" ", files);
+    System.out.println("    " + WordUtils.wrap(names, WIDTH, "\n    ", false));
+    System.out.printf(
+        "It follows the submission rules, so you can upload it. For its points, run %s %sgrade%n",
+        request.program(), request.variables());
+  }
+}

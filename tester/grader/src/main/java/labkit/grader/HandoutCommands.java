@@ -1,0 +1,64 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.command.HandoutGrader;
+import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.PublishedTests;
+import labkit.grader.submissions.MachineException;
+import labkit.runner.UsageException;
+
+/** The commands that the grader adds to a handout: {@code make grade} and {@code make lab4a}. */
+public final class HandoutCommands implements HandoutGrader {
+
+  /** For the {@link java.util.ServiceLoader}. */
+  public HandoutCommands() {}
+
+  @Override
+  public List<String> gradedTests(Lab lab) throws IOException {
+    if (!hasPlan(lab.project())) {
+      return List.of();
+    }
+    HandoutCourse course = HandoutCourse.read(lab.project());
+    return course
+        .plan()
+        .tests()
+        .map(PlannedTest::name)
+        .filter(test -> course.testList().lab(test).name().equals(lab.name()))
+        .toList();
+  }
+
+  @Override
+  public List<String> handInTargets(ProjectLayout project) throws IOException {
+    return hasPlan(project) ? HandIn.targets(HandoutCourse.read(project)) : List.of();
+  }
+
+  @Override
+  public int grade(Request request) throws IOException, InterruptedException {
+    if (!hasPlan(request.project())) {
+      throw new UsageException(
+          "This handout has no grading plan. If you deleted %s or %s, unpack the handout again"
+              .formatted(
+                  PublishedTests.planFile(request.project()),
+                  PublishedTests.archive(request.project())));
+    }
+    return new SelfGrading(request).run();
+  }
+
+  @Override
+  public int handIn(String target, Request request) throws IOException {
+    try {
+      return new HandIn(target, request).run();
+    } catch (MachineException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static boolean hasPlan(ProjectLayout project) {
+    return Files.exists(PublishedTests.planFile(project))
+        && Files.exists(PublishedTests.archive(project));
+  }
+}

@@ -1,0 +1,41 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.grader.grades.FileFormat.UnknownFormatException;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PublishedTests;
+import labkit.grader.grades.TestList;
+import labkit.grader.submissions.Submission;
+import labkit.runner.UsageException;
+
+/** What a handout knows about how its course grades. */
+record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
+
+  static HandoutCourse read(ProjectLayout handout) throws IOException {
+    PublishedTests published = PublishedTests.read(handout);
+    TestList testList = TestList.ofHandout(handout, published);
+    try {
+      Plan plan = PlanFile.read(PublishedTests.planFile(handout), testList);
+      return new HandoutCourse(plan, testList, published);
+    } catch (UnknownFormatException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Reads the student's files as the grader will read the upload. */
+  static Submission readSolution(Path folder, List<Lab> labs) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      throw new UsageException("SOLUTION: no such folder: " + folder);
+    }
+    Submission read = Submission.read(folder.toRealPath(), labs);
+    // Each version gets its own results, so undoing an edit brings its results back.
+    String id = read.isRefused() ? "refused" : read.hash().substring(0, 16);
+    return new Submission(id, id, folder, read.files(), read.refusals(), read.notes());
+  }
+}

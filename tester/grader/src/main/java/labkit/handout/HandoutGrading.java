@@ -1,0 +1,133 @@
+package labkit.handout;
+
+import java.io.IOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.RaftSetting;
+import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PublishedTests;
+import labkit.grader.grades.TestList;
+import labkit.grader.submissions.KitClasses;
+import labkit.packaging.Archive;
+import labkit.runner.UsageException;
+import labkit.runner.execution.TestFinder.Found;
+
+/**
+ * Adds what {@code make grade} needs to a handout: the grader's own compiled tests and the course's
+ * plan, both limited to the tests whose sources students get.
+ */
+final class HandoutGrading {
+
+  private final ProjectLayout project;
+  private final List<Lab> labs;
+  private final TestList testList;
+  private final Plan coursePlan;
+  private final KitClasses kit;
+
+  /** Without a plan file, the course's plan is the default one for these labs. */
+  HandoutGrading(ProjectLayout project, List<Lab> labs, Optional<Path> planFile)
+      throws IOException {
+    this.project = project;
+    this.labs = labs;
+    testList = TestList.read(project);
+    if (planFile.isPresent()) {
+      coursePlan = PlanFile.read(planFile.get(), testList);
+      testList.requireRunnable(coursePlan);
+      requireGivenPackages(planFile.get());
+    } else {
+      coursePlan = DefaultPlan.of(testList, labNumbers()).keepingTests(testList::isRunnable);
+      if (coursePlan.parts().isEmpty()) {
+        throw new UsageException("its labs have no test that the grader can simulate");
+      }
+    }
+    kit = KitClasses.open(project);
+  }
+
+  private List<String> labNumbers() {
+    return labs.stream().map(Lab::part).distinct().toList();
+  }
+
+  /** Otherwise students would see points for work that the grader cannot even compile. */
+  private void requireGivenPackages(Path planFile) {
+    Set<String> missing = Lab.precompiledPackages(labs);
+    missing.retainAll(Lab.packagesOf(coursePlan.labs(testList)));
+    missing.removeAll(coursePlan.givenPackages());
+    if (coursePlan.raftSetting() != RaftSetting.OWN) {
+      missing.remove("raft");
+    }
+    if (!missing.isEmpty()) {
+      throw new UsageException(
+          "%s expects students to submit %s, which this handout provides compiled; add \"given\": [\"%s\"] to the plan"
+              .formatted(planFile, String.join(", ", missing), String.join("\", \"", missing)));
+    }
+  }
+
+  /** The command that writes the plan that this handout has by default. */
+  String planCommand() {
+    return "build/grade plan --labs "
+        + String.join(",", labNumbers())
+        + (Lab.precompiledPackages(labs).isEmpty() ? "" : " --given");
+  }
+
+  /** Call this once the handout has its tests' sources and its list of labs. */
+  void write(ProjectLayout handout, Set<String> studentPackages) throws IOException {
+    Map<String, List<Found>> tests = new TreeMap<>();
+    for (Lab lab : Lab.all(handout)) {
+      tests.put(lab.name(), testList.found(lab.name()));
+    }
+    Plan plan =
+        coursePlan
+            .keepingTests(test ->
+                tests.containsKey(testList.lab(test).name())
+                    && studentPackages.contains(testList.lab(test).testPackage()))
+            .forStudents();
+    int withheld = (int) (coursePlan.tests().count() - plan.tests().count());
+    if (plan.parts().isEmpty()) {
+      throw new UsageException("PLAN grades none of the tests in this handout; check PARTS");
+    }
+    PlanFile.write(PublishedTests.planFile(handout), plan);
+    Map<String, byte[]> entries = compiledTests(handout);
+    entries.put(PublishedTests.ENTRY, new PublishedTests(labNumbers(), tests, withheld).toBytes());
+    Archive.write(PublishedTests.archive(handout), entries);
+  }
+
+  private Map<String, byte[]> compiledTests(ProjectLayout handout) throws IOException {
+    Path root = kit.folder();
+    Map<String, byte[]> entries = new TreeMap<>();
+    for (String name : List.of(KitClasses.TESTS, KitClasses.TEST_SOURCES)) {
+      for (Path file : FileTree.files(root.resolve(name))) {
+        Path source = root.resolve(name).relativize(file.resolveSibling(sourceName(file)));
+        // A source that the project lacks is one of the former test helpers in kit.jar.
+        if (Files.exists(handout.testSources().resolve(source))
+            || Files.notExists(project.testSources().resolve(source))) {
+          entries.put(Archive.entryName(root, file), Files.readAllBytes(file));
+        }
+      }
+    }
+    return entries;
+  }
+
+  private static String sourceName(Path file) throws IOException {
+    String name = file.getFileName().toString();
+    return name.endsWith(".class")
+        ? ClassFile.of()
+            .parse(file)
+            .findAttribute(Attributes.sourceFile())
+            .orElseThrow()
+            .sourceFile()
+            .stringValue()
+        : name;
+  }
+}
