@@ -1,5 +1,5 @@
-# On every push, checks the submission rules and simulates every lab's tests with several seeds. This workflow fails
-# until you have finished the labs.
+# On every push, runs everything that is graded and prints your points. This workflow fails until you have finished the
+# labs.
 name: labs
 on: [push]
 permissions:
@@ -14,5 +14,4 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
-      - run: sh lab check-submission
-      - run: sh lab test
+      - run: sh lab grade

@@ -90,14 +90,14 @@ class HandoutTest {
   }
 
   @Test
-  void hasTheCompiledKitWithItsSourcesAndWithoutTheGrader() throws IOException {
+  void hasTheCompiledKitWithItsSourcesAndWithoutTheInstructorsTools() throws IOException {
     List<String> sources = jarEntries("kit-sources.jar");
     assertThat(sources).contains("labkit/runner/Main.java", "labrpc/ClientEnd.java");
     List<String> classes = jarEntries("kit.jar");
     assertThat(classes).contains("labkit/runner/Main.class", "raft/ApplyMsg.class");
     for (String entry : Stream.concat(sources.stream(), classes.stream()).toList()) {
       assertThat(entry)
-          .doesNotStartWith("labkit/grader/")
+          .doesNotStartWith("labkit/grader/gradebook/")
           .doesNotStartWith("labkit/handout/")
           .doesNotMatch("(raft/Raft|rsm/Rsm|kvraft/(KvServer|Clerk))\\W.*");
     }
@@ -158,13 +158,14 @@ class HandoutTest {
         .run/attach-to-make.run.xml .run/simulated-test.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
-        build/sim.args build/usage
+        build/plan.json build/sim.args build/usage
         docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md
         docs/lab3.md docs/lab4.md
         docs/common-bugs.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
         docs/models.md docs/serve.md docs/simulated-test.md docs/threads.md
         docs/script-reference.md docs/timeline.md docs/fields.md docs/explore.md
-        lib/kit.jar lib/kit-sources.jar lib/hooks.jar
+        lib/kit.jar lib/kit-sources.jar lib/hooks.jar lib/tests.zip
+        lib/commons-compress.jar lib/commons-io.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
         lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar
         lib/junit-jupiter.jar lib/junit-jupiter-api.jar lib/junit-jupiter-engine.jar
@@ -239,7 +240,7 @@ class HandoutTest {
     HandoutCopy handout = HandoutCopy.shared();
     List<String> shipped =
         handout.files().stream()
-            .filter(file -> file.startsWith("lib"))
+            .filter(file -> file.startsWith("lib") && file.toString().endsWith(".jar"))
             .map(file -> file.getFileName().toString())
             .filter(name -> !List.of("kit.jar", "kit-sources.jar", "hooks.jar").contains(name))
             .toList();

@@ -25,8 +25,9 @@ class PartsTest {
 
     HandoutCopy.Output solved = handout.withReference().run("make SOME_SEEDS=1 test");
     assertThat(resultLines(solved))
-        .hasSameSizeAs(resultLines(skeletons))
+        .hasSizeGreaterThanOrEqualTo(resultLines(skeletons).size()) // plus the torture tests
         .allMatch(line -> line.startsWith("ok"));
+    assertThat(solved.out().getLast()).startsWith("Next: everything passes");
     assertThat(solved.status()).isZero();
   }
 

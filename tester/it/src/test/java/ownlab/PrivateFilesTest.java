@@ -81,7 +81,7 @@ class PrivateFilesTest {
     List<String> names = new ArrayList<>();
     for (Path file : FileTree.files(handout)) {
       names.add(handout.relativize(file).toString());
-      if (file.toString().endsWith(".jar")) {
+      if (file.toString().matches(".*\\.(jar|zip)")) {
         try (ZipFile jar = new ZipFile(file.toFile())) {
           jar.stream().forEach(entry -> names.add(entry.getName()));
         }

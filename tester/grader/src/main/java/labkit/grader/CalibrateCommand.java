@@ -53,7 +53,8 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     GradingSettings settings = options.createSettings(project(), folder);
     List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
-        Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()), Optional.empty())
+        Grading.run(
+                settings, skeleton, options.chooseParallelRuns(settings.plan()), Optional.empty())
             .map(GradingSummary::exitStatus)
             .orElse(GraderCommand.EXIT_INCOMPLETE);
     if (status != GraderCommand.EXIT_OK) {

@@ -234,7 +234,8 @@ public final class GraderCommand {
       throws IOException {
     ResultsFolder results = ResultsFolder.open(out);
     new EditGuard(results).adoptEarlierFiles();
-    Exports.write(format, results.path(), visibility.get(format == Exports.Format.GRADESCOPE)).forEach(System.err::println);
+    Exports.write(format, results.path(), visibility.get(format == Exports.Format.GRADESCOPE))
+        .forEach(System.err::println);
     results.auditWarnings(TestList.read(project)).forEach(System.err::println);
     System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;

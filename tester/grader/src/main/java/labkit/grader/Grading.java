@@ -41,7 +41,7 @@ final class Grading {
     order = limit.map(_ -> RunOrder::mostInformativeFirst);
     this.threads = threads;
     this.progress = progress;
-    queue = new WorkQueue(settings::newRunner, this::abort);
+    queue = new WorkQueue(() -> settings.newRunner().within(limit), this::abort);
   }
 
   /**
@@ -50,7 +50,10 @@ final class Grading {
    * @param limit once it has passed, the submissions are graded on the runs so far
    */
   static Optional<GradingSummary> run(
-      GradingSettings settings, List<Submission> submissions, int threads, Optional<TimeLimit> limit)
+      GradingSettings settings,
+      List<Submission> submissions,
+      int threads,
+      Optional<TimeLimit> limit)
       throws IOException, InterruptedException {
     try (GradingProgress progress =
         new GradingProgress("submissions", submissions.size(), settings.maxRunsPerSubmission())) {

@@ -115,7 +115,8 @@ final class HandIn {
         intake.why().forEach(why -> System.out.println("    " + why));
         return false;
       }
-      if (!needed.stream().allMatch(lab -> KitClasses.isCompiled(folder, RaftImplementation.OWN, lab))) {
+      if (!needed.stream()
+          .allMatch(lab -> KitClasses.isCompiled(folder, RaftImplementation.OWN, lab))) {
         System.out.println("The grader could not run all of the tests, for the reason above.");
         return false;
       }
@@ -146,7 +147,8 @@ final class HandIn {
     try {
       Map<String, byte[]> old = Archive.read(zip, _ -> true);
       return old.keySet().equals(entries.keySet())
-          && old.entrySet().stream().allMatch(it -> Arrays.equals(it.getValue(), entries.get(it.getKey())));
+          && old.entrySet().stream()
+              .allMatch(it -> Arrays.equals(it.getValue(), entries.get(it.getKey())));
     } catch (IOException _) { // not a zip
       return false;
     }
@@ -156,7 +158,8 @@ final class HandIn {
   private void moveAside() throws IOException {
     Path folder = Files.createDirectories(zip.resolveSibling("earlier"));
     int number = 1;
-    while (Files.exists(folder.resolve(target + "-" + number + ".zip"), LinkOption.NOFOLLOW_LINKS)) {
+    while (Files.exists(
+        folder.resolve(target + "-" + number + ".zip"), LinkOption.NOFOLLOW_LINKS)) {
       number++;
     }
     Path moved = Files.move(zip, folder.resolve(target + "-" + number + ".zip"));

@@ -109,7 +109,9 @@ final class PublicSeedSearch {
       } catch (IOException e) {
         reportAborted(e, progress);
       }
-      WorkQueue queue = new WorkQueue(settings::newRunner, e -> reportAborted(e, progress));
+      WorkQueue queue =
+          new WorkQueue(
+              () -> settings.newRunner().within(limits.time()), e -> reportAborted(e, progress));
       limits.time().ifPresent(time -> time.atEnd(queue::stop));
       Signals.runInterruptibly(queue::stop, () -> queue.run(jobs, threads));
     }

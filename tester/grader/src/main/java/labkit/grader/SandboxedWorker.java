@@ -34,7 +34,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
         WorkerCommand.withJit(
             jit, WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
     Process process =
-        sandbox.start(
+        sandbox.startMerged(
             command,
             /* writable= */ List.of(),
             classPathFolders(classPath),

@@ -33,9 +33,9 @@ import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code make grade} in a handout: the grader's own steps on the student's working copy, with public
- * seeds and no sandbox. The journal of runs answers for unchanged code, and resumes an interrupted
- * command.
+ * {@code make grade} in a handout: the grader's own steps on the student's working copy, with
+ * public seeds and no sandbox. The journal of runs answers for unchanged code, and resumes an
+ * interrupted command.
  */
 final class SelfGrading {
 
@@ -93,7 +93,8 @@ final class SelfGrading {
       chosen =
           parts.stream()
               .filter(part ->
-                  part.tests().stream().anyMatch(it -> request.selection().matcher(it.name()).find()))
+                  part.tests().stream()
+                      .anyMatch(it -> request.selection().matcher(it.name()).find()))
               .toList();
     }
     if (chosen.isEmpty()) {
@@ -215,7 +216,8 @@ final class SelfGrading {
     long finished = part.tests().stream().filter(test -> test.isFinished()).count();
     int runs = part.tests().stream().mapToInt(test -> test.runs().size()).sum();
     progress.show(
-        "%s: %d runs, %d of %d tests finished".formatted(name, runs, finished, part.tests().size()));
+        "%s: %d runs, %d of %d tests finished"
+            .formatted(name, runs, finished, part.tests().size()));
   }
 
   private synchronized void showProgress(String text) {

@@ -22,7 +22,9 @@ import labkit.grader.grades.TestList;
 import org.apache.commons.lang3.Strings;
 import org.apache.commons.text.WordUtils;
 
-/** What {@code make grade} prints in a handout: a row for each part, and the one thing to do next. */
+/**
+ * What {@code make grade} prints in a handout: a row for each part, and the one thing to do next.
+ */
 final class StandingReport {
 
   private static final int WIDTH = 100;
@@ -107,7 +109,9 @@ final class StandingReport {
     String caveats = "The points are an estimate, because your course grades with other seeds.";
     int withheld = course.published().withheld();
     if (withheld > 0) {
-      caveats += " It also grades %s that you do not have.".formatted(Plurals.of(withheld, "test", "tests"));
+      caveats +=
+          " It also grades %s that you do not have."
+              .formatted(Plurals.of(withheld, "test", "tests"));
     }
     Plan used = standing.settings().plan();
     if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
@@ -143,7 +147,9 @@ final class StandingReport {
     String test = run.key().test();
     Lab lab = course.testList().lab(test);
     if (!standing.isCompiled(lab, run.key().raft())) {
-      lines.add("Next: %s cannot run, because code that it needs is missing or does not compile.".formatted(test));
+      lines.add(
+          "Next: %s cannot run, because code that it needs is missing or does not compile."
+              .formatted(test));
       addDetails(standing.notes());
       lines.add(INDENT + "details: " + command("check-submission"));
       return;
@@ -162,14 +168,15 @@ final class StandingReport {
   private void addAuditFailure(Finding finding) {
     addWrapped(
         "",
-        "Next: %s passes in simulation, but fails when each server and clerk has its own process. Do they share a static field?"
+        "Next: %s passes in simulation, but fails when each server and clerk has its own process. Do they share memory, such as a static field?"
             .formatted(finding.test()));
     List<String> details = new ArrayList<>(List.of("Fatal: " + finding.failure()));
     standing.notes().forEach(note -> details.add("note: " + note));
     addDetails(details);
     String test = TestList.methodName(finding.test());
     String lab = course.testList().lab(finding.test()).name();
-    lines.add(INDENT + "replay: " + command("PROCESS=all RUN=\"-run '^%s$'\" %s".formatted(test, lab)));
+    lines.add(
+        INDENT + "replay: " + command("PROCESS=all RUN=\"-run '^%s$'\" %s".formatted(test, lab)));
   }
 
   private void addSuccess() {

@@ -1,6 +1,7 @@
 package labkit.grader;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,9 @@ import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.MachineException;
+import labkit.solution.SharedStatics;
 
 /**
  * Carries out one submission's audit; {@link Audits} chooses the tests. A failure in separate
@@ -29,9 +32,16 @@ final class SubmissionAudit {
   private static final int CONTROL_SEEDS = 12;
   private static final int CONTROL_PASSES = 9;
 
+  // A stricter control gives the same bound with fewer of the slow attempts. It says nothing about
+  // a
+  // busy machine, so it is used only if the code also has a static field that could be the cause.
+  private static final int STRICT_CONTROL_SEEDS = 16;
+  private static final int ATTEMPTS_AFTER_STRICT_CONTROL = 3;
+
   private final GradingSettings settings;
   private final IntakeFile intake;
   private final Set<String> passedControls = ConcurrentHashMap.newKeySet();
+  private final Set<String> failedOnce = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
   private Audits audits;
@@ -67,6 +77,9 @@ final class SubmissionAudit {
    */
   boolean tryOnce(Auditor auditor, String test) throws IOException, MachineException {
     Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), /* attempts= */ 1);
+    if (!finding.hasPassed()) {
+      failedOnce.add(test);
+    }
     return finding.hasPassed() && record(file -> file.withFinding(finding));
   }
 
@@ -75,12 +88,31 @@ final class SubmissionAudit {
     for (List<String> pending = pendingTests(); !pending.isEmpty(); pending = pendingTests()) {
       String test = pending.getFirst();
       if (passedControls.contains(test)) {
-        Finding finding = runner.auditor().audit(settings.lab(test), test, classPaths(test));
+        Finding finding =
+            runner
+                .auditor()
+                .audit(settings.lab(test), test, classPaths(test), attemptsLeft(runner, test));
         record(file -> file.withFinding(finding));
       } else {
         runControl(runner, test);
       }
     }
+  }
+
+  private int attemptsLeft(SubmissionRunner runner, String test)
+      throws IOException, MachineException {
+    RaftImplementation raft = settings.plan().rafts(settings.lab(test)).getLast();
+    Path classes = KitClasses.classesFolder(folder(), raft);
+    boolean isLikelySharing =
+        !SharedStatics.find(classes).isEmpty()
+            && passesInSimulation(runner, test, raft, STRICT_CONTROL_SEEDS, STRICT_CONTROL_SEEDS);
+    return isLikelySharing
+        ? ATTEMPTS_AFTER_STRICT_CONTROL - (failedOnce.contains(test) ? 1 : 0)
+        : Auditor.MAX_ATTEMPTS;
+  }
+
+  private Path folder() {
+    return settings.resultsFolder().submissionFolder(intake.id());
   }
 
   SubmissionResult writeResult() throws IOException {
@@ -92,7 +124,7 @@ final class SubmissionAudit {
   private void runControl(SubmissionRunner runner, String test)
       throws IOException, MachineException {
     for (RaftImplementation raft : settings.plan().rafts(settings.lab(test))) {
-      if (passesInSimulation(runner, test, raft)) {
+      if (passesInSimulation(runner, test, raft, CONTROL_PASSES, CONTROL_SEEDS)) {
         passedControls.add(test);
         return;
       }
@@ -100,12 +132,13 @@ final class SubmissionAudit {
     record(file -> file.withUnusable(test));
   }
 
-  private boolean passesInSimulation(SubmissionRunner runner, String test, RaftImplementation raft)
+  private boolean passesInSimulation(
+      SubmissionRunner runner, String test, RaftImplementation raft, int passes, int seeds)
       throws MachineException {
     GradingIdentity identity = settings.scorer().gradingIdentity(intake.submissionHash());
     int passed = 0;
     int failed = 0;
-    while (passed < CONTROL_PASSES && failed <= CONTROL_SEEDS - CONTROL_PASSES) {
+    while (passed < passes && failed <= seeds - passes) {
       RunKey key = new RunKey(test, raft, passed + failed + 1);
       long seed = settings.seedKey().seed(settings.plan().name(), test, key.seedNumber());
       if (runner.run(classPath(raft), identity, settings.lab(test), key, seed).hasPassed()) {
@@ -114,7 +147,7 @@ final class SubmissionAudit {
         failed++;
       }
     }
-    return passed == CONTROL_PASSES;
+    return passed == passes;
   }
 
   private List<String> classPaths(String test) {
@@ -128,7 +161,7 @@ final class SubmissionAudit {
   /** Updates the audit file, and returns whether the audit has finished. */
   private synchronized boolean record(UnaryOperator<AuditFile> change) throws IOException {
     AuditFile file = change.apply(audits.file());
-    file.write(settings.resultsFolder().submissionFolder(intake.id()));
+    file.write(folder());
     audits = new Audits(audits.plan(), audits.testList(), audits.result(), file);
     return pendingTests().isEmpty();
   }

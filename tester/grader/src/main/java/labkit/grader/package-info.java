@@ -9,6 +9,9 @@
  * labkit.grader.ResultsFolder}. {@link labkit.grader.SubmissionRunner} runs each test in a
  * sandboxed worker, and {@link labkit.grader.Auditor} later checks that the servers share no
  * memory. {@link labkit.grader.EditGuard} keeps commands from replacing an instructor's edits.
+ *
+ * <p>In a handout, {@link labkit.grader.SelfGrading} and {@link labkit.grader.HandIn} apply the
+ * same steps to a student's own work.
  */
 @NullMarked
 package labkit.grader;

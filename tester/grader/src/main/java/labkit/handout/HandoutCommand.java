@@ -15,19 +15,18 @@ import labkit.HomeFolder;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.command.ShellWord;
+import labkit.packaging.Archive;
 import labkit.runner.UsageException;
 import labkit.solution.AllowList;
 import labkit.solution.SolutionRejectedException;
-import labkit.packaging.Archive;
 
 /**
  * {@code make handout}: writes what students receive, as the folder {@code raft-labs} and as a zip.
  * It replaces an earlier handout only if nobody has changed it.
  *
  * <p>Arguments: the output folder, the labs to include (such as {@code "3 4"}), and optionally the
- * course's grading plan. Packages that
- * they need from other labs are included precompiled, and so is the Raft implementation in the
- * folder that the variable {@code RAFT} names, if it is set.
+ * course's grading plan. Packages that they need from other labs are included precompiled, and so
+ * is the Raft implementation in the folder that the variable {@code RAFT} names, if it is set.
  */
 public final class HandoutCommand {
 
@@ -40,7 +39,12 @@ public final class HandoutCommand {
     Path out = Path.of(HomeFolder.expand(arguments[0]));
     try {
       Optional<Path> plan =
-          Stream.of(arguments).skip(2).filter(name -> !name.isBlank()).findFirst().map(HomeFolder::expand).map(Path::of);
+          Stream.of(arguments)
+              .skip(2)
+              .filter(name -> !name.isBlank())
+              .findFirst()
+              .map(HomeFolder::expand)
+              .map(Path::of);
       run(project, selectLabs(project, arguments[1]), plan, new HandoutFolder(out));
     } catch (UsageException | SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()));
@@ -69,7 +73,8 @@ public final class HandoutCommand {
     return all.stream().filter(lab -> parts.contains(lab.part())).toList();
   }
 
-  private static void run(ProjectLayout project, List<Lab> labs, Optional<Path> plan, HandoutFolder destination)
+  private static void run(
+      ProjectLayout project, List<Lab> labs, Optional<Path> plan, HandoutFolder destination)
       throws IOException, SolutionRejectedException {
     requireNoWork(destination);
     try {

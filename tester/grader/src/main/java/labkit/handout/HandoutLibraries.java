@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.TesterSources;
-import labkit.solution.KitFiles;
 import labkit.packaging.Archive;
 import labkit.packaging.ThirdPartyNotices;
+import labkit.solution.KitFiles;
 
 /** The {@code lib} folder of the students' starter project: the kit, its sources and libraries. */
 final class HandoutLibraries {

@@ -85,7 +85,8 @@ final class HandoutWriter {
     System.err.println("note: " + message);
   }
 
-  void write(SolutionLeaks leaks, Optional<HandoutGrading> grading) throws IOException, SolutionRejectedException {
+  void write(SolutionLeaks leaks, Optional<HandoutGrading> grading)
+      throws IOException, SolutionRejectedException {
     HandoutLibraries libraries =
         new HandoutLibraries(project, new ProjectLayout(folder).lib(), neededPackages);
     writeLibraries(libraries);

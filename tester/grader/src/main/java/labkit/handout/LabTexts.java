@@ -66,7 +66,8 @@ record LabTexts(
   /** Adds the targets that only a handout has to the text of {@code make help}. */
   static String addGraderTargets(String usage, List<Lab> labs) {
     StringBuilder rows = new StringBuilder();
-    graderTargets(labs).forEach((name, purpose) -> rows.append("  %-18s%s\n".formatted(name, purpose)));
+    graderTargets(labs)
+        .forEach((name, purpose) -> rows.append("  %-18s%s\n".formatted(name, purpose)));
     return usage.replace("@labs", rows + "\n@labs");
   }
 

@@ -42,8 +42,11 @@ class SearchBudgetTest {
 
   @Test
   void theDefaultIsAQuarterOfTheCostOfGrading() {
-    assertThat(new SearchLimits(200, null, Optional.empty()).budgetMs(new Cost(714, 120))).isEqualTo(30_000);
-    assertThat(new SearchLimits(200, null, Optional.empty()).budgetMs(new Cost(3, 2))).isEqualTo(10_000);
-    assertThat(new SearchLimits(200, 3, Optional.empty()).budgetMs(new Cost(714, 120))).isEqualTo(3_000);
+    assertThat(new SearchLimits(200, null, Optional.empty()).budgetMs(new Cost(714, 120)))
+        .isEqualTo(30_000);
+    assertThat(new SearchLimits(200, null, Optional.empty()).budgetMs(new Cost(3, 2)))
+        .isEqualTo(10_000);
+    assertThat(new SearchLimits(200, 3, Optional.empty()).budgetMs(new Cost(714, 120)))
+        .isEqualTo(3_000);
   }
 }

@@ -63,7 +63,8 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
   }
 
   private Pattern selection(List<String> flags) {
-    List<String> words = flags.isEmpty() ? List.of(Flags.flagsFromRunVariable(variables.values())) : flags;
+    List<String> words =
+        flags.isEmpty() ? List.of(Flags.flagsFromRunVariable(variables.values())) : flags;
     if (words.isEmpty()) {
       return Pattern.compile("");
     }

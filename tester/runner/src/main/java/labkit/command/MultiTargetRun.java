@@ -72,10 +72,12 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
       // After a failure, harsher tests would mostly find the same bug again.
       if (lab.isTorture() && !graded.isEmpty() && status == 0) {
         List<String> arguments = new ArrayList<>(overrides);
-        arguments.add("RUN=-run '^(%s)$'".formatted(String.join("|", graded).replaceAll("@[^|]*", "")));
+        arguments.add(
+            "RUN=-run '^(%s)$'".formatted(String.join("|", graded).replaceAll("@[^|]*", "")));
         status = runChild(lab.name(), arguments, Map.of());
       }
-      if (Lab.explorable(chosen).contains(lab) && (!gradesThisCode() || graded.stream().noneMatch(Lab::isExplorationTest))) {
+      if (Lab.explorable(chosen).contains(lab)
+          && (!gradesThisCode() || graded.stream().noneMatch(Lab::isExplorationTest))) {
         unexplored.add(lab.name());
       }
     }

@@ -57,9 +57,7 @@ final class PartScorer {
     List<PlannedTest> counted = canVerifyPart ? unaffected : eligible;
     suspectsByPart.put(
         part.name(),
-        eligible.stream()
-            .filter(test -> !counted.contains(test) || hasFailed(test))
-            .toList());
+        eligible.stream().filter(test -> !counted.contains(test) || hasFailed(test)).toList());
     List<String> unmetPrerequisites =
         part.needs().stream().filter(name -> !earnedAtLeastHalf(name)).toList();
     results.put(
@@ -207,7 +205,10 @@ final class PartScorer {
 
   private Optional<String> whyUnfinished(List<PlannedTest> eligible) {
     List<String> names =
-        eligible.stream().filter(test -> !scored(test).isFinished()).map(PlannedTest::name).toList();
+        eligible.stream()
+            .filter(test -> !scored(test).isFinished())
+            .map(PlannedTest::name)
+            .toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(

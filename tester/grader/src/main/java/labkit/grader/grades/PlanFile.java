@@ -123,7 +123,10 @@ public final class PlanFile {
 
   // ---- Defaults
 
-  /** Fills in missing fields, at any depth. The top-level {@code seeds} is the default for every test. */
+  /**
+   * Fills in missing fields, at any depth. The top-level {@code seeds} is the default for every
+   * test.
+   */
   private static void addDefaults(JsonObject plan) {
     JsonElement seeds = plan.remove("seeds");
     Map<String, Object> testDefaults =

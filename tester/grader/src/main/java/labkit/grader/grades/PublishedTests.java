@@ -20,7 +20,8 @@ import labkit.runner.execution.TestFinder.Found;
  * @param testsByTarget the tests of each line of {@code build/labs}
  * @param withheld how many tests of the course's plan the handout lacks
  */
-public record PublishedTests(List<String> labs, Map<String, List<Found>> testsByTarget, int withheld) {
+public record PublishedTests(
+    List<String> labs, Map<String, List<Found>> testsByTarget, int withheld) {
 
   /** The name of this index in the {@link #archive}. */
   public static final String ENTRY = "index.json";

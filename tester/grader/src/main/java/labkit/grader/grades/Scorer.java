@@ -69,8 +69,8 @@ public record Scorer(
   }
 
   /**
-   * Like {@link #score}, but grades even if runs are missing. They earn nothing, but neither do they
-   * incur the penalties for a failure.
+   * Like {@link #score}, but grades even if runs are missing. They earn nothing, but neither do
+   * they incur the penalties for a failure.
    */
   public SubmissionResult scoreSoFar(IntakeFile intake, RunJournal journal) {
     if (!intake.isRunnable()) {
@@ -175,7 +175,8 @@ public record Scorer(
     // withFailures multiplies a lab part's points if any run fails. If it is set, PartScorer
     // deducts the floors (see credit) from the part's total instead.
     double floor = part.withFailures() == null ? test.floor() : 0;
-    double maxCredit = counted.runs().stream().anyMatch(CompletedRun::hasFailed) ? MAX_CREDIT_WITH_FAILURE : 1;
+    double maxCredit =
+        counted.runs().stream().anyMatch(CompletedRun::hasFailed) ? MAX_CREDIT_WITH_FAILURE : 1;
     double credit = passed == seeds ? 1 : credit((double) passed / seeds, floor, maxCredit);
     return new TestResult(
         test.name(),
@@ -200,7 +201,9 @@ public record Scorer(
     return rate <= floor ? 0 : rounded(maxCredit * (rate - floor) / (1 - floor));
   }
 
-  /** One end of the Wilson score interval. A library for it would add nine jars to every handout. */
+  /**
+   * One end of the Wilson score interval. A library for it would add nine jars to every handout.
+   */
   private static double wilsonBound(int passed, int seeds, double z) {
     double variance = (double) passed * (seeds - passed) / seeds;
     return (passed + z * z / 2 + z * Math.sqrt(variance + z * z / 4)) / (seeds + z * z);

@@ -106,12 +106,7 @@ public final class AutograderPackager {
    *     is left unchanged, because a new UUID would orphan its existing submissions.
    */
   public static void write(
-      Host host,
-      List<Path> libraries,
-      Assignment assignment,
-      Path planFile,
-      Path keyFile,
-      Path to)
+      Host host, List<Path> libraries, Assignment assignment, Path planFile, Path keyFile, Path to)
       throws IOException {
     boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO_FILE));
     List<Path> replaced = new ArrayList<>();
@@ -250,7 +245,9 @@ public final class AutograderPackager {
       }
     }
     """
-        .formatted(UUID.nameUUIDFromBytes(assignment.planName().getBytes(StandardCharsets.UTF_8)), assignment.timeLimitSeconds());
+        .formatted(
+            UUID.nameUUIDFromBytes(assignment.planName().getBytes(StandardCharsets.UTF_8)),
+            assignment.timeLimitSeconds());
   }
 
   /** Zips an exported folder with file permissions, in a deterministic order. */

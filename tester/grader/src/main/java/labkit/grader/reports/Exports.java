@@ -146,7 +146,8 @@ public final class Exports {
   }
 
   /** Empty if the format requires a grade and the result has none. */
-  private static Optional<String> formatSubmission(Format format, SubmissionResult result, ReplaysFile replays, Visibility visibility) {
+  private static Optional<String> formatSubmission(
+      Format format, SubmissionResult result, ReplaysFile replays, Visibility visibility) {
     return switch (format) {
       case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
       case GRADESCOPE -> GradescopeOutput.format(result, replays, visibility);

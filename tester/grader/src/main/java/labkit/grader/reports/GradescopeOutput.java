@@ -58,7 +58,8 @@ final class GradescopeOutput {
     return Optional.of(Exports.PRETTY_JSON.toJson(results) + "\n");
   }
 
-  private static List<Test> tests(SubmissionResult result, ReplaysFile replays, Visibility visibility) {
+  private static List<Test> tests(
+      SubmissionResult result, ReplaysFile replays, Visibility visibility) {
     List<Test> tests = new ArrayList<>();
     for (TestResult test : result.tests()) {
       tests.add(

@@ -38,7 +38,8 @@ final class PrairieLearnOutput {
     String status = FeedbackText.describeStatus(result);
     // Shorten the tests' details until the file fits; as a last resort, omit the tests.
     return IntStream.of(FeedbackText.MAX_MESSAGE_LENGTH, 500, 100, 0)
-        .mapToObj(maxDetailLength -> toJson(result, status, tests(result, replays, maxDetailLength)))
+        .mapToObj(
+            maxDetailLength -> toJson(result, status, tests(result, replays, maxDetailLength)))
         .filter(PrairieLearnOutput::fits)
         .findFirst()
         .orElseGet(() ->
@@ -49,7 +50,8 @@ final class PrairieLearnOutput {
     return text.getBytes(StandardCharsets.UTF_8).length <= MAX_FILE_BYTES;
   }
 
-  private static List<Test> tests(SubmissionResult result, ReplaysFile replays, int maxDetailLength) {
+  private static List<Test> tests(
+      SubmissionResult result, ReplaysFile replays, int maxDetailLength) {
     return result.tests().stream()
         .map(test ->
             new Test(

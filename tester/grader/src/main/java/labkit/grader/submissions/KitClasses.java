@@ -170,7 +170,7 @@ public final class KitClasses {
         .toList();
   }
 
-  static Path classesFolder(Path submissionFolder, RaftImplementation raft) {
+  public static Path classesFolder(Path submissionFolder, RaftImplementation raft) {
     return submissionFolder.resolve("classes").resolve(raft.name().toLowerCase(Locale.ROOT));
   }
 

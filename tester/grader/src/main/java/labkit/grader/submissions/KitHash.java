@@ -30,7 +30,8 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
    * Left out of the hash unless annotated with {@link InvalidatesStoredRunsIfChanged}, so that
    * scoring, reports and the handout can be corrected without repeating any run.
    */
-  private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout|packaging)/.*");
+  private static final Pattern GRADER_FILES =
+      Pattern.compile("labkit/(grader|handout|packaging)/.*");
 
   static KitHash of(ProjectLayout project) throws IOException {
     List<Path> files = new ArrayList<>(TestList.read(project).sources());
@@ -47,7 +48,10 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   static String ofHandout(ProjectLayout handout) throws IOException {
     ShortHash hash = new ShortHash().add("JDK " + Runtime.version().feature());
     List<Path> archives = new ArrayList<>(List.of(KitJar.path(), PublishedTests.archive(handout)));
-    Lab.allPackages(handout).stream().map(handout::givenJar).filter(Files::exists).forEach(archives::add);
+    Lab.allPackages(handout).stream()
+        .map(handout::givenJar)
+        .filter(Files::exists)
+        .forEach(archives::add);
     for (Path archive : archives) {
       try (ZipFile zip = new ZipFile(archive.toFile())) {
         zip.stream().forEach(entry -> hash.add(Long.toString(entry.getCrc())));

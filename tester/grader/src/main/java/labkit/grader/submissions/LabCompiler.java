@@ -14,9 +14,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.grader.grades.ShortHash;
 import labkit.grader.submissions.SandboxedProgram.Result;
+import labkit.solution.ClassSignatures;
 import labkit.solution.CompilerErrors;
 import labkit.solution.LabTestCheck;
 
@@ -29,7 +32,11 @@ import labkit.solution.LabTestCheck;
  * @param givenJars the precompiled packages that the submission builds on
  */
 record LabCompiler(
-    ProjectLayout project, Sandbox sandbox, List<Lab> labs, Collection<String> notes, List<Path> givenJars) {
+    ProjectLayout project,
+    Sandbox sandbox,
+    List<Lab> labs,
+    Collection<String> notes,
+    List<Path> givenJars) {
 
   /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
@@ -96,6 +103,13 @@ record LabCompiler(
   /** Maps each test class that does not compile to the reason. */
   private Map<String, String> findCompileErrors(
       List<String> testClasses, Path testRoot, Path classes) throws IOException {
+    // Most edits change no signature, and this is the slowest step before a student's first run.
+    ShortHash inputs = new ShortHash().add(ClassSignatures.of(classes));
+    testClasses.forEach(inputs::add);
+    Path knownToCompile = testRoot.resolveSibling("compiled-against").resolve(inputs.toString());
+    if (Files.exists(knownToCompile)) {
+      return Map.of();
+    }
     List<String> arguments = new ArrayList<>(List.of(LabTestCheck.class.getName()));
     arguments.add(testRoot.toAbsolutePath().toString());
     arguments.add(classes.toAbsolutePath().toString());
@@ -108,6 +122,9 @@ record LabCompiler(
     } else {
       testClasses.forEach(test ->
           problems.put(test, "the compiler exited with status %d".formatted(result.status())));
+    }
+    if (problems.isEmpty()) {
+      Files.writeString(FileTree.withParents(knownToCompile), "");
     }
     return problems;
   }

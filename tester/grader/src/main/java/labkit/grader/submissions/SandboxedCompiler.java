@@ -94,7 +94,12 @@ public final class SandboxedCompiler {
     ReadableFiles.setPermissions(files, "r--r--r--");
     List<String> arguments = new ArrayList<>(List.of("com.sun.tools.javac.Main"));
     arguments.addAll(OPTIONS);
-    arguments.addAll(List.of("-cp", classPath() + File.pathSeparator + classes, "-sourcepath", emptySourcePath.toString()));
+    arguments.addAll(
+        List.of(
+            "-cp",
+            classPath() + File.pathSeparator + classes,
+            "-sourcepath",
+            emptySourcePath.toString()));
     arguments.addAll(List.of("-d", classes.toString(), "@" + files));
     return arguments;
   }

@@ -82,7 +82,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   private Result runOnce(List<String> command, List<Path> readOnly, Path strippedPath)
       throws IOException {
     Process process =
-        sandbox.start(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
+        sandbox.startMerged(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
     try {
       CompletableFuture<String> output =
           CompletableFuture.supplyAsync(

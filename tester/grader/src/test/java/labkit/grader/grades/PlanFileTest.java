@@ -70,6 +70,25 @@ class PlanFileTest {
   }
 
   @Test
+  void aLimitOrStopRuleThatIsLeftOutKeepsItsDefault() throws Exception {
+    String partial =
+        PLAN.replace("\"patienceSeconds\": 5, ", "")
+            .replace(", \"runsPerWorker\": 9", "")
+            .replace("\"firstFailed\": 4, ", "");
+
+    assertThat(read(partial).limits()).isEqualTo(new RunLimits(20, 512, 500));
+    assertThat(read(partial).stops()).isEqualTo(new StopRules(10, 2));
+  }
+
+  @Test
+  void aSubsetOfThePlanNeedsNoPartThatItLacks() throws Exception {
+    Plan subset = read(PLAN).keepingTests("TestBasic4A"::equals);
+
+    assertThat(subset.parts()).singleElement().returns(List.of(), Plan.LabPart::needs);
+    assertThat(roundTrip(subset)).isEqualTo(subset);
+  }
+
+  @Test
   void writesAllowancesInAlphabeticalOrder() throws Exception {
     String allowed =
         """

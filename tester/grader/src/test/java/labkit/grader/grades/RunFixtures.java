@@ -16,7 +16,7 @@ public final class RunFixtures {
     return run(test, seedIndex, Outcome.PASSED, "", "", "a" + seedIndex);
   }
 
-  static CompletedRun failed(String test, int seedIndex, String reason) {
+  public static CompletedRun failed(String test, int seedIndex, String reason) {
     return run(test, seedIndex, Outcome.FAILED, "FATAL", reason, "f" + seedIndex);
   }
 
@@ -24,7 +24,7 @@ public final class RunFixtures {
     return run(test, seedIndex, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, why, "");
   }
 
-  static CompletedRun crashed(String test, int seedIndex, String reason) {
+  public static CompletedRun crashed(String test, int seedIndex, String reason) {
     return run(test, seedIndex, Outcome.CRASHED, "PANIC", reason, "");
   }
 

@@ -83,6 +83,24 @@ class ScorerTest {
   }
 
   @Test
+  void runsThatNeverHappenedEarnNothingButAreNotFailures() {
+    Plan plan =
+        plan(
+            strictPart("3A", test(RAFT_TEST, 4), new PlannedTest("TestManyElections3A", 4, 2, 0)),
+            strictPart("4A", test(RSM_TEST, 3), after("3A", "TestSpeed4B", 1)));
+    run(journal, RaftImplementation.OWN, RAFT_TEST, SEEDS);
+    journal.add(RunFixtures.passed("TestManyElections3A", 1));
+    run(journal, RaftImplementation.OWN, RSM_TEST, SEEDS);
+    IntakeFile intake = new IntakeFile("ada", "ada", "files", "kit", Status.GRADED, List.of());
+
+    SubmissionResult result = new Scorer(plan, testList, "kit", "key").scoreSoFar(intake, journal);
+
+    assertThat(result.parts().getFirst().points()).as("no penalty").isEqualTo(4 + 2);
+    assertLastPart("time ran out", result, 3, 4); // nothing excuses TestSpeed4B
+    assertThat(result(plan, journal).status()).isEqualTo(Status.INCOMPLETE);
+  }
+
+  @Test
   void aPrerequisiteMustEarnHalfItsPoints() {
     assertThat(partsWith(60)).last().extracting(PartResult::points).isEqualTo(4.0);
     PartResult without = partsWith(50).getLast();

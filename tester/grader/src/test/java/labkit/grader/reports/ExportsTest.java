@@ -89,8 +89,7 @@ class ExportsTest {
   @Test
   void gradescopeFileHasTheScoreAndEveryTest() {
     JsonObject file =
-        JsonParser.parseString(gradescope(result("ada")).orElseThrow())
-            .getAsJsonObject();
+        JsonParser.parseString(gradescope(result("ada")).orElseThrow()).getAsJsonObject();
     assertThat(file.get("score").getAsDouble()).isEqualTo(result("ada").points().orElseThrow());
     assertThat(file.getAsJsonArray("tests")).hasSize(8);
     JsonObject rejoin = file.getAsJsonArray("tests").get(3).getAsJsonObject();
@@ -108,7 +107,9 @@ class ExportsTest {
   void gradescopeHidesResultsButNotARefusal() {
     String graded = GradescopeOutput.format(result("ada"), NONE, Visibility.AFTER_DUE_DATE).get();
     assertThat(schemaErrors("gradescope.schema.json", graded)).isEmpty();
-    assertThat(graded).contains("\n  \"visibility\": \"after_due_date\"").doesNotContain("\"visible\"");
+    assertThat(graded)
+        .contains("\n  \"visibility\": \"after_due_date\"")
+        .doesNotContain("\"visible\"");
     assertThat(GradescopeOutput.format(result("refused"), NONE, Visibility.HIDDEN).get())
         .contains("\"visibility\": \"visible\"");
   }
@@ -118,7 +119,9 @@ class ExportsTest {
   void aStudentsExportHasTheReplayCommands(Exports.Format format) throws IOException {
     SampleClass.write(out);
     TestResult test = result("ada").tests().get(3);
-    Replay replay = new Replay(test.name(), test.failures().getFirst().run(), SeedSource.PUBLIC, "make rerun-it");
+    Replay replay =
+        new Replay(
+            test.name(), test.failures().getFirst().run(), SeedSource.PUBLIC, "make rerun-it");
     new ReplaysFile(result("ada").submissionHash(), List.of(replay)).write(out.resolve("ada"));
 
     Exports.write(format, out);
@@ -188,7 +191,8 @@ class ExportsTest {
                   assertThat(scores.get(part.name()).getAsDouble()).isEqualTo(part.points()));
           assertThat(text.lines().filter(line -> line.contains("scores"))).hasSize(1);
         });
-    assertThat(Exports.formatAutolab(result, NONE).isPresent()).isEqualTo(result.points().isPresent());
+    assertThat(Exports.formatAutolab(result, NONE).isPresent())
+        .isEqualTo(result.points().isPresent());
   }
 
   // ---- JUnit
@@ -219,8 +223,7 @@ class ExportsTest {
     assertThat(JUnitXml.format(Samples.result("ada", half), NONE))
         .contains("errors=\"1\"")
         .containsSubsequence("40 of 100", "60");
-    assertThat(gradescope(Samples.result("ada", half)).orElseThrow())
-        .contains("\"failed\"");
+    assertThat(gradescope(Samples.result("ada", half)).orElseThrow()).contains("\"failed\"");
   }
 
   // ---- Tables

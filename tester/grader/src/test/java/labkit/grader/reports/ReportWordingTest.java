@@ -44,7 +44,8 @@ class ReportWordingTest {
         "exports",
         results().stream()
             .map(result ->
-                Exports.formatAutolab(result, NONE).orElse(FeedbackText.describeStatus(result) + "\n"))
+                Exports.formatAutolab(result, NONE)
+                    .orElse(FeedbackText.describeStatus(result) + "\n"))
             .collect(Collectors.joining("\n")));
   }
 

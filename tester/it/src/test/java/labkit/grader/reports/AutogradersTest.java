@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GeneratedFolder;
 import labkit.grader.GradeCommand;
+import labkit.grader.reports.AutograderPackager.Assignment;
 import labkit.packaging.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -49,6 +50,9 @@ class AutogradersTest {
 
   private static final String RUN_AUTOGRADER = "autograder/run_autograder";
 
+  private static final Assignment ASSIGNMENT =
+      new Assignment("lab4", Set.of("raft"), 600, Visibility.AFTER_DUE_DATE);
+
   @TempDir private Path folder;
 
   private Path calls;
@@ -62,13 +66,7 @@ class AutogradersTest {
 
   private Path write(AutograderPackager.Host host, Path to) throws IOException {
     AutograderPackager.write(
-        host,
-        List.of(),
-        "lab4",
-        Set.of("raft"),
-        folder.resolve("my plan.json"),
-        folder.resolve("my.key"),
-        to);
+        host, List.of(), ASSIGNMENT, folder.resolve("my plan.json"), folder.resolve("my.key"), to);
     return to;
   }
 
@@ -109,13 +107,7 @@ class AutogradersTest {
             .toList();
     Path to = folder.resolve("export");
     AutograderPackager.write(
-        host,
-        libraries,
-        "lab4",
-        Set.of("raft"),
-        folder.resolve("my plan.json"),
-        folder.resolve("my.key"),
-        to);
+        host, libraries, ASSIGNMENT, folder.resolve("my plan.json"), folder.resolve("my.key"), to);
 
     List<Path> shipped = FileTree.files(to.resolve("kit/lib"));
     assertThat(ThirdPartyNotices.write(shipped, folder))
@@ -144,6 +136,9 @@ class AutogradersTest {
     assertThat(arguments)
         .startsWith("run", "--submissions")
         .contains("--isolation", "uid", "$(touch x) 'Raft.java", "link")
+        .containsSequence("--time-limit", "530")
+        .containsSequence("--visibility", "after_due_date")
+        .doesNotContain("--public-seeds")
         .contains(autograder.resolve("source/plan.json.key").toString())
         // The symbolic link was not followed.
         .doesNotContain("passwd");
@@ -164,6 +159,16 @@ class AutogradersTest {
     }
     // A refused submission still has a grade.
     assertThat(run(RUN_AUTOGRADER, "EXIT=1")).isEqualTo("status 0");
+  }
+
+  @Test
+  void aGraderThatHadToBeKilledStillLeavesAResult() throws Exception {
+    Path results = setUpGradescope().resolve("results/results.json");
+    assertThat(run(RUN_AUTOGRADER, "EXIT=124")).isEqualTo("status 0");
+    assertThat(results).hasContent("{\"by\":\"gradescope\"}");
+    assertThat(run(RUN_AUTOGRADER, "EXIT=137", "NO_GRADE=1")).isEqualTo("status 0");
+    assertThat(JsonParser.parseString(Files.readString(results)).getAsJsonObject().keySet())
+        .containsExactly("score", "output");
   }
 
   @Test

@@ -16,6 +16,7 @@ import labkit.grader.GradeCommand;
 import labkit.grader.grades.Isolation;
 import labkit.grader.submissions.ReadableFiles;
 import labkit.grader.submissions.Sandboxes;
+import labkit.packaging.Archive;
 import labkit.runner.ChildProcess;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -49,12 +50,23 @@ class HostedGradingTest {
   }
 
   private Path export(String host) throws Exception {
-    Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
+    return export(host, PLAN, 600);
+  }
+
+  private Path export(String host, String planText, int seconds) throws Exception {
+    Path plan = Files.writeString(folder.resolve("plan.json"), planText);
     Path export = folder.resolve("export");
     String key = folder.resolve("key").toString();
     GradeCommand.Output output =
         GradeCommand.runInProcess(
-            "export-autograder", host, export.toString(), "--plan", plan.toString(), "--key", key);
+            "export-autograder",
+            host,
+            export.toString(),
+            "--plan",
+            plan.toString(),
+            "--key",
+            key,
+            "--time-limit=" + seconds);
     assertThat(output.status()).as(output.err()).isZero();
     return export;
   }
@@ -124,6 +136,36 @@ class HostedGradingTest {
 
   @Test
   @Tag("soak")
+  @Tag("exclusive")
+  void aLoopingSolutionKeepsItsPointsAndLearnsWhatDidNotRun() throws Exception {
+    String plan =
+        """
+        {"name": "loop", "seeds": 3, "isolation": "uid", "audit": "none",
+         "limits": {"patienceSeconds": 900}, "parts": [
+          {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6}]},
+          {"name": "2A", "tests": [{"name": "TestReliablePut", "points": 4}]}]}
+        """;
+    Path source = export("gradescope", plan, 70);
+    Path host = folder.resolve("autograder");
+    Files.move(source, FileTree.withParents(host.resolve("source")));
+    Path lock = host.resolve("submission/kvsrv/Lock.java");
+    FileTree.copy(SOLUTION.resolve("kvsrv"), lock.getParent());
+    String loop = "void acquire() { for (long i = 0; i >= 0; i = 1) {}";
+    Files.writeString(
+        lock, Files.readString(lock).replaceFirst("void acquire\\(\\)[^{]*\\{", loop));
+    Map<String, String> environment = Map.of("AUTOGRADER", host.toString());
+    run(environment, host + "/source/setup.sh");
+
+    run(environment, "taskset -c 0 " + host + "/source/run_autograder");
+
+    JsonObject results = json(host.resolve("results/results.json"));
+    assertThat(results.get("score").getAsDouble()).isEqualTo(4);
+    assertThat(results.get("output").getAsString())
+        .contains("Time ran out", "TestOneClientReliable");
+  }
+
+  @Test
+  @Tag("soak")
   void gradesOnPrairieLearn() throws Exception {
     Path export = export("prairielearn");
     Path grader = folder.resolve("grader");
@@ -144,7 +186,7 @@ class HostedGradingTest {
         Map.of("GRADER", grader.toString(), "GRADE", grade.toString());
     assertGrades(sources -> {
       FileTree.delete(grade.resolve("student"));
-      ReadableFiles.copy(sources, grade.resolve("student"));
+      Archive.write(FileTree.withParents(grade.resolve("student/lab4 (1).zip")), sources, sources);
       run(environment, grader + "/grade.sh");
       JsonObject results = json(grade.resolve("results/results.json"));
       return 10 * results.get("score").getAsDouble();

@@ -1,0 +1,195 @@
+package handout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import handout.HandoutCopy.Output;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.FileTree;
+import labkit.grader.GradeCommand;
+import labkit.grader.grades.PlainText;
+import labkit.grader.grades.SubmissionResult;
+import labkit.packaging.Archive;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code make grade} and {@code make lab4a}, in a handout that has an instructor's plan. */
+@Tag("long")
+class SelfGradingTest {
+
+  /** Part 3A is not in the handout, so it stands for tests that students lack. */
+  private static final String PLAN =
+      """
+      {"name": "ours", "seeds": 2, "isolation": "none", "audit": "none", "given": ["raft"],
+       "allowed": {"ada": ["TestSpeed4B"]}, "parts": [
+        {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 0, "seeds": 1}]},
+        {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 4}]},
+        {"name": "4B", "withFailures": 0.9, "tests": [
+          {"name": "TestBasic4B", "points": 3}, {"name": "TestScriptDuplicatePut4B", "points": 3}]},
+        {"name": "4C", "tests": [{"name": "TestSnapshot4C", "points": 5, "seeds": 1}]}]}
+      """;
+
+  private static final String CLERK = "src/main/java/kvraft/Clerk.java";
+
+  @TempDir private static Path folder;
+
+  private static Path plan;
+  private static HandoutCopy original;
+
+  @BeforeAll
+  static void buildHandout() throws IOException {
+    plan = Files.writeString(folder.resolve("plan.json"), PLAN);
+    original = HandoutCopy.build("self-grading", "PARTS=4", "PLAN='" + plan + "'");
+  }
+
+  @Test
+  void theHandoutsPlanHasNoWaiversAndOnlyItsOwnTests() {
+    assertThat(original.folder().resolve("build/plan.json"))
+        .content()
+        .contains("TestBasic4A")
+        .doesNotContain("ada", "3A");
+  }
+
+  @Test
+  void aPlanThatCouldNotCompileTheStudentsWorkIsRefused() throws IOException {
+    Path other = Files.writeString(folder.resolve("other.json"), PLAN.replace("[\"raft\"]", "[]"));
+
+    Output refusal = HandoutCopy.tryToBuild("refused", "PARTS=4", "PLAN='" + other + "'");
+
+    assertThat(refusal.status()).isEqualTo(2);
+    assertThat(refusal.err()).contains("\"given\": [\"raft\"]");
+  }
+
+  @Test
+  void stopsAtAFailingPartWithThePointsThatTheGraderGivesTheZip() throws Exception {
+    HandoutCopy handout = original.copy("self grading with a bug").withReference();
+    edit(handout, CLERK, "Err.ErrMaybe", "Err.ErrVersion");
+
+    Output graded = handout.run("./lab grade");
+    List<Path> files = FileTree.files(handout.folder().resolve("target/grader/own"));
+
+    assertThat(graded.status()).isEqualTo(1);
+    assertThat(rows(graded))
+        .startsWith("rules PASS", "4A PASS 4 of 4")
+        .contains("Next: TestScriptDuplicatePut4B fails.")
+        .anyMatch(row -> row.matches("replay: ./lab SIM=1 SEED=1 .*DuplicatePut4B.* kvraft1"));
+    assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
+    assertThat(handout.run("./lab grade").out()).isEqualTo(graded.out());
+    assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
+        .as("unchanged code starts no new journal")
+        .isEqualTo(files);
+
+    assertThat(handout.run("make lab4b").status()).isZero();
+    Path upload = FileTree.withParents(folder.resolve("class/bob_1_2_lab4b-1.zip"));
+    Files.copy(handout.folder().resolve("target/handin/lab4b.zip"), upload);
+    double points = gradeWithPublicSeeds(upload.getParent()).parts().get(2).points();
+    assertThat(points).isStrictlyBetween(0.0, 6.0);
+    assertThat(rows(graded))
+        .contains("4B FAIL " + PlainText.formatScore(points, 6) + " 1 test fails");
+  }
+
+  private static SubmissionResult gradeWithPublicSeeds(Path submissions) throws Exception {
+    Path key = Files.writeString(folder.resolve("public.key"), "public\n");
+    Path out = folder.resolve("marks");
+    GradeCommand.runInProcess(
+        "run",
+        "--submissions=" + submissions,
+        "--plan=" + plan,
+        "--key=" + key,
+        "--out=" + out,
+        "--public-seeds=0",
+        "--jobs=1");
+    return SubmissionResult.read(
+        FileTree.files(out).stream()
+            .filter(file -> file.endsWith(SubmissionResult.NAME))
+            .findFirst()
+            .orElseThrow()
+            .getParent());
+  }
+
+  @Test
+  void aPartThatDidNotRunIsNeverShownAsPassed() throws IOException {
+    HandoutCopy handout = original.copy("self-grading-4a").withReference();
+
+    Output graded = handout.run("make J=1 RUN='-run 4A' grade");
+
+    assertThat(graded.status()).isZero();
+    assertThat(rows(graded))
+        .containsSequence("4A PASS 4 of 4", "4B not graded - of 6", "4C not graded - of 5")
+        .contains("total 4 of 15 so far", "Next: pack 4A for upload with make lab4a");
+    assertThat(handout.run("./lab grade -run 9Z").status()).isEqualTo(2);
+  }
+
+  @Test
+  void packsOnlyTheStudentsFilesAndKeepsEveryEarlierZip() throws IOException {
+    HandoutCopy handout = original.copy("self-grading-pack");
+    Path zip = handout.folder().resolve("target/handin/lab4a.zip");
+    Files.writeString(FileTree.withParents(zip), "the student's own");
+    Files.writeString(handout.folder().resolve("src/main/java/rsm/notes.txt"), "");
+
+    assertThat(handout.run("make lab4a").out()).anyMatch(line -> line.contains("rsm/Rsm.java"));
+    assertThat(Archive.read(zip, _ -> true).keySet())
+        .map(name -> name.replace("src/main/java/", ""))
+        .containsExactly(
+            "kvraft/Clerk.java", "kvraft/KvServer.java", "rsm/Op.java", "rsm/Rsm.java");
+    assertThat(zip.resolveSibling("earlier/lab4a-1.zip")).hasContent("the student's own");
+
+    edit(
+        handout,
+        CLERK,
+        "public final class Clerk implements KvClerk {",
+        "public final class Clerk implements KvClerk { String x = System.getenv(\"X\");");
+    Output refused = handout.run("./lab lab4a");
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(String.join(" ", refused.out())).contains("getenv", "earlier version");
+    assertThat(new String(Archive.read(zip, CLERK::equals).get(CLERK), UTF_8))
+        .doesNotContain("getenv");
+    assertThat(rows(handout.run("./lab grade"))).startsWith("rules FAIL", "4A not graded - of 4");
+  }
+
+  @Test
+  @Tag("soak")
+  @Tag("exclusive")
+  void aClerkThatNeedsAStaticMapFailsTheAudit() throws IOException {
+    HandoutCopy handout = original.copy("self-grading-audit").withReference();
+    edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");
+    edit(
+        handout,
+        CLERK,
+        "public final class Clerk implements KvClerk {",
+        "public final class Clerk implements KvClerk { static final java.util.Set<String> PUT = new java.util.HashSet<>();");
+    edit(
+        handout,
+        "src/main/java/kvraft/KvServer.java",
+        "public PutReply put(PutArgs args) {",
+        "public PutReply put(PutArgs args) { if (!Clerk.PUT.contains(args.key())) { throw new IllegalStateException(); }");
+    edit(
+        handout,
+        CLERK,
+        "String value, long version) {",
+        "String value, long version) { PUT.add(key);");
+
+    Output graded = handout.run("./lab grade -run 4B");
+
+    assertThat(graded.status()).isEqualTo(1);
+    assertThat(rows(graded)).contains("4B PASS 6 of 6", "audit FAIL").hasSizeLessThan(24);
+    assertThat(String.join(" ", graded.out())).contains("kvraft.Clerk.PUT", "PROCESS=all");
+  }
+
+  private static void edit(HandoutCopy handout, String name, String text, String replacement)
+      throws IOException {
+    Path file = handout.folder().resolve(name);
+    assertThat(file).content().contains(text);
+    Files.writeString(file, Files.readString(file).replace(text, replacement));
+  }
+
+  /** The lines without their alignment. */
+  private static List<String> rows(Output output) {
+    return output.out().stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
+  }
+}
