@@ -11,56 +11,95 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import kvraft.Clerk;
 import kvraft.KvServer;
 import labkit.FileTree;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The reference serves a data folder of format 1, which release 084b8f6 wrote. */
+/** The reference serves the data folders that earlier releases wrote. */
 @Tag("long")
 class ReleasedDataTest {
 
-  private static final Path ARCHIVE =
-      Path.of("tester/it/src/test/resources/serve-data-084b8f6.zip");
+  private static final Path ARCHIVES = Path.of("tester/it/src/test/resources");
   private static final Replica.Solution REFERENCE =
       new Replica.Solution(KvServer::new, Clerk::new, "");
 
-  private final Layout layout;
+  /** A frozen folder of three replicas. Never edit its archive. */
+  enum Sample {
+    FORMAT_1("serve-data-084b8f6.zip"),
 
-  ReleasedDataTest(@TempDir Path data) throws IOException {
-    layout = FreePorts.layout(3, data);
-    try (FileSystem zip = FileSystems.newFileSystem(ARCHIVE)) {
-      for (int replica = 0; replica < layout.servers(); replica++) {
-        Files.copy(
-            zip.getPath("replica-" + replica, "state"),
-            FileTree.withParents(layout.stateFile(replica)));
-      }
+    /** Its keys are in the snapshots, in the logs, or in both with different values. */
+    FORMAT_2("serve-data-b096bfe.zip");
+
+    final String archive;
+
+    Sample(String archive) {
+      this.archive = archive;
+    }
+
+    /** Each key's value and version. */
+    Map<String, String> contents() {
+      return switch (this) {
+        case FORMAT_1 -> Map.of("greeting", "hello 1", "counter", "nine 9", "ключ", "é😀 1");
+        case FORMAT_2 ->
+            Map.of(
+                "greeting", "hello 1",
+                "empty", " 1",
+                "counter", "nine 9",
+                "filler", "done 11",
+                "ключ", "é😀 1");
+      };
     }
   }
 
-  @Test
-  void opensWholeWhileItsReplicasMigrateAtDifferentTimes() throws Exception {
-    assertServesEveryKey(0, 2);
-    assertServesEveryKey(1, 2);
+  private final Layout layout;
+
+  ReleasedDataTest(@TempDir Path data) {
+    layout = FreePorts.layout(3, data);
   }
 
-  @Test
-  void refusesAReplicaWhoseFolderIsGone() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void opensWholeWhileItsReplicasStartAtDifferentTimes(Sample sample) throws Exception {
+    unpack(sample);
+    assertServesEveryKey(sample, 0, 2);
+    assertServesEveryKey(sample, 1, 2);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void refusesAReplicaWhoseFolderIsGone(Sample sample) throws IOException {
+    unpack(sample);
     FileTree.delete(layout.folder(1));
     assertThatThrownBy(() -> new Launcher(layout, List.of(0, 1, 2)))
         .hasMessageContaining(layout.stateFile(1) + " is missing");
   }
 
-  private void assertServesEveryKey(int first, int second) throws Exception {
+  private void unpack(Sample sample) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(ARCHIVES.resolve(sample.archive))) {
+      Path root = zip.getPath("/");
+      for (Path file : FileTree.files(root)) {
+        Files.copy(
+            file, FileTree.withParents(layout.data().resolve(root.relativize(file).toString())));
+      }
+    }
+  }
+
+  private void assertServesEveryKey(Sample sample, int first, int second) throws Exception {
     try (Replica _ = Replica.start(layout, first, REFERENCE, new Storage(), _ -> {});
         Replica _ = Replica.start(layout, second, REFERENCE, new Storage(), _ -> {});
         HttpConnection http = new HttpConnection(layout.httpAddress(first))) {
       await("an election").atMost(Duration.ofMinutes(1)).until(() -> http.get("k").status() == 404);
-      assertThat(List.of(http.get("greeting"), http.get("counter"), http.get("ключ")))
-          .map(reply -> reply.body() + " " + reply.version())
-          .containsExactly("hello 1", "nine 9", "é😀 1");
+      for (Map.Entry<String, String> entry : sample.contents().entrySet()) {
+        HttpConnection.Reply reply = http.get(entry.getKey());
+        assertThat(reply.body() + " " + reply.version())
+            .as(entry.getKey())
+            .isEqualTo(entry.getValue());
+      }
     }
   }
 }
