@@ -28,10 +28,18 @@ final class ClusterData {
   /** What the {@link ClusterFile} will start with; empty if it exists. */
   private final List<Progress> initialProgress;
 
-  private ClusterData(Layout layout, UUID id, List<Progress> initialProgress) {
+  /** The records of an existing {@link ClusterFile} that an {@link Upgrade} will replace. */
+  private final Map<Integer, Progress> changedProgress;
+
+  private ClusterData(
+      Layout layout,
+      UUID id,
+      List<Progress> initialProgress,
+      Map<Integer, Progress> changedProgress) {
     this.layout = layout;
     this.id = id;
     this.initialProgress = initialProgress;
+    this.changedProgress = changedProgress;
   }
 
   /** Returns what {@link #open} would find, without creating or changing anything. */
@@ -62,9 +70,12 @@ final class ClusterData {
         if (!cluster.initialProgress.isEmpty()) {
           file.initialize(cluster.id, cluster.initialProgress);
         }
+        for (Map.Entry<Integer, Progress> change : cluster.changedProgress.entrySet()) {
+          file.writeProgress(change.getKey(), change.getValue());
+        }
         file.sync(storage);
         storage.syncFolder(layout.data());
-        return new ClusterData(layout, cluster.id, List.of());
+        return new ClusterData(layout, cluster.id, List.of(), Map.of());
       }
     } catch (IOException e) {
       throw ServeException.cannotUse(layout.data(), e);
@@ -85,7 +96,8 @@ final class ClusterData {
         return fromStateFiles(layout);
       }
       requireServers(layout, header.get().servers());
-      return new ClusterData(layout, header.get().id(), List.of());
+      return new ClusterData(
+          layout, header.get().id(), List.of(), Upgrade.findChanges(layout, file));
     } catch (UnreadableException e) {
       throw unreadableClusterFile(layout, e);
     }
@@ -117,21 +129,28 @@ final class ClusterData {
     }
     if (!owners.isEmpty()) {
       return new ClusterData(
-          layout, commonId(layout, owners), progress.subList(0, layout.servers()));
+          layout, commonId(layout, owners), progress.subList(0, layout.servers()), Map.of());
     }
     if (!problems.isEmpty()) {
       throw problems.getFirst();
     }
     return new ClusterData(
-        layout, UUID.randomUUID(), Collections.nCopies(layout.servers(), Progress.NEVER_RAN));
+        layout,
+        UUID.randomUUID(),
+        Collections.nCopies(layout.servers(), Progress.NEVER_RAN),
+        Map.of());
   }
 
   private static UUID commonId(Layout layout, Map<Integer, Owner> owners) throws ServeException {
-    Map.Entry<Integer, Owner> first = owners.entrySet().iterator().next();
+    // A file in format 1 names no cluster, so it may belong to a partly converted one.
+    Map.Entry<Integer, Owner> first =
+        owners.entrySet().stream()
+            .filter(entry -> entry.getValue().hasClusterId())
+            .findFirst()
+            .orElse(owners.entrySet().iterator().next());
     Owner owner = first.getValue();
     for (Map.Entry<Integer, Owner> other : owners.entrySet()) {
-      if (!other.getValue().cluster().equals(owner.cluster())
-          || other.getValue().servers() != owner.servers()) {
+      if (!other.getValue().mayBelongTo(owner.cluster(), owner.servers())) {
         throw new ServeException(
             "%s and %s disagree about their cluster; move away the one that does not belong"
                 .formatted(layout.folder(first.getKey()), layout.folder(other.getKey())));
@@ -188,7 +207,7 @@ final class ClusterData {
     Progress expected = progressOf(replica);
     Optional<Contents> stored = DataFolder.read(layout, replica);
     if (stored.isEmpty()) {
-      if (expected.writes() > 0) {
+      if (expected.hasData()) {
         throw refusal(replica, "is missing, and a replica cannot safely rejoin without its data");
       }
       return new Admission(stored, Optional.empty());
@@ -206,6 +225,10 @@ final class ClusterData {
     if (!initialProgress.isEmpty()) {
       return initialProgress.get(replica);
     }
+    Progress changed = changedProgress.get(replica);
+    if (changed != null) {
+      return changed;
+    }
     try (ClusterFile file = new ClusterFile(layout.clusterFile())) {
       return file.readProgress(replica);
     } catch (IOException e) {
@@ -216,9 +239,10 @@ final class ClusterData {
   }
 
   private void requireOwner(int replica, Owner found, Progress expected) throws ServeException {
-    if (found.servers() != layout.servers()
-        || (found.hasClusterId() && !found.cluster().equals(id))) {
-      throw refusal(replica, "belongs to another cluster");
+    if (!found.mayBelongTo(id, layout.servers())) {
+      throw found.hasClusterId()
+          ? refusal(replica, "belongs to another cluster")
+          : Upgrade.refusal(layout, replica);
     }
     if (found.replica() != replica) {
       throw new ServeException(
@@ -226,7 +250,7 @@ final class ClusterData {
               .formatted(layout.folder(replica), found.replica()));
     }
     if (!found.hasClusterId() && !expected.allowsIncarnation(found.incarnation())) {
-      throw refusal(replica, "is an older copy, or belongs to another cluster");
+      throw Upgrade.refusal(layout, replica);
     }
   }
 

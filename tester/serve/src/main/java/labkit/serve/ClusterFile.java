@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import labkit.serve.StateFormat.Contents;
+import labkit.serve.StateFormat.Owner;
 import labkit.serve.StateFormat.UnreadableException;
 
 /**
@@ -25,8 +26,8 @@ import labkit.serve.StateFormat.UnreadableException;
  * progress = writes:64  incarnation:64  nextIncarnation:64  crc
  * </pre>
  *
- * <p>Each replica overwrites its own record in place. The whole file fits in one disk sector, so a
- * power failure does not tear it.
+ * <p>Each replica overwrites its own record in place, except during an {@link Upgrade}. The whole
+ * file fits in one disk sector, so a power failure does not tear it.
  */
 final class ClusterFile implements Closeable {
 
@@ -41,7 +42,8 @@ final class ClusterFile implements Closeable {
   /**
    * What a replica's state file must contain.
    *
-   * @param writes a lower bound, because a write is counted only after it has been synced
+   * @param writes a lower bound, because a write is counted only after it has been synced. Writes
+   *     in format 1 do not count.
    * @param nextIncarnation differs from {@code incarnation} while a starting replica replaces its
    *     state file, since a crash may leave either file
    */
@@ -57,7 +59,21 @@ final class ClusterFile implements Closeable {
     }
 
     static Progress of(Contents contents) {
-      return new Progress(contents.writes(), contents.owner().incarnation());
+      Owner owner = contents.owner();
+      return new Progress(owner.hasClusterId() ? contents.writes() : 0, owner.incarnation());
+    }
+
+    /** Whether the replica must have a state file. */
+    boolean hasData() {
+      return writes > 0 || incarnation != 0;
+    }
+
+    /**
+     * Whether the replica may have served with a file in format 2. Version 1.2.0 of the kit also
+     * counted writes in format 1, so this is true for all the files that it recorded.
+     */
+    boolean isConverted() {
+      return writes > 0 && !equals(UNKNOWN);
     }
 
     boolean allowsIncarnation(long found) {
@@ -89,7 +105,7 @@ final class ClusterFile implements Closeable {
     return Optional.of(new Header(new UUID(header.getLong(), header.getLong()), header.getInt()));
   }
 
-  /** The replica must not be running in another process. */
+  /** If the replica is running in another process, its record may appear damaged. */
   Progress readProgress(int replica) throws IOException, UnreadableException {
     ByteBuffer record = readRecord(positionOf(replica), PROGRESS_BYTES);
     return new Progress(record.getLong(), record.getLong(), record.getLong());

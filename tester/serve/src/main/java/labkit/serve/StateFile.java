@@ -66,7 +66,7 @@ final class StateFile implements Closeable {
   synchronized void start(Progress recovered, byte[] raftState, byte[] snapshot)
       throws IOException {
     writes = recovered.writes();
-    if (writes > 0) {
+    if (recovered.hasData()) {
       // The last process may have died before a sync, and only durable writes may be counted.
       try (RandomAccessFile old = new RandomAccessFile(path.toFile(), "rw")) {
         storage.sync(old);

@@ -47,6 +47,10 @@ final class StateFormat {
     boolean hasClusterId() {
       return !cluster.equals(NO_CLUSTER);
     }
+
+    boolean mayBelongTo(UUID id, int size) {
+      return servers == size && (!hasClusterId() || cluster.equals(id));
+    }
   }
 
   /**
