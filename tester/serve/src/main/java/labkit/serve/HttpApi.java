@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -18,15 +19,21 @@ final class HttpApi implements Listener.Protocol {
   /** Enough for a call to a paused leader to time out, and for another leader to answer. */
   static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private static final int MAX_CONNECTIONS = 1024;
-
   /** The header that carries {@link ClusterData#networkId}. */
   static final String CLUSTER_HEADER = "Cluster-Id";
 
-  private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(30);
+  /** How long a connection that is over the limit has to send its request. */
+  private static final Duration TURN_AWAY_TIME = Duration.ofSeconds(1);
 
-  /** For one request or response, so that a stalled client does not keep its connection. */
-  private static final Duration MAX_TRANSFER_TIME = Duration.ofSeconds(10);
+  /**
+   * The limits on connections, which tests lower.
+   *
+   * @param idleTime how long to wait for a request to begin
+   * @param transferTime how long one request or response may take to pass over the connection
+   */
+  record Limits(int connections, Duration idleTime, Duration transferTime) {
+    static final Limits DEFAULT = new Limits(1024, Duration.ofSeconds(30), Duration.ofSeconds(10));
+  }
 
   private static final Map<String, String> HEADERS =
       Map.of(
@@ -41,11 +48,14 @@ final class HttpApi implements Listener.Protocol {
   private final Disk disk;
   private final Deadlines deadlines;
   private final Consumer<Throwable> onCrash;
-  private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
+  private final Limits limits;
+  private final Semaphore connections;
+  private final Semaphore excessConnections;
   private final Semaphore slots = new Semaphore(MAX_REQUESTS);
 
   HttpApi(
       String networkId,
+      Limits limits,
       Operations operations,
       Disk disk,
       Deadlines deadlines,
@@ -55,72 +65,80 @@ final class HttpApi implements Listener.Protocol {
     this.disk = disk;
     this.deadlines = deadlines;
     this.onCrash = onCrash;
+    this.limits = limits;
+    connections = new Semaphore(limits.connections());
+    excessConnections = new Semaphore(limits.connections());
   }
 
   @Override
   public void serve(Socket socket) throws IOException {
+    HttpStream stream = new HttpStream(socket, limits, deadlines);
     if (!connections.tryAcquire()) {
+      turnAway(stream);
       return;
     }
     try {
-      HttpStream stream = new HttpStream(socket);
-      while (awaitRequest(socket, stream)) {
-        new Call(socket, stream).handle();
-      }
+      do {
+        new Call(stream).handle();
+      } while (stream.keepsAlive());
+      stream.linger();
     } finally {
       connections.release();
     }
   }
 
-  // Not a socket timeout, which would wake the JDK's timer thread for every request.
-  private boolean awaitRequest(Socket socket, HttpStream stream) throws IOException {
-    Deadline deadline = deadlines.after(MAX_IDLE_TIME, () -> Link.closeQuietly(socket));
-    try {
-      return stream.awaitRequest();
-    } finally {
-      deadline.cancel();
+  private void turnAway(HttpStream stream) throws IOException {
+    Response response = unavailable(limits.connections() + " connections are open");
+    if (!excessConnections.tryAcquire()) {
+      // Waiting for any more clients could use up the file descriptors that the disk needs.
+      stream.write(response, headers);
+      return;
     }
+    try {
+      stream.skipHead(TURN_AWAY_TIME);
+      stream.write(response, headers);
+      stream.linger();
+    } finally {
+      excessConnections.release();
+    }
+  }
+
+  private static Response unavailable(String reason) {
+    String text = reason + ", so this request was not executed.";
+    return Response.message(HttpStatus.UNAVAILABLE, text, "Retry-After", "1");
   }
 
   /** One request. It is answered by its own thread or by its deadline, whichever is first. */
   private final class Call {
 
-    private final Socket socket;
     private final HttpStream stream;
     private final Semaphore answered = new Semaphore(0);
 
-    Call(Socket socket, HttpStream stream) {
-      this.socket = socket;
+    Call(HttpStream stream) {
       this.stream = stream;
     }
 
     /** Returns once the request has been answered, even if the solution's code never does. */
     void handle() throws IOException {
       try {
-        Request request = read();
-        // The status must stay available when clients overload the replica.
-        int weight = request instanceof Request.GetStatus ? 0 : 1;
-        if (!slots.tryAcquire(weight)) {
-          String text = MAX_REQUESTS + " requests are in progress, so this one was not executed.";
-          throw new Refusal(Response.message(HttpStatus.UNAVAILABLE, text, "Retry-After", "1"));
+        Optional<Request> request = stream.read();
+        if (request.isEmpty()) {
+          return;
         }
-        Thread.ofVirtual().name("clerk").start(() -> execute(operations.prepare(request), weight));
+        start(request.get());
       } catch (Refusal e) {
         send(e.response());
       }
       answered.acquireUninterruptibly();
-      if (socket.isClosed()) {
-        throw new IOException("the response could not be sent"); // so execute no buffered request
-      }
     }
 
-    private Request read() throws IOException, Refusal {
-      Deadline deadline = limitTransfer();
-      try {
-        return Request.of(stream.read());
-      } finally {
-        deadline.cancel();
+    private void start(Request request) throws Refusal {
+      // The status must stay available when clients overload the replica.
+      int weight = request instanceof Request.GetStatus ? 0 : 1;
+      if (!slots.tryAcquire(weight)) {
+        throw new Refusal(unavailable(MAX_REQUESTS + " requests are in progress"));
       }
+      Thread.ofVirtual().name("clerk").start(() -> execute(operations.prepare(request), weight));
     }
 
     private void execute(Operations.Prepared operation, int weight) {
@@ -147,21 +165,15 @@ final class HttpApi implements Listener.Protocol {
     }
 
     private void send(Response response) {
-      Deadline deadline = limitTransfer();
       try {
         disk.sync();
         stream.write(response, headers);
       } catch (IOException _) {
         // The client has gone, or the disk has failed and the replica is stopping.
-        Link.closeQuietly(socket);
+        stream.close();
       } finally {
-        deadline.cancel();
         answered.release();
       }
-    }
-
-    private Deadline limitTransfer() {
-      return deadlines.after(MAX_TRANSFER_TIME, () -> Link.closeQuietly(socket));
     }
   }
 }

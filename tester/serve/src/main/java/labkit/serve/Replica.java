@@ -46,6 +46,17 @@ final class Replica implements Closeable {
   static Replica start(
       Layout layout, int me, Solution solution, Storage storage, Consumer<Throwable> onFailure)
       throws ServeException {
+    return start(layout, me, solution, storage, HttpApi.Limits.DEFAULT, onFailure);
+  }
+
+  static Replica start(
+      Layout layout,
+      int me,
+      Solution solution,
+      Storage storage,
+      HttpApi.Limits limits,
+      Consumer<Throwable> onFailure)
+      throws ServeException {
     Replica replica = new Replica();
     ClusterData cluster = ClusterData.open(layout, storage);
     String networkId = cluster.networkId();
@@ -78,7 +89,7 @@ final class Replica implements Closeable {
     Operations operations =
         new Operations(me, raft, new StoreLimit(disk.persister()), clerks, solution.advice());
     rpcPort.start("rpc", new PeerServer(networkId, me, handlers, disk));
-    httpPort.start("http", new HttpApi(networkId, operations, disk, deadlines, onFailure));
+    httpPort.start("http", new HttpApi(networkId, limits, operations, disk, deadlines, onFailure));
     return replica;
   }
 

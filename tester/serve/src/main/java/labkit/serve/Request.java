@@ -7,6 +7,7 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.RequestOrigin;
 import labkit.serve.Response.Refusal;
@@ -21,20 +22,32 @@ sealed interface Request {
 
   Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
+  /** Any other method gets 501 rather than 405 (RFC 9110, section 9.1). */
+  Set<String> KNOWN_METHODS =
+      Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "PATCH", "OPTIONS", "TRACE");
+
   record GetStatus(Preconditions conditions) implements Request {}
 
   record Get(String key, Preconditions conditions) implements Request {}
 
   record Put(String key, String value, Preconditions conditions) implements Request {}
 
-  static Request of(HttpStream.Message message) throws Refusal {
-    Map<String, String> headers = message.headers();
+  /** Refuses a request that no body could make valid. */
+  static void checkHead(RequestHead head) throws Refusal {
+    of(head, new byte[0]);
+  }
+
+  static Request of(RequestHead head, byte[] body) throws Refusal {
+    Map<String, String> headers = head.headers();
     if (!RequestOrigin.isLocal(headers::get) || RequestOrigin.isFromAnotherSite(headers::get)) {
       throw new Refusal(
           HttpStatus.FORBIDDEN, "This service answers only at localhost, and not to web pages.");
     }
-    String path = message.target();
-    String method = message.method();
+    String path = head.target();
+    String method = head.method();
+    if (!KNOWN_METHODS.contains(method) || path.equals("*")) {
+      throw new Refusal(HttpStatus.NOT_IMPLEMENTED, "Use GET, HEAD or PUT, in capital letters.");
+    }
     boolean reads = method.equals("GET") || method.equals("HEAD");
     if (path.equals("/status") || path.startsWith("/status?")) {
       if (!reads) {
@@ -50,7 +63,7 @@ sealed interface Request {
     }
     String key = key(path.substring(KEY_PREFIX.length()));
     Preconditions conditions = Preconditions.of(headers);
-    return reads ? new Get(key, conditions) : new Put(key, value(message), conditions);
+    return reads ? new Get(key, conditions) : new Put(key, value(head, body), conditions);
   }
 
   private static Refusal onlyAllows(String methods) {
@@ -78,13 +91,12 @@ sealed interface Request {
   }
 
   /** Refuses a body that is not the whole value as it is (RFC 9110, sections 14.5 and 15.5.16). */
-  private static String value(HttpStream.Message message) throws Refusal {
-    if (message.headers().containsKey("Content-Range")) {
+  private static String value(RequestHead head, byte[] body) throws Refusal {
+    if (head.headers().containsKey("Content-Range")) {
       throw new Refusal(
           HttpStatus.BAD_REQUEST, "A PUT replaces the whole value, so omit Content-Range.");
     }
-    String coding = message.headers().getOrDefault("Content-Encoding", "");
-    if (!coding.isEmpty() && !coding.equalsIgnoreCase("identity")) {
+    if (!head.list("Content-Encoding").stream().allMatch("identity"::equals)) {
       throw new Refusal(
           Response.message(
               HttpStatus.UNSUPPORTED_MEDIA_TYPE,
@@ -92,7 +104,7 @@ sealed interface Request {
               "Accept-Encoding",
               "identity"));
     }
-    return text(message.body(), "value");
+    return text(body, "value");
   }
 
   /** Refuses invalid UTF-8, because replacement characters would silently change the data. */

@@ -2,16 +2,20 @@ package labkit.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Conditional requests (RFC 9110) and framing (RFC 9112). The key k starts at version 1. */
@@ -107,7 +111,7 @@ class HttpConformanceTest {
         .endsWith("\r\n\r\n");
     assertThat(sendRaw("GET /kv/k HTTP/1.1\r\nHost: localhost\r\nIf-None-Match: *\r\n\r\n"))
         .contains("ETag: \"1\"")
-        .doesNotContain("Content-Length")
+        .doesNotContain("Content-Length", "Content-Type:")
         .endsWith("\r\n\r\n");
   }
 
@@ -129,22 +133,135 @@ class HttpConformanceTest {
     assertThat(http.get("k").body()).isEqualTo(ending.contains("ew") ? "new" : "");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "Content-Length: 0\r\nContent-Length: 1\r\n\r\n",
-        "Host: localhost\r\n\r\n",
-        " folded\r\n\r\n",
-        "Transfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n",
-        CHUNKED + "1\r\nnew\r\n0\r\n\r\n",
-        CHUNKED + "100000000\r\n\r\n",
-        CHUNKED + "\r\n\r\n"
-      })
-  void executesNothingAfterAFramingError(String ending) throws IOException {
-    assertThat(sendRaw(PUT + ending + PUT + "\r\n"))
-        .containsOnlyOnce("HTTP/1.1 ")
+  static Stream<Arguments> unreadableRequests() {
+    String host = "\r\nHost: localhost\r\n\r\n";
+    String half = "x".repeat(HttpReader.MAX_HEAD_BYTES / 2);
+    String end = "0\r\n\r\n";
+    return Stream.of(
+        arguments(400, "GET /status\r\n"),
+        arguments(400, "GET status HTTP/1.1" + host),
+        arguments(400, "GET * HTTP/1.1" + host),
+        arguments(400, "\rGET /status HTTP/1.1" + host),
+        arguments(505, "GET /status HTTP/2.0" + host),
+        arguments(414, "GET /" + half + half + " HTTP/1.1" + host),
+        arguments(400, "GET http://me@localhost/status HTTP/1.1" + host),
+        arguments(400, "GET http:///status HTTP/1.1" + host),
+        arguments(421, "GET https://localhost/status HTTP/1.1" + host),
+        arguments(400, "GET /status HTTP/1.1\r\n\r\n"),
+        arguments(400, "GET /status HTTP/1.0\r\nHost: a b\r\n\r\n"),
+        arguments(400, "GET /status HTTP/1.1\r\nHost: localhost:x\r\n\r\n"),
+        arguments(400, PUT + "Host: localhost\r\n\r\n"),
+        arguments(400, PUT + " folded\r\n\r\n"),
+        arguments(400, PUT + "A: b\rc\r\n\r\n"),
+        arguments(400, PUT + "Content-Length: \f0\r\n\r\n"),
+        arguments(400, PUT + "Content-Length: 0\r\nContent-Length: 1\r\n\r\n"),
+        arguments(413, PUT + "Content-Length: 1" + "0".repeat(30) + "\r\n\r\n"),
+        arguments(501, PUT + "Transfer-Encoding: gzip, chunked\r\n\r\n" + end),
+        arguments(400, PUT + "Transfer-Encoding: chunked, gzip\r\n\r\n" + end),
+        arguments(400, PUT + "Transfer-Encoding: gzip\r\n\r\n"),
+        arguments(400, PUT + "Transfer-Encoding:\r\n\r\n"),
+        arguments(400, PUT + "Transfer-Encoding: chunked\r\n" + CHUNKED + end),
+        arguments(400, PUT.replace("1.1", "1.0") + "Connection: keep-alive\r\n" + CHUNKED + end),
+        arguments(400, PUT + CHUNKED + "2\r\nnew\r\n" + end),
+        arguments(400, PUT + CHUNKED + "4\r\nnew\r\n" + end),
+        arguments(400, PUT + CHUNKED + "5\r\nnew\r\n" + end),
+        arguments(400, PUT + CHUNKED + "3\nnew\r\n" + end),
+        arguments(400, PUT + CHUNKED + "3;a\rb\r\nnew\r\n" + end),
+        arguments(400, PUT + CHUNKED + "3;a=\"b\r\nnew\r\n" + end),
+        arguments(400, PUT + CHUNKED + "0\r\n\n"),
+        arguments(400, PUT + CHUNKED + "\r\n\r\n"),
+        arguments(413, PUT + CHUNKED + "1" + "0".repeat(30) + "\r\n\r\n"),
+        arguments(413, PUT + CHUNKED + ("1;" + half + "\r\nx\r\n").repeat(2) + end),
+        arguments(431, PUT + CHUNKED + "0\r\nA: " + half + half + "\r\n\r\n"));
+  }
+
+  @ParameterizedTest(name = "{index}: {0}")
+  @MethodSource("unreadableRequests")
+  void executesNothingAfterAnUnreadableRequest(int status, String request) throws IOException {
+    assertThat(sendRaw(request + PUT + "\r\n"))
+        .startsWith("HTTP/1.1 " + status)
+        .containsOnlyOnce("\r\nDate: ")
         .contains("Connection: close");
     assertThat(http.get("k").body()).isEqualTo("old");
+  }
+
+  static Stream<String> unusualRequests() {
+    String body = "Content-Length: 3\r\n\r\nnew";
+    return Stream.of(
+        "PUT /kv/k HTTP/1.0\r\nIf-Match: *\r\n" + body,
+        "\r\n\n" + PUT + body + "\r\n",
+        (PUT + body).replace("\r", ""),
+        PUT.replace("localhost", "LOCALHOST:") + body,
+        PUT.replace("localhost", "[::1]:80") + body,
+        PUT.replace("localhost", "elsewhere").replace("/kv", "HTTP://localhost/kv") + body,
+        PUT + "Content-Length:\t" + "0".repeat(30) + "3 \r\n\r\nnew",
+        PUT + "Transfer-Encoding: , Chunked,\r\n\r\n003 ; a = \"\\\";\" ;b\r\nnew\r\n00\r\n\r\n",
+        PUT + CHUNKED + "3" + ";a".repeat(10_000) + "\r\nnew\r\n0\r\nIf-Match: 7\r\n\r\n");
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("unusualRequests")
+  void acceptsWhatTheGrammarAllows(String request) throws IOException {
+    assertThat(sendRaw(request)).startsWith("HTTP/1.1 200").containsOnlyOnce("\r\nDate: ");
+    assertThat(http.get("k").body()).isEqualTo("new");
+  }
+
+  @Test
+  void limitsAValueRatherThanItsChunks() throws IOException {
+    String full = PUT + CHUNKED + "1\r\nx\r\n".repeat(Request.MAX_VALUE_BYTES);
+    assertThat(sendRaw(full + "1\r\nx\r\n0\r\n\r\n")).startsWith("HTTP/1.1 413");
+    assertThat(sendRaw(full + "0\r\n\r\n")).startsWith("HTTP/1.1 200");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.1 | TE, Close         | close
+          1.1 | closed            | keep-alive
+          1.0 | Keep-Alive        | keep-alive
+          1.0 | keep-alive, close | close
+          1.0 | no-keep-alive     | close
+          """)
+  void readsConnectionAsAList(String version, String options, String expected) throws IOException {
+    String request = "GET /status HTTP/%s\r\nHost: localhost\r\nConnection: %s\r\n\r\n";
+    assertThat(sendRaw(request.formatted(version, options))).contains("Connection: " + expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HEAD /kv/k HTTP/2.0\r\n", "HEAD /kv/k", "HEAD / HTTP/1.0\r\n\r\n"})
+  void refusesHeadWithoutABody(String request) throws IOException {
+    assertThat(sendRaw(request)).matches("(?s)HTTP/1.1 [45].*\r\n\r\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          PUT /kv/k  | Content-Length: 65537                      | 413
+          PUT /kv/k  | Content-Length: three                      | 400
+          PUT /kv/k  | Transfer-Encoding: gzip, chunked           | 501
+          PUT /kv/k  | Content-Length: 3 & Content-Encoding: gzip | 415
+          PUT /kv/k  | Content-Length: 3 & If-Match: x            | 400
+          PUT /kv/k  | Content-Length: 3 & Origin: null           | 403
+          PUT /k     | Content-Length: 3                          | 404
+          POST /kv/k | Transfer-Encoding: chunked                 | 405
+          """)
+  void doesNotAskForABodyThatItWouldRefuse(String start, String headers, int status)
+      throws IOException {
+    http.write(
+        "%s HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n%s\r\n\r\n"
+            .formatted(start, headers.replace(" & ", "\r\n")));
+    assertThat(http.readToEnd()).startsWith("HTTP/1.1 " + status).contains("Connection: close");
+  }
+
+  @Test
+  void asksForAnAcceptableBody() throws IOException {
+    http.write(PUT + "Expect: 100-Continue\r\nContent-Length: 3\r\n\r\n");
+    assertThat(http.readReply("PUT").status()).isEqualTo(100);
+    assertThat(http.sendRaw("new")).startsWith("HTTP/1.1 200");
   }
 
   @Test

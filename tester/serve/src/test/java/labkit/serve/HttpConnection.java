@@ -75,12 +75,24 @@ final class HttpConnection implements Closeable {
 
   /** Sends exactly this text, ends the stream, and returns all that the server sends back. */
   String sendRaw(String text) throws IOException {
-    socket.getOutputStream().write(text.getBytes(UTF_8));
+    write(text);
     socket.shutdownOutput();
+    return readToEnd();
+  }
+
+  void write(String text) throws IOException {
+    socket.getOutputStream().write(text.getBytes(UTF_8));
+  }
+
+  boolean hasInput() throws IOException {
+    return in.available() > 0;
+  }
+
+  String readToEnd() throws IOException {
     return new String(in.readAllBytes(), UTF_8);
   }
 
-  private Reply readReply(String method) throws IOException {
+  Reply readReply(String method) throws IOException {
     int status = Integer.parseInt(readLine().substring("HTTP/1.1 ".length()).substring(0, 3));
     Map<String, String> headers = new HashMap<>();
     for (String line = readLine(); !line.isEmpty(); line = readLine()) {

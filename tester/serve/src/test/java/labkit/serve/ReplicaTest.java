@@ -227,6 +227,8 @@ class ReplicaTest {
           PUT    | /kv/     | Accept: */*                 | 400
           PUT    | /kv/k    | Content-Length: 5000000000  | 413
           POST   | /kv/k    | Accept: */*                 | 405
+          put    | /kv/k    | Accept: */*                 | 501
+          OPTIONS | *       | Accept: */*                 | 501
           PUT    | /status  | Accept: */*                 | 405
           GET    | /        | Accept: */*                 | 404
           """)
