@@ -182,7 +182,8 @@ final class HttpReader {
     line.setLength(0);
     while (true) {
       int next = readLineByte(part);
-      if (next == '\r' ? readLineByte(part) == '\n' : next == '\n' && part.allowsBareLineFeed()) {
+      if ((next == '\r' && readLineByte(part) == '\n')
+          || (next == '\n' && part.allowsBareLineFeed())) {
         return line.toString();
       }
       if (next == '\r' || next == '\n') {

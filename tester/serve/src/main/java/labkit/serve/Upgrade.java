@@ -79,9 +79,10 @@ final class Upgrade {
   /** For a file in format 1 that is not trusted. Only the user knows where it came from. */
   static ServeException refusal(Layout layout, int replica) {
     return new ServeException(
-        ("%s has format 1, and is not the file that %s expects. If nothing but version 1.1.0 of the"
-                + " kit has changed it, stop the service, move %s away, and start again. Otherwise"
-                + " it is an older copy, or belongs to another cluster; %s")
+        ("%s has format 1, and is not the file that %s expects. If you have run version 1.1.0 of the"
+                + " kit again, and have not restored or replaced this file, stop the service, move %s"
+                + " away, and start again. Otherwise it is an older copy, or belongs to another"
+                + " cluster; %s")
             .formatted(
                 layout.stateFile(replica),
                 layout.clusterFile(),
