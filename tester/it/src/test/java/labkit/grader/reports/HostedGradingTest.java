@@ -140,12 +140,12 @@ class HostedGradingTest {
   void aLoopingSolutionKeepsItsPointsAndLearnsWhatDidNotRun() throws Exception {
     String plan =
         """
-        {"name": "loop", "seeds": 3, "isolation": "uid", "audit": "none",
-         "limits": {"patienceSeconds": 900}, "parts": [
+        {"name": "loop", "seeds": 9, "isolation": "uid", "audit": "none",
+         "limits": {"patienceSeconds": 900}, "stops": {"alike": 0}, "parts": [
           {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6}]},
           {"name": "2A", "tests": [{"name": "TestReliablePut", "points": 4}]}]}
         """;
-    Path source = export("gradescope", plan, 70);
+    Path source = export("gradescope", plan, 120);
     Path host = folder.resolve("autograder");
     Files.move(source, FileTree.withParents(host.resolve("source")));
     Path lock = host.resolve("submission/kvsrv/Lock.java");
@@ -156,7 +156,7 @@ class HostedGradingTest {
     Map<String, String> environment = Map.of("AUTOGRADER", host.toString());
     run(environment, host + "/source/setup.sh");
 
-    run(environment, "taskset -c 0 " + host + "/source/run_autograder");
+    run(environment, host + "/source/run_autograder");
 
     JsonObject results = json(host.resolve("results/results.json"));
     assertThat(results.get("score").getAsDouble()).isEqualTo(4);
