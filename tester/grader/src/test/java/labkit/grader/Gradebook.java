@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import labkit.Lab;
+import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
@@ -83,6 +84,7 @@ final class Gradebook {
     Path folder = out.submissionFolder(row);
     TestArchives.put(folder, "src", submission.files());
     new StudentsFile(submission.students()).write(folder);
+    new AboutFile(row, submission.name(), List.of(), submission.notes()).write(folder);
     String source = submission.origin().toString();
     new IntakeFile(row, source, submission.hash(), KIT, Status.GRADED, List.of()).write(folder);
     Samples.graded(row, submission.hash(), KIT, plan, pointsOf(submission)).write(folder);
@@ -91,6 +93,9 @@ final class Gradebook {
   static int pointsOf(Submission submission) {
     if (submission.needsReview()) {
       return IN_REVIEW;
+    }
+    if (submission.isRefused()) {
+      return 0;
     }
     String code =
         new String(Objects.requireNonNull(submission.files().get("raft/Raft.java")), UTF_8);

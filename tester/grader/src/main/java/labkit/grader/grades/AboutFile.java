@@ -18,6 +18,10 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
 
   public static final String NAME = "about.json";
 
+  /** Starts the note that the instructor must see if a student's last attempt was not graded. */
+  public static final String EARLIER_UPLOAD_PREFIX =
+      "an earlier upload was graded, because there is no code for these labs in ";
+
   private static final int MAX_NOTE_LENGTH = 1_000;
 
   public AboutFile {
@@ -32,6 +36,10 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
 
   public void write(Path folder) throws IOException {
     JsonFile.writeCompact(folder.resolve(NAME), this);
+  }
+
+  public Optional<String> earlierUploadNote() {
+    return notes.stream().filter(note -> note.startsWith(EARLIER_UPLOAD_PREFIX)).findFirst();
   }
 
   /** The classes and members that this submission may use despite the submission rules. */

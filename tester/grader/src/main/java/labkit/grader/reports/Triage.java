@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
@@ -24,6 +25,8 @@ public record Triage(ClassResults all, MissingParts missingParts) {
     INCOMPLETE,
     /** The grade was computed with an earlier grading plan. */
     EARLIER_PLAN,
+    /** The grade is not for the student's last attempt, which has no code. */
+    EARLIER_UPLOAD,
     /** Not run, because it is unreadable or breaks a submission rule. */
     REFUSED,
     NOT_COMPILED,
@@ -50,6 +53,7 @@ public record Triage(ClassResults all, MissingParts missingParts) {
       case INCOMPLETE -> withStatus(Status.INCOMPLETE);
       case EARLIER_PLAN ->
           select(SubmissionResult::isOutdated).map(result -> entry(result, "", List.of())).toList();
+      case EARLIER_UPLOAD -> withEarlierUpload();
       case REFUSED -> withStatus(Status.REFUSED);
       case NOT_COMPILED -> withStatus(Status.NOT_COMPILED);
       case BELOW_HALF -> belowHalf();
@@ -59,6 +63,15 @@ public record Triage(ClassResults all, MissingParts missingParts) {
   private List<Entry> withStatus(Status status) {
     return select(result -> result.status() == status)
         .map(result -> entry(result, "", FeedbackText.statusReasons(result, MAX_REASON_LENGTH)))
+        .toList();
+  }
+
+  private List<Entry> withEarlierUpload() {
+    return select(result -> result.points().isPresent() && !result.isDecided())
+        .flatMap(result ->
+            all.readAboutFile(result).flatMap(AboutFile::earlierUploadNote).stream()
+                .map(note -> PlainText.sanitizeLine(note, MAX_REASON_LENGTH))
+                .map(note -> entry(result, "", List.of(note))))
         .toList();
   }
 

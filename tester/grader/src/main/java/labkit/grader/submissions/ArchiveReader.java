@@ -8,9 +8,6 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.Charset;
 import java.util.Collections;
 import java.util.HexFormat;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import labkit.grader.submissions.SubmissionContent.Kind;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -27,10 +24,6 @@ import org.apache.commons.io.input.CloseShieldInputStream;
 final class ArchiveReader {
 
   private static final long MAX_BYTES = 64L << 20;
-  private static final Pattern SUPPORTED_NAME =
-      Pattern.compile("(?is)(.+?)\\.(zip|tar|tgz|tar\\.gz|tbz2?|tar\\.bz2)");
-  private static final Pattern UNSUPPORTED_NAME =
-      Pattern.compile("(?is).+\\.(rar|7z|gz|xz|txz|zst)");
   private static final String GZIP_MAGIC = "1f8b";
   private static final String BZIP2_MAGIC = "425a";
 
@@ -44,35 +37,18 @@ final class ArchiveReader {
 
   private ArchiveReader() {}
 
-  static boolean isZip(String name) {
-    return name.toLowerCase(Locale.ROOT).endsWith(".zip");
-  }
-
-  static boolean isSupportedArchive(String name) {
-    return SUPPORTED_NAME.matcher(name).matches();
-  }
-
-  /** Recognizes archive types that we cannot read, so that the student can be told. */
-  static boolean isUnsupportedArchive(String name) {
-    return UNSUPPORTED_NAME.matcher(name).matches() && !isSupportedArchive(name);
-  }
-
-  /** Strips a supported archive's extension, and leaves any other name unchanged. */
-  static String withoutSuffix(String name) {
-    Matcher matcher = SUPPORTED_NAME.matcher(name);
-    return matcher.matches() ? matcher.group(1) : name;
-  }
-
   /** Adds the archive's entries to {@code content}, with {@code prefix} before each path. */
   static void read(
       String name, IOSupplier<SeekableByteChannel> bytes, SubmissionContent content, String prefix)
       throws SubmissionRejectedException {
+    boolean isZip = ArchiveFormat.ofName(name) == ArchiveFormat.ZIP;
     try (SeekableByteChannel channel = bytes.get()) {
       if (channel.size() > MAX_BYTES) {
         throw new SubmissionRejectedException(
             "is larger than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
       }
-      if (isZip(name)) {
+      isZip = ArchiveFormat.of(name, () -> fromStart(channel)) == ArchiveFormat.ZIP;
+      if (isZip) {
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
           for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
             addZipEntry(content, prefix + name(entry), entry.getTime(), zip, entry);
@@ -87,8 +63,13 @@ final class ArchiveReader {
       // Commons Compress throws both kinds of exception for invalid archives.
       String why = SubmissionNames.quoted(String.valueOf(e.getMessage()));
       throw new SubmissionRejectedException(
-          "cannot be read as a %s archive: %s".formatted(isZip(name) ? "zip" : "tar", why));
+          "cannot be read as a %s archive: %s".formatted(isZip ? "zip" : "tar", why));
     }
+  }
+
+  /** Closing the stream leaves the channel open. */
+  private static InputStream fromStart(SeekableByteChannel channel) throws IOException {
+    return CloseShieldInputStream.wrap(Channels.newInputStream(channel.position(0)));
   }
 
   // ---- Zip
@@ -145,7 +126,7 @@ final class ArchiveReader {
 
   private static void readTar(SeekableByteChannel channel, SubmissionContent content, String prefix)
       throws IOException {
-    try (InputStream packed = new BufferedInputStream(Channels.newInputStream(channel));
+    try (InputStream packed = new BufferedInputStream(fromStart(channel));
         InputStream unpacked = withSizeLimit(decompress(packed));
         TarArchiveInputStream tar = new TarArchiveInputStream(unpacked)) {
       TarArchiveEntry entry = tar.getNextEntry();
@@ -154,11 +135,19 @@ final class ArchiveReader {
       }
       for (; entry != null; entry = tar.getNextEntry()) {
         long time = entry.getLastModifiedTime().toMillis();
-        // The stream must stay open for the remaining entries.
-        content.add(
-            prefix + entry.getName(), kind(entry), time, () -> CloseShieldInputStream.wrap(tar));
+        content.add(prefix + entry.getName(), kind(entry), time, currentEntry(tar));
       }
     }
+  }
+
+  /** Can be opened again after its format has been detected. The tar stays open. */
+  private static IOSupplier<InputStream> currentEntry(TarArchiveInputStream tar) {
+    InputStream data = new BufferedInputStream(tar);
+    data.mark(ArchiveFormat.HEAD_BYTES + 1);
+    return () -> {
+      data.reset();
+      return CloseShieldInputStream.wrap(data);
+    };
   }
 
   private static InputStream decompress(InputStream bytes) throws IOException {

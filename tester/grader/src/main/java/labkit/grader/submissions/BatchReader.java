@@ -16,8 +16,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
+import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.submissions.Roster.Batch;
 import labkit.grader.submissions.UploadHistory.Arrival;
@@ -27,6 +29,7 @@ import labkit.runner.UsageException;
 public final class BatchReader {
 
   private static final String HISTORY_FOLDER = ".uploads";
+  private static final int MAX_NOTE_LENGTH = 400;
 
   private final Path source;
   private final Path resultsFolder;
@@ -126,6 +129,9 @@ public final class BatchReader {
     SubmissionReader reader = new SubmissionReader(submitter, uploads, packages);
     new UploadHistory(assignment, reader.fates(), uploads).write(file);
     Submission submission = reader.submission();
+    submission.notes().stream()
+        .filter(note -> note.startsWith(AboutFile.EARLIER_UPLOAD_PREFIX))
+        .forEach(note -> messages.add(row + ": " + PlainText.sanitizeLine(note, MAX_NOTE_LENGTH)));
     Set<String> otherBatches =
         new TreeSet<>(
             submission.needsReview()

@@ -88,7 +88,7 @@ final class CanvasFileName {
     }
     boolean endsWithWork =
         NameHints.personalPart(parsed.file()).isEmpty()
-            || (parsed.file().contains(".") && !ArchiveReader.isSupportedArchive(parsed.file()));
+            || (parsed.file().contains(".") && !ArchiveFormat.ofName(parsed.file()).isSupported());
     boolean startsWithWork = NameHints.personalPart(parsed.name()).isEmpty();
     if (EVERYDAY_NUMBERS.matcher(numbers).matches()) {
       boolean isNumbered =

@@ -11,6 +11,12 @@ enum Fate {
   KIT_FILE(""),
   /** The whole submission was refused or needs review, and its result says why. */
   NOT_RUN(""),
+  /** Its name does not end in .java. The upload's problems say so. */
+  MISNAMED(""),
+  /** An archive within an upload, which could not be opened. The upload's problems say why. */
+  UNREAD_ARCHIVE(""),
+  /** An archive within an upload that is named like a solution, but has no Java files. */
+  EMPTY_ARCHIVE("ignored these archives, because they have no Java files"),
   REPLACED("ignored these files, because newer versions replace them"),
   LEFT_OVER(
       "ignored these files, because the graded version of their package neither includes nor uses them"),

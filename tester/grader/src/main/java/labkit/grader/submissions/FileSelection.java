@@ -78,7 +78,8 @@ final class FileSelection {
         .findFirst();
   }
 
-  private List<Version> versionsOf(Version version) {
+  /** Every uploaded copy of the same file, including this one. */
+  List<Version> versionsOf(Version version) {
     return versionsByPath.getOrDefault(version.path(), List.of());
   }
 

@@ -40,10 +40,14 @@ record FormerIds(List<String> exclusive, List<String> shared, List<String> fragm
       String name = upload.entry().nameWithoutArchiveExtension();
       (upload.isLooseSource() ? ids.fragments : ids.exclusive).addAll(unparsedIds(name));
       ids.shared.add(garbledId(name));
+      if (upload.entry().format() != ArchiveFormat.NONE) {
+        // An extension that was not recognized stayed in the ID: ada.rar.
+        ids.shared.add(SubmissionNames.id(upload.entry().name()));
+      }
       if (upload.entry().isInsideZip()) {
         // A zip that held only one student's folder was taken for that student's own archive.
         String zip = FileNames.fileName(upload.entry().origin());
-        ids.shared.add(SubmissionNames.id(ArchiveReader.withoutSuffix(zip)));
+        ids.shared.add(SubmissionNames.id(ArchiveFormat.withoutSuffix(zip)));
       }
     }
     return ids;
@@ -53,7 +57,7 @@ record FormerIds(List<String> exclusive, List<String> shared, List<String> fragm
   static boolean couldComeFrom(String id, String fileName, LmsFileName parsed) {
     FormerIds ids = new FormerIds(new ArrayList<>(), new ArrayList<>(), List.of());
     ids.addParsedIds(fileName, parsed);
-    ids.shared.add(garbledId(ArchiveReader.withoutSuffix(fileName)));
+    ids.shared.add(garbledId(ArchiveFormat.withoutSuffix(fileName)));
     return ids.all().anyMatch(id::equals);
   }
 

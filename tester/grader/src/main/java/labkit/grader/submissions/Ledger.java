@@ -97,7 +97,7 @@ final class Ledger {
     return label(version.arrival(), version.source().location());
   }
 
-  private String label(Arrival upload, String location) {
+  String label(Arrival upload, String location) {
     if (uploads.size() == 1) {
       return location;
     }
@@ -106,7 +106,7 @@ final class Ledger {
     return isUploadItself ? label(upload) : label(upload) + "/" + location;
   }
 
-  private String label(Arrival upload) {
+  String label(Arrival upload) {
     String name = upload.contents().name();
     return hasSeveralBatches ? batchLabel(upload) + "/" + name : name;
   }
@@ -121,7 +121,7 @@ final class Ledger {
     return isAmbiguous ? upload.batch() : name;
   }
 
-  private String containerLabel(Version version) {
+  String containerLabel(Version version) {
     String archive = StringUtils.chop(version.source().archive());
     return archive.isEmpty() ? label(version.arrival()) : label(version.arrival(), archive);
   }

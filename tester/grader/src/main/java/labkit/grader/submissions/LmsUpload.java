@@ -116,7 +116,7 @@ public record LmsUpload(Source source, String name, String number, String fileNu
     }
 
     private Map<String, String> namesIn(String zip) {
-      if (!ArchiveReader.isSupportedArchive(zip)) {
+      if (!ArchiveFormat.ofName(zip).isSupported()) {
         return Map.of();
       }
       try (SubmissionsFolder export = SubmissionsFolder.open(project, Path.of(zip))) {

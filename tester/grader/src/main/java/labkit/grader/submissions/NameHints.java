@@ -7,7 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Guesses from a name's words whether it stands for a person, a group, a batch or coursework. */
-final class NameHints {
+public final class NameHints {
 
   private static final Pattern WORD = Pattern.compile("\\p{L}+");
 
@@ -49,8 +49,13 @@ final class NameHints {
 
   /** The part that could identify a student: {@code ada} in {@code lab2-ada-final.zip}. */
   static String personalPart(String name) {
-    String stem = ArchiveReader.withoutSuffix(name).toLowerCase(Locale.ROOT);
+    String stem = ArchiveFormat.withoutSuffix(name).toLowerCase(Locale.ROOT);
     return IMPERSONAL.matcher(stem).replaceAll("").replaceAll("[^\\p{L}\\d]", "");
+  }
+
+  /** As in {@code lab2} or {@code final (1)}. */
+  public static boolean isImpersonal(String name) {
+    return personalPart(name).isEmpty();
   }
 
   /** As in {@code late} or {@code section 2}, but not {@code ada-late}. */
@@ -65,11 +70,11 @@ final class NameHints {
   /** Also rules out a name such as {@code Late, John}. */
   static boolean isOnlyBatch(String name) {
     return isBatch(name)
-        && words(ArchiveReader.withoutSuffix(name)).stream()
+        && words(ArchiveFormat.withoutSuffix(name)).stream()
             .allMatch(BATCH_WORD.asMatchPredicate().or(FILLER_WORD.asMatchPredicate()));
   }
 
-  static boolean isGroup(String name) {
+  public static boolean isGroup(String name) {
     return words(name).stream().anyMatch(GROUP_WORD.asMatchPredicate());
   }
 

@@ -144,11 +144,11 @@ public record Roster(
       if (folder == null) {
         return false;
       }
-      Optional<IntakeFile> fromEarlierKit =
-          IntakeFile.read(folder).filter(it -> it.upload() == null);
-      String source = fromEarlierKit.map(it -> FileNames.lastPart(it.source())).orElse("");
+      Optional<IntakeFile> intake = IntakeFile.read(folder);
+      boolean isFromEarlyKit = intake.filter(it -> it.upload() == null).isPresent();
+      String source = intake.map(it -> FileNames.lastPart(it.source())).orElse("");
       return submitter.uploads().stream().anyMatch(it -> it.entry().name().equals(source))
-          || (isInsideZip(submitter, source) && holdsFilesOf(folder, submitter));
+          || (isFromEarlyKit && isInsideZip(submitter, source) && holdsFilesOf(folder, submitter));
     }
 
     private boolean holdsFilesOf(Path folder, Submitter submitter) throws IOException {
@@ -216,7 +216,7 @@ public record Roster(
           IntakeFile.read(folder).map(it -> it.source().replaceFirst("(?s).*/", "")).orElse("");
       LmsFileName graded =
           LmsFileName.parse(source)
-              .orElse(LmsFileName.plain(ArchiveReader.withoutSuffix(source)))
+              .orElse(LmsFileName.plain(ArchiveFormat.withoutSuffix(source)))
               .normalized(Normalizer.Form.NFC);
       // For an upload that came in the zip of a whole class, only the zip's name is stored.
       boolean isClassZip =

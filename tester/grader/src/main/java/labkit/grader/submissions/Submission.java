@@ -127,8 +127,10 @@ public record Submission(
    * Whether stored details still give this submission's name and notes, and whether it was late.
    */
   public boolean isDescribedBy(AboutFile about) {
+    AboutFile current = new AboutFile(id, name, List.of(), notes);
     return about.name().equals(name)
-        && about.notes().containsAll(new AboutFile(id, name, List.of(), notes).notes())
+        && about.notes().containsAll(current.notes())
+        && about.earlierUploadNote().equals(current.earlierUploadNote())
         && about.notes().contains(LATE_NOTE) == notes.contains(LATE_NOTE);
   }
 

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 import labkit.SourceText;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.function.IOSupplier;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Strings;
 
 /**
  * The Java sources found in a folder or archive, held in memory. Those in nested archives have
@@ -42,6 +44,8 @@ final class SubmissionContent {
   /** Some editors append .txt to a source file's name, and Windows hides the extension. */
   private static final Pattern MISNAMED_SOURCE = Pattern.compile("(?is)[^.].*\\.java(?:[-. (].*)?");
 
+  private static final Pattern JAVA_FILE = Pattern.compile("(?s).*\\.(?:java|class|jar)");
+
   private static final Pattern FILE_IN_PACKAGE =
       Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
 
@@ -49,6 +53,7 @@ final class SubmissionContent {
   private final SortedMap<String, SourceFile> sources = new TreeMap<>();
   private final SortedMap<String, byte[]> unopenedArchives = new TreeMap<>();
   private final Set<String> openedArchives = new TreeSet<>();
+  private final Set<String> brokenArchives = new TreeSet<>();
   private final Map<String, String> archiveProblems = new TreeMap<>();
   private final SortedSet<String> misnamedSources = new TreeSet<>();
   private long sourceBytes;
@@ -119,14 +124,17 @@ final class SubmissionContent {
     }
     boolean isSource = path.endsWith(".java");
     boolean isOwnJar = path.endsWith(".jar") && !path.contains("/"); // others are libraries
-    if (kind == Kind.FILE && (ArchiveReader.isUnsupportedArchive(path) || isOwnJar)) {
+    ArchiveFormat format =
+        kind == Kind.FILE && !JAVA_FILE.matcher(path).matches()
+            ? ArchiveFormat.of(path, opener)
+            : ArchiveFormat.ofName(path);
+    if (kind == Kind.FILE && (format == ArchiveFormat.UNSUPPORTED || isOwnJar)) {
       archiveProblems.put(path, "was ignored, because only zip and tar archives are supported");
     }
-    if (kind == Kind.FILE && isMisnamedSource(path)) {
+    if (kind == Kind.FILE && isMisnamedSource(path) && !format.isSupported()) {
       misnamedSources.add(path);
     }
-    if (kind == Kind.FOLDER
-        || !(isSource || ArchiveReader.isSupportedArchive(path) || isLabPackage(path))) {
+    if (kind == Kind.FOLDER || !(isSource || format.isSupported() || isLabPackage(path))) {
       return;
     }
     String normalized = SubmissionNames.normalizePath(path);
@@ -142,14 +150,14 @@ final class SubmissionContent {
     }
     if (isSource) {
       addSource(normalized, modifiedMillis, opener);
-    } else if (ArchiveReader.isSupportedArchive(path)) {
+    } else if (format.isSupported()) {
       addArchive(normalized, opener);
     }
   }
 
   static boolean isMisnamedSource(String path) {
     return !path.endsWith(".java")
-        && !ArchiveReader.isSupportedArchive(path)
+        && !ArchiveFormat.ofName(path).isSupported()
         && MISNAMED_SOURCE.matcher(FileNames.lastPart(path)).matches();
   }
 
@@ -229,6 +237,7 @@ final class SubmissionContent {
       openedArchives.add(prefix);
     } catch (SubmissionRejectedException e) {
       FileNames.filesUnder(path, sources).clear();
+      brokenArchives.add(path);
       archiveProblems.put(path, String.valueOf(e.getMessage()));
     }
   }
@@ -272,6 +281,22 @@ final class SubmissionContent {
       folder = FileNames.parent(folder);
     }
     return folder.isEmpty() ? "" : folder + "/";
+  }
+
+  /** What may have been meant as a part of the solution, but yielded no source file. */
+  Map<String, Fate> unread() {
+    Map<String, Fate> unread = new TreeMap<>();
+    misnamedSources.forEach(path -> unread.put(path, Fate.MISNAMED));
+    Stream.concat(archiveProblems.keySet().stream(), unopenedArchives.keySet().stream())
+        .filter(isBesidePackages().negate().or(brokenArchives::contains))
+        .forEach(path -> unread.put(path, Fate.UNREAD_ARCHIVE));
+    openedArchives.stream()
+        .map(StringUtils::chop)
+        .filter(path -> FileNames.filesUnder(path, sources).isEmpty())
+        .filter(path -> NameHints.isImpersonal(FileNames.lastPart(path)))
+        .forEach(path -> unread.put(path, Fate.EMPTY_ARCHIVE));
+    unread.keySet().removeIf(path -> SubmissionNames.isHidden(Strings.CS.removeStart(path, "./")));
+    return unread;
   }
 
   /** Messages about archives that were not read and sources with the wrong extension. */

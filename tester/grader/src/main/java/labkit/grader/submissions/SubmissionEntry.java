@@ -24,6 +24,7 @@ import org.apache.commons.io.function.IOSupplier;
  *
  * @param path within the batch, as the instructor or the learning management system (LMS) wrote it
  * @param isFolder also true for a link or special file, so that it is rejected, not ignored
+ * @param format NONE for a folder
  * @param origin the file on disk, which is the enclosing zip for an entry inside one
  * @param modifiedMicros the origin's modification time
  * @param bytes opens the entry, unless it is a folder
@@ -32,6 +33,7 @@ import org.apache.commons.io.function.IOSupplier;
 record SubmissionEntry(
     String path,
     boolean isFolder,
+    ArchiveFormat format,
     boolean isInsideZip,
     Path origin,
     long modifiedMicros,
@@ -51,6 +53,7 @@ record SubmissionEntry(
   static SubmissionEntry of(Path file) throws IOException {
     String name = FileNames.fileName(file);
     Kind kind = Kind.of(file);
+    IOSupplier<InputStream> bytes = () -> Files.newInputStream(file);
     Reader reader =
         (content, path) -> {
           if (kind == Kind.FOLDER) {
@@ -61,17 +64,18 @@ record SubmissionEntry(
           } else if (path.isEmpty()) {
             ArchiveReader.read(name, () -> Files.newByteChannel(file), content, "");
           } else {
-            content.add(path, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
+            content.add(path, kind, /* modifiedMillis= */ 0, bytes);
           }
         };
     return new SubmissionEntry(
         name,
         kind != Kind.FILE,
+        kind == Kind.FILE ? ArchiveFormat.of(name, bytes) : ArchiveFormat.NONE,
         /* isInsideZip= */ false,
         file,
         modifiedMicros(file),
         reader,
-        () -> Files.newInputStream(file),
+        bytes,
         () -> kind == Kind.FOLDER ? allIn(file) : List.of());
   }
 
@@ -80,6 +84,7 @@ record SubmissionEntry(
       String name, Path zipPath, ZipFile zip, Map<String, ZipArchiveEntry> files)
       throws IOException {
     boolean isFolder = !files.containsKey(name);
+    IOSupplier<InputStream> bytes = () -> zip.getInputStream(files.get(name));
     Reader reader =
         (content, path) -> {
           if (!isFolder && path.isEmpty()) {
@@ -97,11 +102,12 @@ record SubmissionEntry(
     return new SubmissionEntry(
         name,
         isFolder,
+        isFolder ? ArchiveFormat.NONE : ArchiveFormat.of(name, bytes),
         /* isInsideZip= */ true,
         zipPath,
         modifiedMicros(zipPath),
         reader,
-        () -> zip.getInputStream(files.get(name)),
+        bytes,
         () -> isFolder ? allIn(name + "/", zipPath, zip, files) : List.of());
   }
 
@@ -144,6 +150,7 @@ record SubmissionEntry(
     return new SubmissionEntry(
         parent.path + "/" + path,
         isFolder,
+        format,
         isInsideZip,
         origin,
         modifiedMicros,
@@ -157,7 +164,7 @@ record SubmissionEntry(
   }
 
   String nameWithoutArchiveExtension() {
-    return isFolder ? name() : ArchiveReader.withoutSuffix(name());
+    return format == ArchiveFormat.NONE ? name() : ArchiveFormat.withoutSuffix(name());
   }
 
   boolean isHosted() {
@@ -171,8 +178,6 @@ record SubmissionEntry(
 
   /** Includes archive types that the grader cannot read. */
   boolean isFolderOrArchive() {
-    return isFolder
-        || ArchiveReader.isSupportedArchive(path)
-        || ArchiveReader.isUnsupportedArchive(path);
+    return isFolder || format != ArchiveFormat.NONE;
   }
 }

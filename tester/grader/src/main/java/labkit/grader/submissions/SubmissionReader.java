@@ -35,16 +35,19 @@ final class SubmissionReader {
   private final List<Version> versions;
   private final FileSelection selection;
   private final Ledger ledger;
+  private final UnusedUploads unused;
   private final List<String> doubts;
   private final List<String> refusals;
 
   SubmissionReader(Submitter submitter, List<Arrival> uploads, Set<String> labPackages) {
     this.submitter = submitter;
-    this.uploads = uploads;
+    // A text entry matters only for which attempt is the last.
+    this.uploads = uploads.stream().filter(it -> !it.contents().isTextEntry()).toList();
     this.labPackages = labPackages;
     versions = uploads.stream().flatMap(upload -> Version.allIn(upload).stream()).toList();
     selection = new FileSelection(versions, labPackages);
-    ledger = new Ledger(uploads);
+    ledger = new Ledger(this.uploads);
+    unused = new UnusedUploads(uploads, selection, ledger);
     doubts = findDoubts();
     refusals = doubts.isEmpty() ? findRefusals() : doubts;
   }
@@ -70,6 +73,7 @@ final class SubmissionReader {
     SortedMap<String, byte[]> files = new TreeMap<>();
     List<String> notes = new ArrayList<>();
     if (refusals.isEmpty()) {
+      unused.note().ifPresent(notes::add);
       notes.addAll(ledger.notes(selection.selected(), fates()));
       selection.selected().forEach(it -> files.put(it.path(), toUtf8(it.source(), notes)));
     }
@@ -128,7 +132,14 @@ final class SubmissionReader {
                 .flatMap(it -> Authorship.doubtAbout(it.contents()).stream())
                 .toList();
     List<Conflict> conflicts = selection.conflicts();
-    return authors.isEmpty() && !conflicts.isEmpty() ? List.of(describe(conflicts)) : authors;
+    if (!authors.isEmpty()) {
+      return authors;
+    }
+    if (!conflicts.isEmpty()) {
+      return List.of(describe(conflicts));
+    }
+    // A hosted autograder sees one attempt, and its notes reach the student at once.
+    return submitter.isHosted() ? List.of() : unused.doubt().stream().toList();
   }
 
   private String describe(List<Conflict> conflicts) {

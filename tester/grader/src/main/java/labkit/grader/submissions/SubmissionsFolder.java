@@ -47,13 +47,13 @@ record SubmissionsFolder(
   private static final Pattern GENERIC_NAME =
       Pattern.compile(
           "(?i)(?:raft[-_ ]?)?(?:labs?|hw|assignment|project|solution|submission)[-_ ]?\\d{0,2}[a-d]?"
+              + "(?:-\\d| ?\\(\\d+\\))?"
               + "|src|main|java|code|6\\.?(?:5840|824)");
 
   /** Lists the entries. A source that is itself a solution becomes the only entry. */
   static SubmissionsFolder open(ProjectLayout project, Path source) throws IOException {
     boolean isFolder = Files.isDirectory(source);
-    if (!isFolder
-        && !(Files.isRegularFile(source) && ArchiveReader.isZip(FileNames.fileName(source)))) {
+    if (!isFolder && !isZip(source)) {
       throw new NotDirectoryException(source.toString());
     }
     Set<String> labPackages = Lab.allPackages(project);
@@ -66,6 +66,12 @@ record SubmissionsFolder(
         ? new SubmissionsFolder(
             labPackages, List.of(only.get()), found.submitters, Optional.empty(), found.zips)
         : NestedBatches.flatten(found);
+  }
+
+  private static boolean isZip(Path file) {
+    return Files.isRegularFile(file)
+        && ArchiveFormat.of(FileNames.fileName(file), () -> Files.newInputStream(file))
+            == ArchiveFormat.ZIP;
   }
 
   private static SubmissionsFolder inFolder(Path folder, Set<String> labPackages)
@@ -118,7 +124,7 @@ record SubmissionsFolder(
       if (entry.isFolder()) {
         return Optional.of(of(entry.children().get(), labPackages));
       }
-      return ArchiveReader.isZip(entry.name()) && !entry.isInsideZip()
+      return entry.format() == ArchiveFormat.ZIP && !entry.isInsideZip()
           ? Optional.of(inZip(entry.origin(), labPackages))
           : Optional.empty();
     } catch (IOException _) {

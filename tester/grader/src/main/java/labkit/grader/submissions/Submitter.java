@@ -70,7 +70,7 @@ record Submitter(LmsFileName name, List<Upload> uploads) {
 
   /** The same for an archive, a second download of it, and the folder that it was unpacked into. */
   private static String fileStem(Upload upload) {
-    return ArchiveReader.withoutSuffix(upload.rawName().file()).replaceFirst(" ?\\(\\d+\\)", "");
+    return ArchiveFormat.withoutSuffix(upload.rawName().file()).replaceFirst(" ?\\(\\d+\\)", "");
   }
 
   /** An upload without an account forms a group of its own. */
@@ -142,17 +142,17 @@ record Submitter(LmsFileName name, List<Upload> uploads) {
     return uploads.getFirst().entry().isHosted();
   }
 
-  /** Skips receipts, and write-ups that came together with code. */
+  /** Skips the receipts that came together with a file, and the write-ups that came with code. */
   List<UploadContents> readUploads(Set<String> labPackages) {
-    List<Upload> files = uploads.stream().filter(it -> !it.rawName().isReceipt()).toList();
-    Set<String> attemptsWithCode =
-        files.stream()
-            .filter(it -> !it.isWriteUp())
-            .map(it -> it.rawName().attempt())
-            .collect(toSet());
-    return files.stream()
-        .filter(it -> !it.isWriteUp() || !attemptsWithCode.contains(it.rawName().attempt()))
+    Map<String, Integer> bestByAttempt = new HashMap<>();
+    uploads.forEach(it -> bestByAttempt.merge(it.rawName().attempt(), relevance(it), Math::max));
+    return uploads.stream()
+        .filter(it -> relevance(it) >= bestByAttempt.getOrDefault(it.rawName().attempt(), 0))
         .map(upload -> UploadReader.read(upload, labPackages))
         .toList();
+  }
+
+  private static int relevance(Upload upload) {
+    return upload.rawName().isReceipt() ? 0 : upload.isWriteUp() ? 1 : 2;
   }
 }

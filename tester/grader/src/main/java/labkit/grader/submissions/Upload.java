@@ -115,7 +115,7 @@ record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> listedSt
   }
 
   boolean isWriteUp() {
-    return !entry.isFolder()
+    return !entry.isFolderOrArchive()
         && WRITE_UP.matcher(path()).matches()
         && !SubmissionContent.isMisnamedSource(path());
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.SourceText;
 import labkit.grader.submissions.LmsFileName.Lms;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * One upload after it has been read. Each of its Java files is either in {@code sources} or in
@@ -27,12 +28,33 @@ record UploadContents(
     String refusal,
     List<String> problems) {
 
+  /** The refusal of an attempt in which the student uploaded no file. */
+  static final String TEXT_ENTRY = "is only a text entry";
+
+  /** The refusal of a file that is not code, such as a write-up. */
+  static final String OTHER_FILE = "is not a folder or a .zip, .tar, .tar.gz or .tgz archive";
+
   /**
    * The evidence for when the upload was made. See {@link LmsFileName} for the LMS's part.
    *
    * @param receivedMicros its latest modification time on disk, when the grader first saw it
    */
-  record Timing(Lms lms, String attempt, long attachment, Boolean late, long receivedMicros) {}
+  record Timing(Lms lms, String attempt, long attachment, Boolean late, long receivedMicros) {
+
+    /** Returns 0 if the attempts are the same, or if the LMS does not order them. */
+    int compareAttempts(Timing other) {
+      return lms == other.lms && StringUtils.isNoneEmpty(attempt, other.attempt)
+          ? attempt.compareTo(other.attempt)
+          : 0;
+    }
+
+    /** Returns 0 unless both have an attachment number. */
+    int compareAttachments(Timing other) {
+      return attachment > 0 && other.attachment > 0
+          ? Long.compare(attachment, other.attachment)
+          : 0;
+    }
+  }
 
   /**
    * A file that may be graded.
@@ -63,6 +85,17 @@ record UploadContents(
     String folder() {
       return FileNames.parent(path);
     }
+  }
+
+  boolean isTextEntry() {
+    return refusal.equals(TEXT_ENTRY);
+  }
+
+  /** The name matters for an archive that an earlier kit did not recognize. */
+  boolean mayBeRefusedCode() {
+    return refusal.equals(OTHER_FILE)
+        ? ArchiveFormat.ofName(name).isSupported()
+        : !refusal.isEmpty() && !isTextEntry();
   }
 
   UploadContents receivedAt(long micros) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import labkit.grader.grades.JsonFile;
+import labkit.grader.submissions.UploadContents.Timing;
 
 /**
  * One student's uploads from every batch so far. Grading always considers all of them, so the
@@ -22,7 +23,29 @@ record UploadHistory(String assignment, Map<String, Fate> files, List<Arrival> u
    * @param batch the absolute path of the folder or zip
    * @param round higher for an upload that the grader first saw in a later grading run
    */
-  record Arrival(String batch, int round, UploadContents contents) {}
+  record Arrival(String batch, int round, UploadContents contents) {
+
+    /** Goes by the upload alone; {@link Version} also weighs the times of the files in it. */
+    boolean isLaterThan(Arrival other) {
+      Timing mine = contents.timing();
+      Timing theirs = other.contents.timing();
+      int attempts = mine.compareAttempts(theirs);
+      int attachments = mine.compareAttachments(theirs);
+      if (attempts != 0 || attachments != 0) {
+        return attempts >= 0 && attachments >= 0;
+      }
+      return !batch.equals(other.batch)
+          && round > other.round
+          && mine.receivedMicros() > theirs.receivedMicros();
+    }
+
+    /** Whether nothing suggests that the two were handed in on different occasions. */
+    boolean cameWith(Arrival other) {
+      return batch.equals(other.batch)
+          && contents.timing().compareAttempts(other.contents.timing()) == 0
+          && contents.timing().compareAttachments(other.contents.timing()) == 0;
+    }
+  }
 
   /** The stored uploads, or none if they are for another assignment. */
   static List<Arrival> read(Path file, String assignment) throws IOException {

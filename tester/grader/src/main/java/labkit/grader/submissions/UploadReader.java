@@ -49,14 +49,19 @@ final class UploadReader {
 
   private void load() throws IOException {
     SubmissionEntry entry = upload.entry();
-    if (entry.isFolder() || ArchiveReader.isSupportedArchive(entry.name())) {
+    if (upload.rawName().isReceipt()) {
+      throw new SubmissionRejectedException(UploadContents.TEXT_ENTRY);
+    }
+    if (entry.isFolder() || entry.format().isSupported()) {
       entry.reader().readInto(content, "");
+    } else if (entry.format() == ArchiveFormat.UNSUPPORTED) {
+      throw new SubmissionRejectedException(
+          "is not in a supported archive format (.zip, .tar, .tar.gz or .tgz)");
     } else if (entry.name().endsWith(".java")
         || SubmissionContent.isMisnamedSource(upload.path())) {
       entry.reader().readInto(content, upload.path());
     } else {
-      throw new SubmissionRejectedException(
-          "is not a folder or a .zip, .tar, .tar.gz or .tgz archive");
+      throw new SubmissionRejectedException(UploadContents.OTHER_FILE);
     }
     // A folder collects whatever the student handed in, unless it is a project.
     if (entry.isFolder() && content.sourceRoots().stream().noneMatch(SourceRoots::isMavenRoot)) {
@@ -73,6 +78,7 @@ final class UploadReader {
             byArchive
                 .computeIfAbsent(content.archiveOf(location), _ -> new TreeMap<>())
                 .put(location, file));
+    skipped.putAll(content.unread());
     byArchive.forEach((archive, files) -> {
       SourceRoots roots = new SourceRoots(archive, files, content.labPackages());
       skipped.putAll(roots.skipped());

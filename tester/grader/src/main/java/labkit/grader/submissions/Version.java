@@ -8,7 +8,6 @@ import labkit.Sha256;
 import labkit.grader.submissions.UploadContents.Source;
 import labkit.grader.submissions.UploadContents.Timing;
 import labkit.grader.submissions.UploadHistory.Arrival;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * One uploaded copy of a file. Versions are only partially ordered: if the evidence is missing or
@@ -106,13 +105,8 @@ final class Version {
         && isClearlyLater(source.modifiedMillis(), other.source.modifiedMillis());
   }
 
-  /** Returns 0 if the attempts are the same, or if the LMS does not order them. */
   private int compareAttempts(Version other) {
-    String attempt = timing().attempt();
-    String otherAttempt = other.timing().attempt();
-    return timing().lms() == other.timing().lms() && StringUtils.isNoneEmpty(attempt, otherAttempt)
-        ? attempt.compareTo(otherAttempt)
-        : 0;
+    return timing().compareAttempts(other.timing());
   }
 
   private boolean isInSameBatch(Version other) {
@@ -120,7 +114,7 @@ final class Version {
   }
 
   private String uploadStem() {
-    return ArchiveReader.withoutSuffix(FileNames.lastPart(arrival.contents().name()));
+    return ArchiveFormat.withoutSuffix(FileNames.lastPart(arrival.contents().name()));
   }
 
   private Timing timing() {

@@ -5,7 +5,8 @@
  * <p>Start with {@link labkit.grader.submissions.Submission}. {@code SubmissionsFolder} lists the
  * uploads, {@code Submitter} groups them by student, {@code UploadReader} reads each one, and
  * {@code UploadHistory} adds those from earlier batches. {@code FileSelection} picks the newest
- * {@code Version} of each file, and the {@code Ledger} accounts for all the others. The {@link
+ * {@code Version} of each file, and the {@code Ledger} accounts for all the others. {@code
+ * UnusedUploads} asks for a review if a newer upload could not be read. The {@link
  * labkit.grader.submissions.Roster} finds each student's row in existing results. {@link
  * labkit.grader.submissions.SubmissionPreparation} then compiles and verifies the files.
  *

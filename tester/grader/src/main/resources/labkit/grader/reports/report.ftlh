@@ -7,6 +7,7 @@
   "NO_RESULT": ["failed", "No result", "Run the grader again."],
   "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume."],
   "EARLIER_PLAN": ["failed", "Graded with an earlier plan", "Run the grader again to update the grade."],
+  "EARLIER_UPLOAD": ["warning", "Graded on an earlier upload", "These points count. Check whether the last attempt was meant to replace the code."],
   "REFUSED": ["warning", "Refused", "No points, unless the plan allows an exception."],
   "NOT_COMPILED": ["warning", "Does not compile", "No points. A file may be missing."],
   "BELOW_HALF": ["warning", "Below half of the points", "May need help."]

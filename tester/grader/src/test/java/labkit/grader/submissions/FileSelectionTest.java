@@ -142,11 +142,12 @@ class FileSelectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Clerk.java.txt", "Clerk.JAVA", "Clerk.java", "fixed.rar", "fixed.zip"})
-  void namesAnUploadThatItCannotUse(String name) throws IOException {
+  void asksForReviewIfItCannotUseANewerUpload(String name) throws IOException {
     put("ada_11_501_lab2.zip", TestArchives.zip(Map.of(CLERK, OLD)));
     put("ada_11_502_" + name, bytes("public class Clerk {}"));
 
-    assertThat(read().notes()).anyMatch(note -> note.contains(name));
+    assertThat(read().needsReview()).isTrue();
+    assertThat(read().refusals()).singleElement().asString().contains(name);
   }
 
   /** The project is from day 2. */

@@ -352,9 +352,10 @@ class LmsExportTest {
     put("ada.rar", "bob/lab3.7z", "cyd/raft/Raft.java");
     TestArchives.put(folder, "cyd/backup.zip", new byte[9]);
     Map<String, List<String>> refusals = byId(Submission::refusals);
-    assertWording("a rar file", refusals.get("ada.rar"));
+    assertThat(byId(Submission::needsReview)).containsEntry("cyd", true);
+    assertWording("a rar file", refusals.get("ada"));
     assertThat(refusals.get("bob")).singleElement().asString().contains("lab3.7z");
-    assertThat(refusals.get("cyd")).isEmpty();
+    assertThat(refusals.get("cyd")).singleElement().asString().contains("backup.zip");
   }
 
   // ---- Helpers

@@ -46,7 +46,7 @@ public final class TestArchives {
 
   /** Writes a zip, a tar or a folder, depending on the name's extension. */
   public static Path put(Path folder, String name, Map<String, byte[]> files) throws IOException {
-    if (ArchiveReader.isSupportedArchive(name)) {
+    if (ArchiveFormat.ofName(name).isSupported()) {
       return put(folder, name, name.endsWith(".zip") ? zip(files) : tar(files, name));
     }
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
