@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.ProjectLayout;
 import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile;
@@ -63,7 +64,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
     return testList.replayCommand(variables, test, key.seed(plan.name(), test, seedNumber));
   }
 
-  /** Stores a replay command for each group of failures, and returns the number of submissions. */
+  /** Adds a replay command for each group of failures, and returns the number of submissions. */
   int reveal() throws IOException {
     new EditGuard(resultsFolder).checkReportsAnd(List.of());
     ClassResults all = ClassResults.read(resultsFolder.path());
@@ -75,9 +76,19 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
           replays.add(new Replay(test.name(), failure.run(), SeedSource.REVEALED, command));
         }
       }
+      replays.addAll(publicReplays(all.folder(result), result));
       new ReplaysFile(result.submissionHash(), replays).write(all.folder(result));
     }
     resultsFolder.writeReports(testList); // adds the commands to the feedback pages
     return all.results().size();
+  }
+
+  private static List<Replay> publicReplays(Path folder, SubmissionResult result)
+      throws IOException {
+    try {
+      return ReplaysFile.read(folder, result).withoutRevealed().replays();
+    } catch (BrokenFileException _) {
+      return List.of(); // grading again repeats the search
+    }
   }
 }

@@ -53,8 +53,14 @@ public record ReplaysFile(
         .findFirst();
   }
 
+  /** Leaves out the commands that {@code reveal} added, which contain secret seeds. */
+  public ReplaysFile withoutRevealed() {
+    return new ReplaysFile(
+        submissionHash, replays.stream().filter(it -> it.seed() == SeedSource.PUBLIC).toList());
+  }
+
   public boolean wasSearched(String test, FailureGroup failure) {
-    return replays.stream().anyMatch(replay -> replay.isFor(test, failure));
+    return withoutRevealed().replays.stream().anyMatch(replay -> replay.isFor(test, failure));
   }
 
   public void write(Path folder) throws IOException {

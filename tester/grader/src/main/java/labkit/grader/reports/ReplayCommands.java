@@ -8,17 +8,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.ReplaysFile;
-import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import labkit.grader.reports.FailureCause.Occurrence;
+import org.apache.commons.lang3.StringUtils;
 
 /** Supplies the commands that replay failures. */
 final class ReplayCommands {
@@ -40,24 +41,25 @@ final class ReplayCommands {
 
   /** Forgets the commands that {@code reveal} added, which contain secret seeds. */
   void dropRevealed() {
-    replaysById.replaceAll((_, file) ->
-        new ReplaysFile(
-            file.submissionHash(),
-            file.replays().stream()
-                .filter(it -> it.seed() == ReplaysFile.SeedSource.PUBLIC)
-                .toList()));
+    replaysById.replaceAll((_, file) -> file.withoutRevealed());
   }
 
-  /** A submission's failures in test order, each with the student's replay command, if any. */
+  /**
+   * A submission's failures in test order, each with the student's replay command, if any. After
+   * {@code reveal}, the command for the graded run is followed by a line with the public one.
+   */
   Stream<Occurrence> failures(SubmissionResult result) {
     ReplaysFile replays = replaysById.getOrDefault(result.id(), ReplaysFile.NONE);
     List<Occurrence> failures = new ArrayList<>();
     for (TestResult test : result.tests()) {
       for (FailureGroup failure : test.failures()) {
-        String command = replays.replayFor(test.name(), failure).map(Replay::command).orElse("");
-        failures.add(
-            new Occurrence(
-                result, test, failure, PlainText.sanitizeLine(command, MAX_COMMAND_LENGTH)));
+        String commands =
+            Stream.of(replays, replays.withoutRevealed())
+                .flatMap(file -> file.replayFor(test.name(), failure).stream())
+                .map(replay -> PlainText.sanitizeLine(replay.command(), MAX_COMMAND_LENGTH))
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        failures.add(new Occurrence(result, test, failure, commands));
       }
     }
     return failures.stream();
@@ -81,7 +83,8 @@ final class ReplayCommands {
         shellQuote(sources.toString())
             + (lacksRaft(sources, occurrence.test()) ? KIT_RAFT_ARGUMENT : "");
     String prefix = Matcher.quoteReplacement("make SOLUTION=" + solution + " ");
-    return occurrence.replayCommand().replaceFirst("^make ", prefix);
+    return StringUtils.substringBefore(occurrence.replayCommand(), "\n")
+        .replaceFirst("^make ", prefix);
   }
 
   /** Whether the test needs a Raft and the student did not submit one. */
