@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     footer = "  build/grade gradebook grading/marks canvas.csv --column \"Lab 4\"",
     exitCodeList = {
       "0:every student has a grade and feedback",
-      "1:the files were written, but some students or submissions need your attention",
+      "1:the files were written, but something that it lists needs your attention",
       "2:nothing was written: an argument or file is invalid, or an earlier output was edited"
     })
 final class GradebookCommand extends GraderCommand.Subcommand {
@@ -32,13 +32,13 @@ final class GradebookCommand extends GraderCommand.Subcommand {
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "A Canvas gradebook, a Moodle grading worksheet or a roster, as CSV.")
+      description = "Your LMS's gradebook, a Moodle grading worksheet or a roster, as CSV.")
   private Path file = Path.of("");
 
   @Option(
       names = "--column",
       paramLabel = "HEADING",
-      description = "The column to fill in. Default: Grade, or Canvas's only assignment.")
+      description = "The column to fill in. Default: Grade, or the only assignment.")
   private @Nullable String column;
 
   @Option(

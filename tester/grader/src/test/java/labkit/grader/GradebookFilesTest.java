@@ -9,9 +9,14 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import labkit.FileTree;
+import labkit.GeneratedFolder;
 import labkit.GoldenFile;
 import labkit.grader.gradebook.Findings;
 import labkit.grader.gradebook.GradebookOptions;
@@ -147,6 +152,32 @@ class GradebookFilesTest {
     Path page = Files.writeString(course.out.resolve("ada/feedback/index.html"), "Well done");
     assertThat(course.export("ID\nada").lines(Findings.Kind.UNUSED_EDIT))
         .containsExactly(table.toString(), page.toString());
+  }
+
+  @Test
+  void listsEditsInAFolderWithoutChecksums() throws IOException {
+    GradedCourse course = course();
+    new ResultsFolder(course.out).writeReports(GradedCourse.TESTS);
+    for (Path file : FileTree.files(course.out)) {
+      if (file.endsWith(GeneratedFolder.CHECKSUMS)) {
+        Files.delete(file);
+      }
+    }
+    assertThat(course.export("ID\nada\n42").isComplete()).isTrue();
+
+    Path table = course.out.resolve("grades.csv");
+    Files.writeString(table, Files.readString(table).replace("75.0", "90.0"));
+    Path page = Files.writeString(course.out.resolve("ada/feedback/index.html"), "Well done");
+    Files.setLastModifiedTime(page, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
+    assertThat(course.export("ID\nada").lines(Findings.Kind.UNUSED_EDIT))
+        .map(line -> line.replaceFirst(" \\(.*", ""))
+        .containsExactly(table.toString(), page.toString());
+
+    // Another command takes over a table that is older than the results, but keeps its contents.
+    Files.setLastModifiedTime(table, FileTime.fromMillis(1_000));
+    new EditGuard(new ResultsFolder(course.out)).adoptEarlierFiles();
+    assertThat(course.export("ID\nada").lines(Findings.Kind.UNUSED_EDIT))
+        .anyMatch(line -> line.startsWith(table.toString()));
   }
 
   @Test

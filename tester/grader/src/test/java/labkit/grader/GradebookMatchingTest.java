@@ -15,6 +15,7 @@ import labkit.grader.gradebook.Findings.Kind;
 import labkit.grader.gradebook.GradebookOptions;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.ReplaysFile.SeedSource;
@@ -62,7 +63,7 @@ class GradebookMatchingTest {
             53,
             "dan",
             54,
-            "106",
+            "206",
             55,
             "z_199_9009_lab4.zip",
             56,
@@ -78,7 +79,7 @@ class GradebookMatchingTest {
                 B,102,,,1,3.00,
                 C,103,,,1,EX,
                 D,104,,dan,1,,
-                E,105,106,,1,,
+                E,105,206,,1,,
                 F,106,,,1,4,
                 G,12345,,,1,,
                 """);
@@ -264,5 +265,41 @@ class GradebookMatchingTest {
     assertThat(LmsImporters.pages(course.feedback).get("twin_row2.html"))
         .contains("cannot load", "SEED=17")
         .doesNotContain("987654321", "original", "href=", "src=");
+  }
+
+  @Test
+  void revealKeepsThePublicReplayCommands(@TempDir Path keys) throws IOException {
+    course.grade(Map.of("ada", 1));
+    String test = "TestInitialElection3A";
+    FailureGroup found = new FailureGroup("FATAL", "no leader", "", 1, 1, "a");
+    FailureGroup notSearched = new FailureGroup("PANIC", "null", "", 1, 2, "b");
+    SubmissionResult result =
+        Samples.result(
+            "ada", new TestResult(test, "3A", 1, 3, 0, 1, 0, 0, 5, List.of(found, notSearched)));
+    Path row = course.out.resolve("ada");
+    result.write(row);
+    new IntakeFile("ada", "class", result.submissionHash(), "kit", Status.GRADED, List.of())
+        .write(row);
+    new ReplaysFile(
+            result.submissionHash(),
+            List.of(new Replay(test, 1, SeedSource.PUBLIC, "make SEED=17")))
+        .write(row);
+    ResultsFolder out = new ResultsFolder(course.out);
+    Plan plan = out.readPlan(GradedCourse.TESTS);
+    SeedKey key = SeedKey.readOrCreate(keys.resolve("key"));
+    String secret = "SEED=" + key.seed(plan.name(), test, 1);
+
+    for (int i = 0; i < 2; i++) {
+      new HiddenSeedReplays(out, plan, GradedCourse.TESTS, key).reveal();
+    }
+    course.export("ID\nada");
+
+    assertThat(LmsImporters.pages(course.feedback).get("ada_row2.html"))
+        .contains("make SEED=17")
+        .doesNotContain(secret);
+    assertThat(row.resolve("feedback/index.html")).content().contains("make SEED=17", secret);
+    ReplaysFile stored = ReplaysFile.read(row, result);
+    assertThat(stored.replays()).hasSize(3);
+    assertThat(stored.wasSearched(test, notSearched)).isFalse();
   }
 }

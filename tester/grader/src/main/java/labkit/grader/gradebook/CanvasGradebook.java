@@ -23,11 +23,15 @@ final class CanvasGradebook implements Layout {
   private final int userColumn;
   private final List<Row> students;
   private final IdIndex users;
-  private final IdIndex otherIds;
+  private final AuthorIndex authors;
   private final StudentNames names;
   private final GradeColumn gradeColumn;
 
-  CanvasGradebook(Sheet sheet, List<Integer> idColumns, GradebookOptions options) {
+  CanvasGradebook(
+      Sheet sheet,
+      List<Integer> idColumns,
+      List<StoredSubmission> submissions,
+      GradebookOptions options) {
     this.sheet = sheet;
     userColumn = sheet.column("ID").orElseThrow();
     names = StudentNames.in(sheet);
@@ -41,12 +45,15 @@ final class CanvasGradebook implements Layout {
             .toList();
     users = IdIndex.unique(sheet, students, row -> row.get(userColumn));
     // One student's number at the university can be another's user number in Canvas.
-    otherIds =
-        IdIndex.of(
-            students,
-            idColumns.stream()
-                .filter(it -> it != userColumn || options.idColumn() != null)
-                .toList());
+    boolean isIdChosen = options.idColumn() != null;
+    List<Integer> columns =
+        idColumns.stream().filter(it -> it != userColumn || isIdChosen).toList();
+    authors =
+        new AuthorIndex(
+            IdIndex.of(sheet, students, columns),
+            isIdChosen ? IdIndex.empty() : users,
+            names,
+            submissions);
     Optional<Row> points = sheet.body().stream().filter(CanvasGradebook::isPointsRow).findFirst();
     int column = findAssignment(sheet, options.column());
     String maximum = points.map(row -> row.get(column)).orElse("");
@@ -110,13 +117,16 @@ final class CanvasGradebook implements Layout {
   }
 
   @Override
-  public Match match(StoredSubmission submission) {
-    if (submission.upload().isEmpty()) {
-      return otherIds.matchAuthors(submission);
-    }
-    LmsUpload upload = submission.upload().get();
+  public AuthorIndex authors() {
+    return authors;
+  }
+
+  @Override
+  public Match match(String submissionId, LmsUpload upload) {
+    Match byNumber = users.match(List.of(upload.number()));
     return switch (upload.source()) {
-      case CANVAS, UNKNOWN -> users.match(List.of(upload.number()));
+      case CANVAS -> names.confirmCanvasUser(byNumber, upload.number(), upload.name());
+      case UNKNOWN -> names.confirm(byNumber, upload.number(), upload.name());
       case ANONYMOUS_CANVAS ->
           Match.none("it is anonymous; download the submissions again once Canvas shows names");
       case MOODLE, BRIGHTSPACE -> Match.none("it was not downloaded from Canvas");

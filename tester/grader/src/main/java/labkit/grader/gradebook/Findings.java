@@ -15,6 +15,7 @@ public final class Findings {
     NO_SUBMISSION("Students without a matching submission"),
     NO_STUDENT("Submissions without a student"),
     NOT_FILLED_IN("Grades that need your attention and were not filled in"),
+    UNCERTAIN("Check these before you import the grades"),
     MANUAL_FEEDBACK("Feedback that the LMS's bulk upload cannot deliver"),
     UNUSED_EDIT("Files whose edits are not included; record them with build/grade decide"),
     CHANGED("Existing grades that will change");
@@ -45,7 +46,10 @@ public final class Findings {
     return linesByKind.getOrDefault(kind, List.of());
   }
 
-  /** Whether every student gets a grade and feedback, and every submission was used. */
+  /**
+   * Whether every student gets a grade and feedback, every submission was used, and nothing is in
+   * doubt.
+   */
   public boolean isComplete() {
     return linesByKind.keySet().stream().allMatch(Kind.CHANGED::equals);
   }

@@ -3,18 +3,24 @@ package labkit.grader.gradebook;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.UsageException;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The column to fill in, and how its numbers are written.
  *
  * @param maxPoints the grade for a perfect submission; empty to keep the plan's points
+ * @param doubts reasons why the scale may be wrong, or the LMS may not accept the grades
  */
-record GradeColumn(int index, Optional<BigDecimal> maxPoints, char decimalSeparator) {
+record GradeColumn(
+    int index, Optional<BigDecimal> maxPoints, char decimalSeparator, List<String> doubts) {
 
   /** Canvas compares grades to this precision. */
   private static final int DECIMALS = 2;
@@ -28,6 +34,10 @@ record GradeColumn(int index, Optional<BigDecimal> maxPoints, char decimalSepara
 
   /** 1,000 is one or a thousand, depending on the country. */
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
+
+  /** What an LMS shows until an attempt is graded, with any earlier grade: Needs Grading(40). */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("(?i)-|(?:needs (?:grading|marking)|not graded|ungraded) ?(?:\\((.*)\\))?");
 
   /** A column whose maximum the LMS states. Both importers read a decimal point in any language. */
   static GradeColumn outOf(String maximum, Sheet sheet, int index, GradebookOptions options) {
@@ -46,7 +56,17 @@ record GradeColumn(int index, Optional<BigDecimal> maxPoints, char decimalSepara
           "the assignment is worth only %s points; lower --points or leave it out"
               .formatted(maximum));
     }
-    return new GradeColumn(index, Optional.of(points), '.');
+    GradeColumn column = new GradeColumn(index, Optional.of(points), '.', List.of());
+    return maximum.isEmpty() || parse(StringUtils.strip(maximum, "()")).isPresent()
+        ? column
+        : column.withDoubt(
+            "%s may not take a number of points (the file says %s)"
+                .formatted(Sheet.quote(sheet.heading(index)), Sheet.quote(maximum)));
+  }
+
+  GradeColumn withDoubt(String doubt) {
+    List<String> all = Stream.concat(doubts.stream(), Stream.of(doubt)).toList();
+    return new GradeColumn(index, maxPoints, decimalSeparator, all);
   }
 
   static Optional<BigDecimal> requestedPoints(GradebookOptions options) {
@@ -79,6 +99,12 @@ record GradeColumn(int index, Optional<BigDecimal> maxPoints, char decimalSepara
     return NUMBER.matcher(text).matches()
         ? Optional.of(new BigDecimal(text.replace(',', '.')))
         : Optional.empty();
+  }
+
+  /** The cell's grade or other text, without a placeholder. Empty if it has neither. */
+  static String withoutPlaceholder(String cell) {
+    Matcher placeholder = PLACEHOLDER.matcher(cell);
+    return placeholder.matches() ? Objects.toString(placeholder.group(1), "") : cell;
   }
 
   /** The grade for a result that has points. */

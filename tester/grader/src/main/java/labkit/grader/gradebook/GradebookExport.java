@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,12 +20,11 @@ import labkit.grader.gradebook.Findings.Kind;
 import labkit.grader.gradebook.OutputFiles.Output;
 import labkit.grader.gradebook.Sheet.Row;
 import labkit.grader.grades.ClassResults;
-import labkit.grader.grades.GraderFiles;
+import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 import labkit.grader.reports.ClassReport;
-import labkit.grader.reports.SubmissionLink;
 import labkit.runner.UsageException;
 import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.lang3.StringUtils;
@@ -34,12 +36,19 @@ public final class GradebookExport {
   private static final Pattern ID_IN_CLASS_PATH =
       Pattern.compile("/[^/\\s<>]++(?=/classes/(own|given))");
 
+  private static final int MAX_LISTED_IDS = 5;
+
+  /** A grade that this command wrote may exceed the plan's total by this much. */
+  private static final double ROUNDING = 0.005;
+
   private final Sheet sheet;
   private final Layout layout;
   private final IOFunction<SubmissionResult, String> feedbackPages;
   private final Findings findings = new Findings();
   private final FeedbackZip feedback = new FeedbackZip();
   private final FeedbackZip manualFeedback = new FeedbackZip();
+  private final Map<String, Set<String>> idsByDoubt = new LinkedHashMap<>();
+  private final double highestEarlierGrade;
   private int gradeCount;
 
   private GradebookExport(
@@ -47,6 +56,12 @@ public final class GradebookExport {
     this.sheet = sheet;
     this.layout = layout;
     this.feedbackPages = feedbackPages;
+    highestEarlierGrade =
+        layout.students().stream()
+            .flatMap(row -> GradeColumn.parse(row.get(layout.gradeColumn().index())).stream())
+            .mapToDouble(BigDecimal::doubleValue)
+            .max()
+            .orElse(0);
   }
 
   /**
@@ -76,10 +91,8 @@ public final class GradebookExport {
     for (Row student : layout.students()) {
       export.addStudent(student, byStudent.getOrDefault(student, List.of()));
     }
-    export.listIfEdited(resultsFolder, "grades.csv");
-    for (SubmissionResult result : all.results()) {
-      export.listIfEdited(all.folder(result), SubmissionLink.FEEDBACK_PAGE);
-    }
+    export.listDoubts(all);
+    new ManualEdits(all, testList, export.findings).list();
     export.save(new OutputFiles(resultsFolder, file));
     return export.findings;
   }
@@ -87,7 +100,12 @@ public final class GradebookExport {
   private Map<Row, List<StoredSubmission>> match(List<StoredSubmission> submissions) {
     Map<Row, List<StoredSubmission>> byStudent = new HashMap<>();
     for (StoredSubmission submission : submissions) {
-      Match match = layout.match(submission);
+      Match match =
+          submission
+              .upload()
+              .map(upload -> layout.match(submission.id(), upload))
+              .orElseGet(() -> layout.authors().match(submission));
+      match.doubts().forEach(doubt -> addDoubt(submission, doubt));
       match
           .students()
           .forEach(row -> byStudent.computeIfAbsent(row, _ -> new ArrayList<>()).add(submission));
@@ -124,6 +142,9 @@ public final class GradebookExport {
     }
     if (result.status() == Status.GRADED) {
       fillIn(student, layout.gradeColumn().scale(result));
+      if (!result.isDecided()) {
+        submission.earlierUploadNote().ifPresent(note -> addDoubt(submission, note));
+      }
     } else {
       leaveOut(
           student,
@@ -137,24 +158,26 @@ public final class GradebookExport {
 
   private void fillIn(Row student, BigDecimal grade) {
     GradeColumn column = layout.gradeColumn();
-    String before = student.get(column.index());
+    String cell = student.get(column.index());
+    String before = GradeColumn.withoutPlaceholder(cell);
     String after = column.format(grade);
-    boolean isBlank = before.isEmpty() || before.equals("-");
+    boolean isBlank = before.isEmpty();
     Optional<BigDecimal> existing = GradeColumn.parse(before);
-    if (existing.isPresent() && existing.get().compareTo(grade) == 0) {
+    boolean isSame = existing.isPresent() && existing.get().compareTo(grade) == 0;
+    if (isSame && before.equals(cell)) {
       gradeCount++;
     } else if (!isBlank && existing.isEmpty()) { // such as EX, for an excused student
       leaveOut(
           student,
           "earned %s, but the cell says %s; clear it to have it filled in"
-              .formatted(after, Sheet.quote(before)));
+              .formatted(after, Sheet.quote(cell)));
     } else if (layout.isLocked(student)) {
       leaveOut(
           student, "earned %s, but the LMS does not allow this grade to change".formatted(after));
     } else {
       student.set(column.index(), after);
       gradeCount++;
-      if (!isBlank) {
+      if (!isBlank && !isSame) {
         findings.add(Kind.CHANGED, "%s: %s -> %s".formatted(describe(student), before, after));
       }
     }
@@ -172,12 +195,31 @@ public final class GradebookExport {
     }
   }
 
-  /** Grades and pages come from the stored results, which such an edit does not change. */
-  private void listIfEdited(Path folder, String name) throws IOException {
-    GraderFiles files = new GraderFiles(folder);
-    if (files.hasChecksums() && files.isEdited(folder.resolve(name))) {
-      findings.add(Kind.UNUSED_EDIT, folder.resolve(name).toString());
+  private void listDoubts(ClassResults all) {
+    GradeColumn column = layout.gradeColumn();
+    column.doubts().forEach(doubt -> findings.add(Kind.UNCERTAIN, doubt));
+    double total = all.results().stream().mapToDouble(SubmissionResult::maxPoints).max().orElse(0);
+    if (column.maxPoints().isEmpty() && total > 0 && highestEarlierGrade > total + ROUNDING) {
+      findings.add(
+          Kind.UNCERTAIN,
+          "the column had grades of up to %s, but the plan has only %s points; give the column's maximum with --points"
+              .formatted(
+                  PlainText.formatNumber(highestEarlierGrade, 2),
+                  PlainText.formatNumber(total, 2)));
     }
+    idsByDoubt.forEach(
+        (doubt, ids) -> findings.add(Kind.UNCERTAIN, abbreviate(List.copyOf(ids)) + ": " + doubt));
+  }
+
+  private static String abbreviate(List<String> ids) {
+    return ids.size() > MAX_LISTED_IDS
+        ? "%s and %d more"
+            .formatted(abbreviate(ids.subList(0, MAX_LISTED_IDS)), ids.size() - MAX_LISTED_IDS)
+        : String.join(", ", ids);
+  }
+
+  private void addDoubt(StoredSubmission submission, String doubt) {
+    idsByDoubt.computeIfAbsent(doubt, _ -> new LinkedHashSet<>()).add(submission.id());
   }
 
   private void leaveOut(Row student, String reason) {
@@ -205,6 +247,10 @@ public final class GradebookExport {
                     .maxPoints()
                     .map(max -> "scaled to " + column.format(max) + " points")
                     .orElse("without scaling")));
+    for (String prefix : layout.authors().prefixes()) {
+      findings.addSummary(
+          "Matched submissions by what follows %s in their names.".formatted(Sheet.quote(prefix)));
+    }
     findings.addSummary("Grades: " + files.path(Output.GRADES));
     if (feedback.size() > 0) {
       contents.put(Output.FEEDBACK, feedback.finish());

@@ -12,14 +12,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.grader.gradebook.Sheet.Row;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Strings;
 
 /** Finds a sheet's rows by the IDs in some of its columns. */
 final class IdIndex {
 
   private static final Pattern HEADING =
       Pattern.compile(
-          "(sis)?(student|user|login|net|canvas)?id(number)?|identifier|student(number|no)"
-              + "|(github)?username|login|email(address)?");
+          "(sis|canvas)?(student|user|login|net|orgdefined|s)?id(number)?|(roster)?identifier"
+              + "|student(number|no)|username|login|email(address)?"
+              + "|github(user(name)?|login|handle)");
+
+  /** What keeps a spreadsheet from reading an ID as a number: Brightspace's #0042, or '0042. */
+  private static final Pattern TEXT_MARK = Pattern.compile("^[#']");
 
   /** How a spreadsheet saves a long number: 1.23457E+11. */
   private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
@@ -28,6 +33,9 @@ final class IdIndex {
 
   private final Map<String, Set<Row>> rowsById = new HashMap<>();
 
+  /** GitHub ignores the case of a username, and people write it with or without an @. */
+  private final Map<String, Set<Row>> rowsByGitHubName = new HashMap<>();
+
   private IdIndex() {}
 
   static boolean isIdHeading(String heading) {
@@ -35,9 +43,17 @@ final class IdIndex {
   }
 
   /** Indexes columns in which students may share a value, such as a placeholder for an address. */
-  static IdIndex of(List<Row> rows, List<Integer> columns) {
+  static IdIndex of(Sheet sheet, List<Row> rows, List<Integer> columns) {
     IdIndex index = new IdIndex();
-    rows.forEach(row -> columns.forEach(column -> index.add(row.get(column), row)));
+    for (int column : columns) {
+      boolean isGitHub = Strings.CI.contains(sheet.heading(column), "github");
+      for (Row row : rows) {
+        add(index.rowsById, key(row.get(column)), row);
+        if (isGitHub) {
+          add(index.rowsByGitHubName, gitHubKey(row.get(column)), row);
+        }
+      }
+    }
     return index;
   }
 
@@ -57,19 +73,28 @@ final class IdIndex {
             "rows %d and %d have the same ID, %s; correct or delete the duplicate"
                 .formatted(earlier.getFirst().number(), row.number(), Sheet.quote(id)));
       }
-      index.add(id, row);
+      add(index.rowsById, key(id), row);
     }
     return index;
   }
 
-  private void add(String id, Row row) {
-    if (!id.isEmpty()) {
-      rowsById.computeIfAbsent(key(id), _ -> new LinkedHashSet<>()).add(row);
+  static IdIndex empty() {
+    return new IdIndex();
+  }
+
+  static String withoutTextMark(String cell) {
+    return TEXT_MARK.matcher(cell).replaceFirst("");
+  }
+
+  private static void add(Map<String, Set<Row>> index, String key, Row row) {
+    if (!key.isEmpty()) {
+      index.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(row);
     }
   }
 
   /** Spreadsheets reformat numbers. Case matters, as it does in grading, except in addresses. */
-  private static String key(String id) {
+  private static String key(String cell) {
+    String id = withoutTextMark(cell);
     Matcher number = WHOLE_NUMBER.matcher(id);
     if (number.matches()) {
       return "0" + StringUtils.stripStart(number.group(1), "0");
@@ -77,8 +102,15 @@ final class IdIndex {
     return id.contains("@") ? id.toLowerCase(Locale.ROOT) : id;
   }
 
+  private static String gitHubKey(String name) {
+    return Strings.CS.removeStart(name, "@").toLowerCase(Locale.ROOT);
+  }
+
   List<Row> find(String id) {
-    return List.copyOf(rowsById.getOrDefault(key(Sheet.normalize(id)), Set.of()));
+    String normal = Sheet.normalize(id);
+    Set<Row> rows = new LinkedHashSet<>(rowsById.getOrDefault(key(normal), Set.of()));
+    rows.addAll(rowsByGitHubName.getOrDefault(gitHubKey(normal), Set.of()));
+    return List.copyOf(rows);
   }
 
   /** Finds one student, all of whose IDs must lead to the same row or to none. */
@@ -94,13 +126,5 @@ final class IdIndex {
               "rows %d and %d both have the ID %s"
                   .formatted(rows.get(0).number(), rows.get(1).number(), quoted));
     };
-  }
-
-  /** Finds each of a submission's authors. */
-  Match matchAuthors(StoredSubmission submission) {
-    List<Match> each = submission.authorIds().stream().map(this::match).toList();
-    return new Match(
-        each.stream().flatMap(match -> match.students().stream()).distinct().toList(),
-        each.stream().flatMap(match -> match.problems().stream()).toList());
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import labkit.grader.gradebook.Sheet.Row;
+import labkit.grader.submissions.LmsUpload;
 import org.apache.commons.lang3.StringUtils;
 
 /** What a sheet's rows and columns mean, and what the system that it came from can import. */
@@ -16,11 +17,11 @@ sealed interface Layout permits CanvasGradebook, MoodleWorksheet, PlainRoster {
       List<StoredSubmission> submissions,
       GradebookOptions options) {
     if (CanvasGradebook.recognizes(sheet)) {
-      return new CanvasGradebook(sheet, idColumns, options);
+      return new CanvasGradebook(sheet, idColumns, submissions, options);
     }
     return MoodleWorksheet.recognizes(sheet, submissions)
         ? new MoodleWorksheet(sheet, idColumns, submissions, options)
-        : new PlainRoster(sheet, idColumns, options);
+        : new PlainRoster(sheet, idColumns, submissions, options);
   }
 
   /** Such as "a Canvas gradebook". */
@@ -33,7 +34,10 @@ sealed interface Layout permits CanvasGradebook, MoodleWorksheet, PlainRoster {
 
   StudentNames names();
 
-  Match match(StoredSubmission submission);
+  AuthorIndex authors();
+
+  /** Finds the students of an upload that an LMS has numbered. */
+  Match match(String submissionId, LmsUpload upload);
 
   GradeColumn gradeColumn();
 

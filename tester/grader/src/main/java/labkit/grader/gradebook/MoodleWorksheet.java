@@ -38,10 +38,10 @@ final class MoodleWorksheet implements Layout {
   private final int identifierColumn;
   private final List<Row> students;
   private final IdIndex participants;
-  private final IdIndex otherIds;
+  private final AuthorIndex authors;
   private final StudentNames names;
   private final GradeColumn gradeColumn;
-  private final Optional<Integer> lockColumn;
+  private final MoodleLocks locks;
   private final Optional<Integer> groupColumn;
   private final Map<String, List<Row>> membersByGroup;
 
@@ -54,11 +54,17 @@ final class MoodleWorksheet implements Layout {
     identifierColumn = sheet.column("Identifier").orElse(0);
     students = sheet.body();
     participants = IdIndex.unique(sheet, students, this::number);
-    otherIds = IdIndex.of(students, idColumns);
     boolean isEnglish = sheet.column("Identifier").isPresent();
-    names = isEnglish ? StudentNames.in(sheet) : new StudentNames(List.of(1));
-    gradeColumn = findGradeColumn(sheet, options);
-    lockColumn = sheet.column("Grade can be changed");
+    names = isEnglish ? StudentNames.in(sheet) : new StudentNames(List.of(1), students);
+    authors =
+        new AuthorIndex(
+            IdIndex.of(sheet, students, idColumns),
+            options.idColumn() == null ? participants : IdIndex.empty(),
+            names,
+            submissions);
+    GradeColumn found = findGradeColumn(sheet, options);
+    locks = new MoodleLocks(sheet, found.index());
+    gradeColumn = locks.doubt().map(found::withDoubt).orElse(found);
     groupColumn =
         isEnglish
             ? sheet.column("Group")
@@ -158,15 +164,16 @@ final class MoodleWorksheet implements Layout {
 
   @Override
   public boolean isLocked(Row student) {
-    return lockColumn.map(student::get).orElse("").equalsIgnoreCase("No");
+    return locks.isLocked(student);
   }
 
   @Override
-  public Match match(StoredSubmission submission) {
-    if (submission.upload().isEmpty()) {
-      return otherIds.matchAuthors(submission);
-    }
-    LmsUpload upload = submission.upload().get();
+  public AuthorIndex authors() {
+    return authors;
+  }
+
+  @Override
+  public Match match(String submissionId, LmsUpload upload) {
     if (!mayBeFromMoodle(upload)) {
       return Match.none("it was not downloaded from Moodle");
     }
@@ -178,19 +185,12 @@ final class MoodleWorksheet implements Layout {
 
   private Match matchParticipant(LmsUpload upload) {
     Match match = participants.match(List.of(upload.number()));
-    for (Row student : match.students()) {
-      String name = asFileName(names.of(student));
-      // Excel writes "?" for letters that its encoding lacks. An anonymous upload is named after
-      // the identifier.
-      if (!name.isEmpty()
-          && !name.contains("?")
-          && !StudentNames.areCompatible(upload.name(), name + " " + asFileName(id(student)))) {
-        return Match.none(
-            "participant %s is %s, not %s"
-                .formatted(upload.number(), Sheet.quote(name), Sheet.quote(upload.name())));
-      }
-    }
-    return match;
+    // An anonymous upload is named after the identifier.
+    boolean isAnonymous =
+        match.students().stream()
+            .map(student -> PersonName.of(asFileName(id(student))))
+            .anyMatch(PersonName.of(upload.name())::equals);
+    return isAnonymous ? match : names.confirm(match, upload.number(), upload.name());
   }
 
   private Match matchGroup(LmsUpload upload) {

@@ -2,70 +2,59 @@ package labkit.grader.gradebook;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import labkit.grader.gradebook.PersonName.Fit;
 import labkit.grader.gradebook.Sheet.Row;
 import labkit.grader.submissions.LmsUpload;
-import labkit.runner.UsageException;
+import org.apache.commons.lang3.Strings;
 
 /**
- * Any other table with a row per student. It goes back to a spreadsheet, so it keeps its format.
+ * Any other table with a row per student, including the exports of Blackboard, Brightspace and
+ * GitHub Classroom. It goes back to where it came from, so it keeps its format.
  */
 final class PlainRoster implements Layout {
-
-  private static final Pattern DECIMAL = Pattern.compile("\\d+([.,])\\d{1,2}");
 
   private final Sheet sheet;
   private final List<Integer> idColumns;
   private final List<Row> students;
   private final IdIndex ids;
   private final StudentNames names;
+  private final AuthorIndex authors;
   private final GradeColumn gradeColumn;
 
-  PlainRoster(Sheet sheet, List<Integer> idColumns, GradebookOptions options) {
+  /** The columns whose headings say that they hold Canvas's user numbers. */
+  private final IdIndex canvasUsers;
+
+  PlainRoster(
+      Sheet sheet,
+      List<Integer> idColumns,
+      List<StoredSubmission> submissions,
+      GradebookOptions options) {
     this.sheet = sheet;
     this.idColumns = idColumns;
-    students = sheet.body();
+    students =
+        sheet.body().stream().filter(row -> !RosterColumns.isMaximumRow(sheet, row)).toList();
     for (int column : idColumns) {
       IdIndex.unique(sheet, students, row -> row.get(column));
     }
-    ids = IdIndex.of(students, idColumns);
+    ids = IdIndex.of(sheet, students, idColumns);
+    canvasUsers =
+        IdIndex.of(
+            sheet,
+            students,
+            idColumns.stream()
+                .filter(column -> Strings.CI.contains(sheet.heading(column), "canvas"))
+                .toList());
     names = StudentNames.in(sheet);
-    String heading = Sheet.normalize(Objects.requireNonNullElse(options.column(), "Grade"));
-    int column = sheet.column(heading).orElseGet(() -> addColumn(sheet, heading));
+    authors = new AuthorIndex(ids, IdIndex.empty(), names, submissions);
+    gradeColumn = RosterColumns.findGradeColumn(sheet, options);
+    int column = gradeColumn.index();
     if (idColumns.contains(column) || names.columns().contains(column)) {
       throw sheet.error(
           "the column %s identifies students; choose another with --column"
-              .formatted(Sheet.quote(heading)));
+              .formatted(Sheet.quote(sheet.heading(column))));
     }
-    gradeColumn =
-        new GradeColumn(column, GradeColumn.requestedPoints(options), decimalSeparator(sheet));
-  }
-
-  private static int addColumn(Sheet sheet, String heading) {
-    if (heading.isEmpty() || !Character.isLetter(heading.codePointAt(0))) {
-      throw new UsageException(
-          "a new column's heading must start with a letter, so that spreadsheets do not take it for a formula or a date");
-    }
-    return sheet.addColumn(heading);
-  }
-
-  /** Follows the sheet's own numbers. Excel uses semicolons where the comma is for decimals. */
-  private static char decimalSeparator(Sheet sheet) {
-    List<Character> used =
-        sheet.body().stream()
-            .flatMap(row -> IntStream.range(0, sheet.width()).mapToObj(row::get))
-            .map(DECIMAL::matcher)
-            .filter(Matcher::matches)
-            .map(number -> number.group(1).charAt(0))
-            .distinct()
-            .toList();
-    char usual = sheet.delimiter() == ';' ? ',' : '.';
-    return used.size() == 1 ? used.getFirst() : usual;
   }
 
   @Override
@@ -83,7 +72,12 @@ final class PlainRoster implements Layout {
 
   @Override
   public String id(Row student) {
-    return idColumns.stream().map(student::get).filter(id -> !id.isEmpty()).findFirst().orElse("");
+    return idColumns.stream()
+        .map(student::get)
+        .map(IdIndex::withoutTextMark)
+        .filter(id -> !id.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   @Override
@@ -97,27 +91,72 @@ final class PlainRoster implements Layout {
   }
 
   @Override
-  public Match match(StoredSubmission submission) {
-    if (submission.upload().isEmpty()) {
-      return ids.matchAuthors(submission);
-    }
-    Match bySubmissionId = ids.match(List.of(submission.id()));
-    if (bySubmissionId.problems().isEmpty()) {
+  public AuthorIndex authors() {
+    return authors;
+  }
+
+  @Override
+  public Match match(String submissionId, LmsUpload upload) {
+    Match bySubmissionId = ids.match(List.of(submissionId));
+    if (bySubmissionId.isFound()) {
       return bySubmissionId;
     }
-    LmsUpload upload = submission.upload().get();
-    Match byNumber = ids.match(List.of(upload.number()));
+    Match byCanvasUser = canvasUsers.match(List.of(upload.number()));
     return switch (upload.source()) {
-      case CANVAS, BRIGHTSPACE, UNKNOWN -> byNumber;
+      case CANVAS ->
+          byCanvasUser.isFound()
+              ? names.confirmCanvasUser(byCanvasUser, upload.number(), upload.name())
+              : matchByNumber(upload);
+      case UNKNOWN -> matchByNumber(upload);
+      case BRIGHTSPACE -> matchBrightspace(upload);
       case ANONYMOUS_CANVAS -> bySubmissionId;
-      // Moodle numbers the participants of each assignment anew, and numbers groups separately.
-      case MOODLE ->
-          byNumber.students().stream()
-                  .anyMatch(row -> StudentNames.areCompatible(upload.name(), names.of(row)))
-              ? byNumber
-              : Match.none(
-                  "Moodle's numbers are not student IDs; use the assignment's grading worksheet");
+      case MOODLE -> matchMoodle(upload);
     };
+  }
+
+  /** A roster's numbers are more often the university's than the LMS's. */
+  private Match matchByNumber(LmsUpload upload) {
+    Match match =
+        names.confirm(ids.match(List.of(upload.number())), upload.number(), upload.name());
+    return isUnconfirmed(match, upload)
+        ? match.withDoubt(
+            "matched by the LMS's user number, with no name to confirm that the file uses the same numbers")
+        : match;
+  }
+
+  private boolean isUnconfirmed(Match match, LmsUpload upload) {
+    return match.students().stream().anyMatch(row -> names.fit(row, upload.name()) == Fit.UNKNOWN);
+  }
+
+  /** Its grade export lacks the numbers that its downloads use, which leaves only the name. */
+  private Match matchBrightspace(LmsUpload upload) {
+    Match byNumber = matchByNumber(upload);
+    if (byNumber.isFound()) {
+      return byNumber;
+    }
+    List<Row> namesakes = names.named(upload.name());
+    return switch (namesakes.size()) {
+      case 0 -> byNumber;
+      case 1 ->
+          Match.of(namesakes)
+              .withDoubt("matched by name alone, because Brightspace's user number does not match");
+      default ->
+          Match.none(
+              "rows %d and %d both have the name %s"
+                  .formatted(
+                      namesakes.get(0).number(),
+                      namesakes.get(1).number(),
+                      Sheet.quote(upload.name())));
+    };
+  }
+
+  /** Moodle numbers the participants of each assignment anew, and numbers groups separately. */
+  private Match matchMoodle(LmsUpload upload) {
+    Match match = matchByNumber(upload);
+    return match.isFound() && !isUnconfirmed(match, upload)
+        ? match
+        : Match.none(
+            "Moodle's numbers are not student IDs; use the assignment's grading worksheet");
   }
 
   @Override

@@ -23,8 +23,8 @@ import labkit.grader.grades.PlainText;
 import labkit.runner.UsageException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.csv.QuoteMode;
 import org.apache.commons.lang3.StringUtils;
 
 /** A CSV file as an LMS or a spreadsheet saved it. Its cells can be changed in memory. */
@@ -261,14 +261,15 @@ final class Sheet {
 
   private String print(List<List<String>> table, char separator) throws IOException {
     StringBuilder text = new StringBuilder(hasByteOrderMark ? BYTE_ORDER_MARK : "");
-    try (CSVPrinter printer = format(separator).setRecordSeparator(lineEnd).get().print(text)) {
-      for (List<String> cells : table) {
-        for (String cell : cells) {
-          printer.print(
-              cell.isEmpty() ? null : cell); // the printer quotes "" at the start of a row
-        }
-        printer.println();
+    // Cells get quotes only where CSV needs them. By default, Brightspace's # would get them too.
+    CSVFormat quoted = format(separator).setQuoteMode(QuoteMode.ALL).get();
+    CSVFormat bare = format(separator).setQuote(null).get();
+    for (List<String> cells : table) {
+      for (int i = 0; i < cells.size(); i++) {
+        boolean needsQuotes = StringUtils.containsAny(cells.get(i), separator, '"', '\r', '\n');
+        (needsQuotes ? quoted : bare).print(cells.get(i), text, /* newRecord= */ i == 0);
       }
+      text.append(lineEnd);
     }
     return text.toString();
   }

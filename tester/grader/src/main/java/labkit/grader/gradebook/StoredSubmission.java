@@ -17,6 +17,7 @@ import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.LmsUpload;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * A submission in the results folder, with everything that says whose it is.
@@ -24,14 +25,29 @@ import labkit.grader.submissions.LmsUpload;
  * @param result empty if it is missing or damaged, or if grading was interrupted before it could be
  *     replaced
  * @param upload empty unless an LMS identified the author by a number of its own
- * @param authorIds otherwise, each author's IDs: a student number and an email address, or the
- *     username that the submission was named after
+ * @param authors what identifies the students if there is no such number
+ * @param earlierUploadNote present if the student's last attempt is not the one that was graded
  */
 record StoredSubmission(
     String id,
     Optional<SubmissionResult> result,
     Optional<LmsUpload> upload,
-    List<List<String>> authorIds) {
+    List<Author> authors,
+    Optional<String> earlierUploadNote) {
+
+  /**
+   * One student.
+   *
+   * @param name empty if the submission's name is all that is known, and "?" if an LMS left it out
+   * @param ids a student number and an email address, or else the submission's ID and its name
+   */
+  record Author(String name, List<String> ids) {
+
+    /** The submission's name as the student or instructor wrote it. */
+    String fileName() {
+      return ids.getLast();
+    }
+  }
 
   /** Sorted by ID. */
   static List<StoredSubmission> readAll(ClassResults all, ProjectLayout project)
@@ -50,18 +66,27 @@ record StoredSubmission(
       Optional<SubmissionResult> current =
           each.getValue().filter(result -> files.equals(Optional.of(result.submissionHash())));
       submissions.add(
-          new StoredSubmission(id, current, uploads.find(folder, owner), authorIds(folder, owner)));
+          new StoredSubmission(
+              id,
+              current,
+              uploads.find(folder, owner),
+              authors(folder, owner),
+              AboutFile.read(folder).flatMap(AboutFile::earlierUploadNote)));
     }
     return submissions;
   }
 
-  private static List<List<String>> authorIds(Path folder, Owner owner) throws IOException {
+  private static List<Author> authors(Path folder, Owner owner) throws IOException {
     List<StudentsFile.Student> students = StudentsFile.read(folder).students();
     if (students.isEmpty()) {
       // The folder's name may come from an earlier kit, and now be someone else's username.
-      return List.of(ids(owner.id(), AboutFile.read(folder).map(AboutFile::name).orElse("")));
+      String name = AboutFile.read(folder).map(AboutFile::name).orElse("");
+      return List.of(new Author("", ids(owner.id(), name)));
     }
-    return students.stream().map(student -> ids(student.number(), student.email())).toList();
+    return students.stream()
+        .map(it ->
+            new Author(StringUtils.defaultIfEmpty(it.name(), "?"), ids(it.number(), it.email())))
+        .toList();
   }
 
   private static List<String> ids(String... candidates) {

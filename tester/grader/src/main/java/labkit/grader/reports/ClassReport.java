@@ -60,12 +60,11 @@ public final class ClassReport {
     ClassResults all = ClassResults.read(resultsFolder);
     MissingParts missingParts = new MissingParts(all, testList);
     ReplayCommands replays = new ReplayCommands(all, testList);
+    IOFunction<SubmissionResult, String> pages = feedback(all, missingParts, replays);
     for (SubmissionResult result : all.results()) {
       Path folder = all.folder(result);
-      FeedbackView view =
-          new FeedbackView(result, all.readAboutFile(result), missingParts, replays);
       new GraderFiles(folder)
-          .write(folder.resolve(SubmissionLink.FEEDBACK_PAGE), render("feedback.ftlh", view));
+          .write(folder.resolve(SubmissionLink.FEEDBACK_PAGE), pages.apply(result));
     }
     ClassView view =
         new ClassView(
@@ -78,12 +77,22 @@ public final class ClassReport {
     new GraderFiles(resultsFolder).write(resultsFolder.resolve(NAME), render("report.ftlh", view));
   }
 
+  /** Renders the feedback pages that {@link #write} would store. */
+  public static IOFunction<SubmissionResult, String> feedback(ClassResults all, TestList testList)
+      throws IOException {
+    return feedback(all, new MissingParts(all, testList), new ReplayCommands(all, testList));
+  }
+
   /** Renders feedback pages that contain no secret seed, even after {@code reveal}. */
   public static IOFunction<SubmissionResult, String> feedbackWithPublicSeeds(
       ClassResults all, TestList testList) throws IOException {
-    MissingParts missingParts = new MissingParts(all, testList);
     ReplayCommands replays = new ReplayCommands(all, testList);
     replays.dropRevealed();
+    return feedback(all, new MissingParts(all, testList), replays);
+  }
+
+  private static IOFunction<SubmissionResult, String> feedback(
+      ClassResults all, MissingParts missingParts, ReplayCommands replays) {
     return result ->
         render(
             "feedback.ftlh",
