@@ -41,6 +41,7 @@ class GradebookColumnsTest {
     BLACKBOARD + ", 40",
     "Lab 2 [Total Pts: 12.5], 10",
     "Lab 2 Points Grade <Numeric MaxPoints:50 Weight:10 Category:Labs>, 40",
+    "LAB 2 POINTS GRADE <NUMERIC MAXPOINTS:50>, 40",
     "Lab 2 (50 pts), 40",
     "Lab 2 (max. 50), 40",
     "Lab 2 [50], 40",

@@ -20,38 +20,41 @@ record ColumnHeading(String title, String scale, boolean isFromLms) {
   private static final List<Pattern> LMS_HEADINGS =
       List.of(
           // Blackboard, in any language: Lab 2 [Total Pts: 50 Score] |130077
-          Pattern.compile("(.*?) ?(\\[[^\\[\\]]*\\])? ?\\| ?\\d+"),
-          Pattern.compile("(.*?) ?(\\[Total Pts:[^\\]]*\\])"),
+          compile("(.*?) ?(\\[[^\\[\\]]*\\])? ?\\| ?\\d+"),
+          compile("(.*?) ?(\\[Total Pts:[^\\]]*\\])"),
           // Brightspace: Lab 2 Points Grade <Numeric MaxPoints:50 Weight:10>
-          Pattern.compile("(.*?)(?: (?:Points |Text )?Grade)? (<[^<>]+>)"),
-          Pattern.compile("(.*?) (Scheme Symbol(?: <[^<>]+>)?)"),
+          compile("(.*?) (Scheme Symbol(?: <[^<>]+>)?)"),
+          compile("(.*?)(?: (?:Points |Text )?Grade)? (<[^<>]+>)"),
           // Moodle's gradebook: Assignment: Lab 2 (Real)
-          Pattern.compile("(?:Assignment|Quiz): (.*) (\\((?:Real|Percentage|Letter)\\))"));
+          compile("(?:Assignment|Quiz): (.*) (\\((?:Real|Percentage|Letter)\\))"));
 
   private static final String HINT = "(?:\\d|%|real|percent|letter)";
 
   /** Lab 2 (50 pts), Lab 2 [50], Lab 2 /50, Lab 2 out of 50, Lab 2 % */
   private static final Pattern OWN_HEADING =
-      Pattern.compile(
-          "(?i)(.+?) ?([(\\[](?=[^()\\[\\]]*%s)[^()\\[\\]]*[)\\]]|(?:(?<!\\d)/ ?|out of )%s|%%)"
+      compile(
+          "(.+?) ?([(\\[](?=[^()\\[\\]]*%s)[^()\\[\\]]*[)\\]]|(?:(?<!\\d)/ ?|out of )%s|%%)"
               .formatted(HINT, NUMBER));
 
   /** Each has the points as its only group. A calculated or letter grade matches none. */
   private static final List<Pattern> MAXIMUMS =
       List.of(
-          Pattern.compile("\\[[^:\\d]+: ?%s(?: (?:Score|Punktzahl))?\\]".formatted(NUMBER)),
-          Pattern.compile("<Numeric (?:.* )?MaxPoints: ?%s(?: .*)?>".formatted(NUMBER)),
-          Pattern.compile("\\[%s\\]".formatted(NUMBER)),
-          Pattern.compile("(?i)[(\\[]%s ?%s[)\\]]".formatted(NUMBER, POINTS)),
-          Pattern.compile(
-              "(?i)[(\\[]?(?:/|out of|max(?:imum|\\.)?(?: %2$s)?:?) ?%1$s(?: ?%2$s)?[)\\]]?"
+          compile("\\[[^:\\d]+: ?%s(?: (?:Score|Punktzahl))?\\]".formatted(NUMBER)),
+          compile("<Numeric (?:.* )?Max ?Points: ?%s(?: .*)?>".formatted(NUMBER)),
+          compile("\\[%s\\]".formatted(NUMBER)),
+          compile("[(\\[]%s ?%s[)\\]]".formatted(NUMBER, POINTS)),
+          compile(
+              "[(\\[]?(?:/|out of|max(?:imum|\\.)?(?: %2$s)?:?) ?%1$s(?: ?%2$s)?[)\\]]?"
                   .formatted(NUMBER, POINTS)));
 
-  private static final Pattern PERCENT = Pattern.compile("[(\\[]?%[)\\]]?");
+  private static final Pattern PERCENT = compile("[(\\[]?%[)\\]]?");
+
+  private static Pattern compile(String regex) {
+    return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
+  }
 
   static ColumnHeading parse(String heading) {
-    // The last pattern that fits is the most specific.
-    for (Pattern pattern : LMS_HEADINGS.reversed()) {
+    for (Pattern pattern : LMS_HEADINGS) {
       Matcher lms = pattern.matcher(heading);
       if (lms.matches()) {
         String note = lms.group(2) == null ? heading.substring(lms.end(1)).strip() : lms.group(2);

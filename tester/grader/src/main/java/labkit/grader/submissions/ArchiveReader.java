@@ -19,6 +19,7 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.function.IOSupplier;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Reads zip and tar files, including nested ones, without ever unpacking them to disk. */
 final class ArchiveReader {
@@ -61,9 +62,11 @@ final class ArchiveReader {
       throw e;
     } catch (IOException | RuntimeException e) {
       // Commons Compress throws both kinds of exception for invalid archives.
-      String why = SubmissionNames.quoted(String.valueOf(e.getMessage()));
+      String why =
+          SubmissionNames.quoted(String.valueOf(ExceptionUtils.getRootCause(e).getMessage()));
       throw new SubmissionRejectedException(
-          "cannot be read as a %s archive: %s".formatted(isZip ? "zip" : "tar", why));
+          "cannot be read as a %s archive, so it may be damaged or incomplete (%s)"
+              .formatted(isZip ? "zip" : "tar", why));
     }
   }
 
