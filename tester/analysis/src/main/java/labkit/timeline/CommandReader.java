@@ -7,20 +7,21 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import labkit.events.OneLine;
 import org.apache.commons.lang3.Validate;
 import org.apache.commons.lang3.reflect.FieldUtils;
@@ -31,6 +32,13 @@ import org.jspecify.annotations.Nullable;
  * method of the code under test, which could block on a lock or change a simulated run.
  */
 public final class CommandReader {
+
+  /** What stands in for the text of an unreadable command. */
+  public static final String UNREADABLE = "an unreadable object";
+
+  /** A container that overrides one of these cannot be read without running the solution's code. */
+  private static final Set<String> TRAVERSAL_METHODS =
+      Set.of("iterator", "listIterator", "toArray", "entrySet", "size");
 
   /** A command that nests deeper counts as unreadable, because it may contain a cycle. */
   private static final int MAX_DEPTH = 255;
@@ -51,16 +59,22 @@ public final class CommandReader {
     }
   }
 
+  /** A value, and the type that its field or container declares for it. */
+  private record Part(@Nullable Object value, Type declared) {}
+
   private CommandReader() {}
 
-  /** A text that is the same for equal commands, even across processes; empty if unreadable. */
+  /**
+   * A text that is the same for equal commands, even across processes, and for a leader's command
+   * and the copies that its followers decode. It is empty if the command is unreadable.
+   */
   public static Optional<String> text(@Nullable Object command) {
     return read(command).map(CommandReader::format);
   }
 
   /** One line for a report. */
   public static String describe(@Nullable Object value) {
-    return OneLine.of(text(value).orElse("an unreadable object"));
+    return OneLine.of(text(value).orElse(UNREADABLE));
   }
 
   /** The command as in an RPC, where an object is wrapped in a field named after its class. */
@@ -81,55 +95,77 @@ public final class CommandReader {
 
   private static Optional<Node> read(@Nullable Object command) {
     try {
-      return Optional.of(read(command, MAX_DEPTH));
+      return Optional.of(read(new Part(command, Object.class), MAX_DEPTH));
     } catch (IllegalAccessException | RuntimeException _) {
       return Optional.empty();
     }
   }
 
-  private static Node read(@Nullable Object object, int depthLeft) throws IllegalAccessException {
+  private static Node read(Part whole, int depthLeft) throws IllegalAccessException {
     Validate.isTrue(depthLeft > 0);
-    List<@Nullable Object> parts = new ArrayList<>();
-    Shape shape = object == null ? Shape.SCALAR : split(object, parts);
+    List<Part> parts = new ArrayList<>();
+    Shape shape = whole.value == null ? Shape.SCALAR : split(whole.value, whole.declared, parts);
     List<Node> children = new ArrayList<>(parts.size());
-    for (Object part : parts) {
+    for (Part part : parts) {
       children.add(read(part, depthLeft - 1));
     }
-    return new Node(shape, object, children);
+    return new Node(shape, whole.value, children);
   }
 
   /** Adds the object's elements or fields to {@code parts}. */
-  private static Shape split(Object object, List<@Nullable Object> parts)
+  private static Shape split(Object object, Type declared, List<Part> parts)
       throws IllegalAccessException {
     Class<?> type = object.getClass();
     if (object instanceof Enum<?> || object instanceof byte[]) {
       return Shape.SCALAR;
     }
     if (type.isArray()) {
-      IntStream.range(0, Array.getLength(object)).forEach(i -> parts.add(Array.get(object, i)));
+      Type element = DeclaredTypes.componentOf(declared, type);
+      for (int i = 0; i < Array.getLength(object); i++) {
+        parts.add(new Part(Array.get(object, i), element));
+      }
       return Shape.SEQUENCE;
+    }
+    if (object instanceof Collection<?> || object instanceof Map<?, ?>) {
+      return splitContainer(object, declared, parts);
     }
     if (!isJdkClass(type)) {
       for (Field field : fieldsOf(type)) {
-        parts.add(field.get(object));
+        parts.add(new Part(field.get(object), field.getGenericType()));
       }
       return Shape.STRUCT;
     }
-    switch (object) {
-      case String _, Number _, Boolean _, Character _, UUID _ -> {
-        return Shape.SCALAR;
-      }
+    return switch (object) {
+      case String _, Number _, Boolean _, Character _, UUID _ -> Shape.SCALAR;
       case Map.Entry<?, ?> entry -> {
-        parts.add(entry.getKey());
-        parts.add(entry.getValue());
-        return Shape.MAP_ENTRY;
+        parts.add(new Part(entry.getKey(), DeclaredTypes.argumentOf(declared, 0)));
+        parts.add(new Part(entry.getValue(), DeclaredTypes.argumentOf(declared, 1)));
+        yield Shape.MAP_ENTRY;
       }
-      case Optional<?> optional -> optional.ifPresent(parts::add);
-      case Collection<?> elements -> parts.addAll(elements);
-      case Map<?, ?> map -> parts.addAll(map.entrySet());
+      case Optional<?> optional -> {
+        optional.ifPresent(it -> parts.add(new Part(it, DeclaredTypes.argumentOf(declared, 0))));
+        yield Shape.SEQUENCE;
+      }
       default -> throw new IllegalArgumentException("Codec does not accept " + type);
+    };
+  }
+
+  /** Codec copies only the elements, even if the container's class is the solution's own. */
+  private static Shape splitContainer(Object container, Type declared, List<Part> parts) {
+    for (Class<?> type = container.getClass(); !isJdkClass(type); type = type.getSuperclass()) {
+      for (Method method : type.getDeclaredMethods()) {
+        Validate.isTrue(!TRAVERSAL_METHODS.contains(method.getName()));
+      }
     }
-    return object instanceof List<?> || object instanceof Deque<?> ? Shape.SEQUENCE : Shape.SET;
+    if (container instanceof Map<?, ?> map) {
+      // An entry has the same type arguments as its map.
+      Arrays.stream(map.entrySet().toArray()).forEach(it -> parts.add(new Part(it, declared)));
+      return Shape.SET;
+    }
+    Type element = DeclaredTypes.argumentOf(declared, 0);
+    Arrays.stream(((Collection<?>) container).toArray())
+        .forEach(it -> parts.add(new Part(it, element)));
+    return DeclaredTypes.isOrdered(declared, container) ? Shape.SEQUENCE : Shape.SET;
   }
 
   private static String format(Node node) {

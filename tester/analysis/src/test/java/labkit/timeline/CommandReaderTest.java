@@ -2,20 +2,27 @@ package labkit.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import codec.Codec;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import kvraft.rpc.PutArgs;
@@ -41,6 +48,77 @@ class CommandReaderTest {
     assertThat(text(new Install(new HashMap<>(Map.of("a", 1, "b", 2)), new byte[] {7})))
         .isEqualTo(text(new Install(other, new byte[] {7})))
         .isEqualTo("Install[data=[a=1, b=2], more=[7]]");
+  }
+
+  @SuppressWarnings("serial")
+  private static final class OwnList extends ArrayList<String> {
+    OwnList(String... elements) {
+      super(List.of(elements));
+    }
+  }
+
+  @SuppressWarnings("serial")
+  private static final class OwnMap extends TreeMap<String, Collection<String>> {}
+
+  private record Batch(
+      Collection<String> any,
+      Queue<String> queue,
+      List<String> list,
+      Object untyped,
+      Map<String, ? extends Collection<String>> nested,
+      Optional<List<Collection<String>>> deep) {}
+
+  static Stream<Collection<String>> collections() {
+    return Stream.of(
+        new LinkedHashSet<>(List.of("c", "a", "b")),
+        new TreeSet<>(List.of("c", "a", "b")).descendingSet(),
+        new PriorityQueue<>(List.of("c", "b", "a")),
+        new LinkedHashMap<>(Map.of(1, "b", 2, "a")).values(),
+        new OwnList("c", "a", "b"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("collections")
+  void readsACommandLikeItsCopy(Collection<String> elements) {
+    OwnMap map = new OwnMap();
+    map.put("k", elements);
+    Batch batch =
+        new Batch(
+            elements,
+            new PriorityQueue<>(elements),
+            new OwnList("z", "y"),
+            List.of(new OwnList("z", "y"), new LinkedHashSet<>(elements)),
+            map,
+            Optional.of(List.of(elements)));
+
+    assertThat(text(batch))
+        .startsWith("Batch[")
+        .isEqualTo(text(Codec.decode(Codec.encode(batch), Batch.class)));
+  }
+
+  @Test
+  void tellsListsApartByTheirOrder() {
+    assertThat(text(new OwnList("a", "b")))
+        .isEqualTo(text(List.of("a", "b")))
+        .isNotEqualTo(text(List.of("b", "a")));
+  }
+
+  @Test
+  void neverRunsAContainersOwnCode() {
+    List<String> own =
+        new AbstractList<>() {
+          @Override
+          public String get(int index) {
+            throw new AssertionError("called get()");
+          }
+
+          @Override
+          public int size() {
+            throw new AssertionError("called size()");
+          }
+        };
+
+    assertThat(text(new Op(1, own))).isEqualTo("unreadable");
   }
 
   @Test

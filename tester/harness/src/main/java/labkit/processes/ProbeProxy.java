@@ -48,7 +48,8 @@ final class ProbeProxy extends Probe {
   @Override
   public void applied(int index, Object command) {
     if (shouldReportApplied) {
-      testProcess.applied(index, textOf(command));
+      String text = CommandReader.text(command).orElse(CommandReader.UNREADABLE);
+      testProcess.applied(index, shortened(text));
     }
   }
 
@@ -56,18 +57,6 @@ final class ProbeProxy extends Probe {
   public void snapshotApplied(int index) {
     if (shouldReportApplied) {
       testProcess.snapshotApplied(index);
-    }
-  }
-
-  /**
-   * Formats a command for comparison across servers. The student's toString() could do anything, so
-   * it is only a fallback.
-   */
-  private static String textOf(Object command) {
-    try {
-      return shortened(CommandReader.text(command).orElseGet(() -> String.valueOf(command)));
-    } catch (RuntimeException e) {
-      return "a " + command.getClass().getSimpleName() + " whose toString() throws " + e;
     }
   }
 

@@ -259,7 +259,7 @@ public final class FactsUpdater {
     ServerFacts serverFacts = facts.server(server);
     LogCommand parsed =
         commandsByText.computeIfAbsent(
-            CommandReader.text(command).orElse(""),
+            CommandReader.text(command).orElse(CommandReader.UNREADABLE),
             text -> new LogCommand(text, RequestReader.readStandard(command)));
     publish(Callback.APPLIED, it -> it.onApplied(serverFacts, index, parsed));
     serverFacts.onApplied(index);

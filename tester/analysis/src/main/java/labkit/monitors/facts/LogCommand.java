@@ -4,11 +4,12 @@ import java.util.List;
 import labkit.events.KvOperation;
 import labkit.events.OneLine;
 import labkit.events.Request;
+import labkit.timeline.CommandReader;
 
 /**
  * A command from the Raft log.
  *
- * @param text the command's fields as text, or empty if they are unreadable
+ * @param text the command's fields as text, or {@link CommandReader#UNREADABLE}
  * @param requests the standard requests in the command, in order
  */
 public record LogCommand(String text, List<Request> requests) {
@@ -16,7 +17,7 @@ public record LogCommand(String text, List<Request> requests) {
   private static final int MAX_DISPLAY_LENGTH = 60;
 
   public boolean isReadable() {
-    return !text.isEmpty();
+    return !text.equals(CommandReader.UNREADABLE);
   }
 
   /** The Gets and Puts among its requests. */
