@@ -28,7 +28,7 @@ import raft.RaftState;
  */
 final class MessageKinds {
 
-  private static final Set<String> STORE_OPERATIONS = Set.of("get", "put");
+  final ClientRequests clientRequests;
 
   private final Map<Integer, RaftGroup> groups = new ConcurrentHashMap<>();
 
@@ -41,9 +41,6 @@ final class MessageKinds {
    */
   private final Set<Kind> parsedKinds = ConcurrentHashMap.newKeySet();
 
-  /** The methods that clients have called, in lower case. */
-  private final Set<String> clientMethods = ConcurrentHashMap.newKeySet();
-
   /** Assumed to be the method of the first request between servers: Raft begins with a vote. */
   private volatile String voteMethod = "";
 
@@ -52,6 +49,10 @@ final class MessageKinds {
    * lets more designs win a scripted election, so it would make released tests stricter.
    */
   volatile boolean assumesOneWayReplies;
+
+  MessageKinds(ClientRequests clientRequests) {
+    this.clientRequests = clientRequests;
+  }
 
   static RaftMessage parse(Request request) {
     return RaftMessage.of(request.method(), MessageJson.whole(request.bytes()));
@@ -82,9 +83,7 @@ final class MessageKinds {
   /** Learns the solution's method names. Must see every request before it is matched. */
   void observe(Request request) {
     if (request.from().kind() != Caller.Kind.SERVER) {
-      if (request.from().number() != Caller.TESTER) {
-        clientMethods.add(methodOf(request));
-      }
+      clientRequests.observe(request);
     } else if (!parsedKinds.contains(Kind.APPEND_ENTRIES)) {
       if (parsedKinds.isEmpty()) {
         voteMethod = request.method();
@@ -99,22 +98,14 @@ final class MessageKinds {
         && parse(request).kind == Kind.OTHER;
   }
 
-  /** Whether clients have sent requests, but none named get or put. */
-  boolean hasCustomClientMethods() {
-    return !clientMethods.isEmpty() && STORE_OPERATIONS.stream().noneMatch(clientMethods::contains);
-  }
-
-  /**
-   * Whether a request has this name in the solution or in the Raft paper. If the clerk's RPCs have
-   * custom names, any of its requests matches get and put.
-   */
+  /** Whether a request has this name in the solution, in the Raft paper or in the lab. */
   boolean matches(String name, Request request) {
     if (methodOf(request).equalsIgnoreCase(name)) {
       return true;
     }
     return request.from().kind() == Caller.Kind.SERVER
         ? kindOf(request).paperName.equalsIgnoreCase(name)
-        : hasCustomClientMethods() && STORE_OPERATIONS.contains(name.toLowerCase(Locale.ROOT));
+        : clientRequests.standsFor(name.toLowerCase(Locale.ROOT), request);
   }
 
   /** Like {@link #matches}, but a pre-vote is not a RequestVote even if one method handles both. */
@@ -156,7 +147,7 @@ final class MessageKinds {
     return snapshot.length > 0 && json.contains(new String(Json.encode(snapshot), UTF_8));
   }
 
-  private static String methodOf(Request request) {
+  static String methodOf(Request request) {
     String method = request.method();
     return method.substring(method.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }

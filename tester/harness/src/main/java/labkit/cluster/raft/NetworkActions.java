@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = MAINTAINED)
 public final class NetworkActions {
 
-  final MessageKinds messageKinds = new MessageKinds();
+  final MessageKinds messageKinds;
 
   private final Cluster cluster;
   private final HeldMessages held;
@@ -93,6 +93,7 @@ public final class NetworkActions {
 
   public NetworkActions(Cluster cluster) {
     this.cluster = cluster;
+    messageKinds = new MessageKinds(new ClientRequests(cluster.operations()::pendingOperation));
     held = new HeldMessages(cluster);
     heldLinks = new HeldLinks(held, messageKinds);
     cluster.watchRequests(this::onRequest);
