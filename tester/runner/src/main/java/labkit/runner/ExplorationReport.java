@@ -12,7 +12,7 @@ import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 
-/** Reports {@code make explore}: what each test covered, and its simplest failures. Thread-safe. */
+/** Reports {@code make explore}: each test's coverage, notes and simplest failures. Thread-safe. */
 final class ExplorationReport extends PerTestReport {
 
   // Guarded by this.
@@ -58,9 +58,11 @@ final class ExplorationReport extends PerTestReport {
       return List.of(tally.summaryLine(nameWidth));
     }
     String name = StringUtils.rightPad(test, nameWidth);
-    String coverage = done.result.details().notes().stream().findFirst().orElse("FAILED");
+    List<String> notes = done.result.details().notes();
+    String coverage = notes.stream().findFirst().orElse("FAILED");
     List<String> lines = new ArrayList<>();
     lines.add(String.format(Locale.ROOT, "%s  %s  %.1f s", name, coverage, done.seconds));
+    notes.stream().skip(1).forEach(line -> lines.add("    " + line));
     if (done.result.isFailure()) {
       Failure failure = done.result.requireFailure();
       String earlier = firstTestByFailure.putIfAbsent(failure.groupingKey(), test);

@@ -234,7 +234,10 @@ final class TestTally {
                 .thenComparingLong(Group::lowestSeed)
                 .thenComparing(group -> group.lines.getFirst()))
         .limit(MAX_MESSAGES_SHOWN)
-        .forEach(group -> lines.add(group.summaryLine(MAX_WARNING_LENGTH)));
+        .forEach(group -> {
+          boolean isNote = group.label.equals(Notice.Level.NOTE.label());
+          lines.add(group.summaryLine(isNote ? MAX_NOTE_LENGTH : MAX_WARNING_LENGTH));
+        });
     if (warnings.size() > MAX_MESSAGES_SHOWN) {
       lines.add("    and other warnings");
     }

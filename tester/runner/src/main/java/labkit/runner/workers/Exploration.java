@@ -2,16 +2,20 @@ package labkit.runner.workers;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import labkit.events.Notice;
 import labkit.events.Plurals;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
@@ -32,6 +36,11 @@ final class Exploration {
   private static final int MAX_FAILED_RUNS = 10;
 
   private static final int MAX_FAILURES_SHOWN = 3;
+  private static final int MAX_NOTICES_SHOWN = 3;
+
+  /** A few runs are unreachable by chance. A larger share of them needs an explanation. */
+  private static final double NOTABLE_UNREACHABLE_SHARE = 0.25;
+
   private static final int LINE_WIDTH = 104;
   private static final String INDENT = "    ";
 
@@ -43,12 +52,29 @@ final class Exploration {
    */
   record Trial(TaskResult result, ThreadStall.Summary stalls, int lastLine, boolean wasAttacked) {}
 
+  /** The first run that had a kind of notice, and how many runs had it. */
+  private record Noticed(Notice first, String replay, int runs) {
+
+    Noticed plus(Noticed later) {
+      return new Noticed(first, replay, runs + later.runs);
+    }
+
+    Stream<String> lines() {
+      return Stream.of(
+          "%s in %s: %s"
+              .formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text()),
+          INDENT + "replay: " + replay);
+    }
+  }
+
   private final Task task;
   private final List<Scenario> scenarios;
   private final Function<Task, Trial> runner;
   private final Consumer<String> progress;
 
   private final SequencedMap<String, Failure> distinctFailures = new LinkedHashMap<>();
+  private final Map<String, Noticed> noticesByKind = new LinkedHashMap<>();
+  private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
   private final Set<String> symptoms = new HashSet<>();
   private final Set<String> stalledPlaces = new HashSet<>();
   private int planned;
@@ -112,6 +138,9 @@ final class Exploration {
     } else {
       unreachable++;
     }
+    if (!result.isFailure()) {
+      collectNotices(result, next.replay().forScript(script.name(), next.seed()));
+    }
     nanos += result.nanos();
     hash = 31 * hash + Objects.hashCode(result.hash());
     work =
@@ -119,6 +148,23 @@ final class Exploration {
             work.rpcs() + result.work().rpcs(), work.operations() + result.work().operations());
     progress.accept("%s %d/%d".formatted(task.test(), passed + unreachable + failed, planned));
     return trial;
+  }
+
+  private void collectNotices(TaskResult result, String replay) {
+    String obstacle = result.skipReason();
+    if (obstacle != null) {
+      obstaclesByKind.merge(
+          Failure.groupingKey(obstacle),
+          new Noticed(Notice.note(obstacle), replay, 1),
+          Noticed::plus);
+    }
+    Set<String> kinds = new HashSet<>();
+    for (Notice notice : result.warnings()) {
+      String kind = Failure.groupingKey(notice.line());
+      if (kinds.add(kind)) {
+        noticesByKind.merge(kind, new Noticed(notice, replay, 1), Noticed::plus);
+      }
+    }
   }
 
   /** Adds the running scenario to the result of a worker that has to exit. */
@@ -159,6 +205,16 @@ final class Exploration {
             .limit(MAX_FAILURES_SHOWN)
             .flatMap(it -> it.lines().stream())
             .toList();
+    List<Noticed> notices =
+        Stream.concat(
+                noticesByKind.values().stream(),
+                obstaclesByKind.values().stream()
+                    .filter(_ -> unreachable > NOTABLE_UNREACHABLE_SHARE * planned))
+            .sorted(Comparator.comparingInt(Noticed::runs).reversed())
+            .limit(MAX_NOTICES_SHOWN)
+            .toList();
+    List<String> notes =
+        Stream.concat(Stream.of(coverage()), notices.stream().flatMap(Noticed::lines)).toList();
     return new TaskResult(
         task.number(),
         kind,
@@ -166,9 +222,9 @@ final class Exploration {
         failed > 0 ? distinctFailures.firstEntry().getValue().withLines(lines) : null,
         nanos,
         Long.toHexString(hash),
-        List.of(),
+        notices.stream().map(Noticed::first).toList(),
         work,
-        TaskResult.Details.ofNotes(List.of(coverage())));
+        TaskResult.Details.ofNotes(notes));
   }
 
   private String coverage() {

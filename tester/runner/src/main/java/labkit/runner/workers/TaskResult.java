@@ -60,7 +60,7 @@ public record TaskResult(
 
     static final Details NONE = ofFiles(List.of());
 
-    /** For an {@link Exploration}, whose note says what it covered. */
+    /** For an {@link Exploration}, whose first note says what it covered. */
     static Details ofNotes(List<String> notes) {
       return new Details(notes, null, List.of(), List.of(), false);
     }

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import labkit.events.Notice;
+import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult.Kind;
 import labkit.script.ChoiceTable;
@@ -48,6 +50,50 @@ class ExplorationTest {
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.details().notes())
         .containsExactly("2 scenarios, 3 stalls at 1 place: 3 passed, 2 unreachable");
+  }
+
+  @Test
+  void reportsEachKindOfNoteOnceWithItsFirstRun() {
+    Function<Task, Exploration.Trial> runner =
+        task -> {
+          Notice note = Notice.note("gave up after " + task.seed() + " s");
+          TaskResult result =
+              new TaskResult(
+                  task.number(),
+                  task.seed() == 1 ? Kind.PASSED : Kind.SKIPPED,
+                  null,
+                  null,
+                  1,
+                  null,
+                  List.of(note, note),
+                  WorkDone.NONE,
+                  TaskResult.Details.NONE);
+          return new Exploration.Trial(
+              result, new ThreadStall.Summary(List.of(), Optional.empty()), 9, false);
+        };
+    TaskResult result = new Exploration(TASK, SCENARIOS, runner, _ -> {}).run();
+
+    assertThat(result.kind()).isEqualTo(Kind.PASSED);
+    assertThat(result.warnings()).containsExactly(Notice.note("gave up after 1 s"));
+    assertThat(result.details().notes())
+        .endsWith(
+            "note in 2 runs: gave up after 1 s", "    replay: make SCRIPT=sample-1 SEED=1 rsm1");
+  }
+
+  @Test
+  void saysWhyIfManyRunsAreUnreachable() {
+    Function<Task, Exploration.Trial> runner =
+        task ->
+            new Exploration.Trial(
+                task.seed() == 1
+                    ? TaskResult.of(task.number(), Kind.PASSED, null, null, 1)
+                    : TaskResult.of(task.number(), Kind.SKIPPED, "could not elect S1", null, 1),
+                new ThreadStall.Summary(List.of(), Optional.empty()),
+                9,
+                false);
+
+    assertThat(new Exploration(TASK, SCENARIOS, runner, _ -> {}).run().details().notes())
+        .contains("note in 1 run: could not elect S1");
   }
 
   @Test
