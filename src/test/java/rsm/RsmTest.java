@@ -2,11 +2,13 @@ package rsm;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.util.Arrays;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.LabTest;
 import labkit.cluster.ServerGroup.Sides;
@@ -23,6 +25,7 @@ class RsmTest {
   private static final int SERVERS = CounterCluster.SERVERS;
   private static final int NO_SNAPSHOTS = -1;
   private static final long SECOND_MS = 1000;
+  private static final long MIN_TIMEOUT_MS = 1500;
   private static final int INCREMENTS_BEFORE_RESTART = 100;
   private static final int SUBMITS_DURING_SHUTDOWN = 100;
 
@@ -83,16 +86,23 @@ class RsmTest {
     counters.cluster().log("partition leader %d", leader);
     Sides sides = counters.cluster().servers().partitionLeader(leader);
     AtomicBoolean healed = new AtomicBoolean();
+    long[] durationsMs = new long[submits];
+    LongSupplier clock = counters.cluster().run().events()::nowNanos;
     Future<?> decs =
-        counters.inParallel(submits, i -> () -> submitInMinority(counters, leader, i, healed));
+        counters.inParallel(
+            submits,
+            i ->
+                () -> {
+                  long start = clock.getAsLong();
+                  submitInMinority(counters, leader, i, healed);
+                  durationsMs[i] = TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - start);
+                  return null;
+                });
     Thread.sleep(10);
     int after = counters.inc(sides.majority());
     // A leader that cannot reach a majority may step down and abandon them (Ongaro's thesis, §6.2).
     if (isDoneWithin(decs, SECOND_MS) && counters.leads(leader)) {
-      CheckFailedError.fatal(
-          "submit() calls in the minority returned, although server %d is still the"
-              + " leader; they must keep waiting",
-          leader);
+      judgeTimeout(counters, leader, Arrays.stream(durationsMs).max().orElseThrow());
     }
 
     healed.set(true);
@@ -229,7 +239,7 @@ class RsmTest {
   // The old leader's entry is not in the majority's logs, and the majority has committed a
   // different entry at its index. The operation must therefore never succeed, even after the
   // partition heals.
-  private static SubmitResult submitInMinority(
+  private static void submitInMinority(
       CounterCluster counters, int leader, int i, AtomicBoolean healed) {
     SubmitResult result = counters.submitTo(leader, new Dec());
     if (result instanceof SubmitResult.Done) {
@@ -239,7 +249,20 @@ class RsmTest {
               : "Submit %d in minority completed",
           i);
     }
-    return result;
+  }
+
+  // A longer timeout expires before the check only if the election was slow, which is bad luck.
+  private static void judgeTimeout(CounterCluster counters, int leader, long durationMs) {
+    String observed =
+        "submit() calls in the minority returned after %d ms, although server %d is still the leader"
+            .formatted(durationMs, leader);
+    if (durationMs < MIN_TIMEOUT_MS) {
+      CheckFailedError.fatal("%s; they must keep waiting, and need no timeout", observed);
+    }
+    counters
+        .cluster()
+        .run()
+        .note(observed + "; this only costs a retry, but submit needs no timeout");
   }
 
   private static boolean isDoneWithin(Future<?> all, long limitMs)

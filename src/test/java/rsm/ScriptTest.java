@@ -82,6 +82,7 @@ class ScriptTest {
                   case ExpectRecovery() -> {
                     ledgers.restartKilled();
                     ledgers.checkAllReturn();
+                    ledgers.checkForLostResults();
                     yield DONE;
                   }
                   case OfRsm ofRsm -> perform(ledgers, ofRsm);

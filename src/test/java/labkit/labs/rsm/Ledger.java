@@ -1,14 +1,18 @@
 package labkit.labs.rsm;
 
 import codec.Codec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import labkit.cluster.CheckFailedError;
+import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import org.jspecify.annotations.Nullable;
 import rsm.StateMachine;
@@ -52,7 +56,13 @@ final class Ledger implements StateMachine {
     private final List<Integer> numbers = new ArrayList<>();
     private final Map<Integer, Integer> places = new HashMap<>();
 
+    private final LongSupplier clock = TestRun.current().events()::nowNanos;
     private volatile boolean isSlow;
+
+    /** The time since the test began. Unlike System.nanoTime(), this does not affect the run. */
+    Duration now() {
+      return Duration.ofNanos(clock.getAsLong());
+    }
 
     void slowDown() {
       isSlow = true;
@@ -111,6 +121,9 @@ final class Ledger implements StateMachine {
   /** Whether nothing has been executed since the last restore. Guarded by this. */
   private boolean isJustRestored;
 
+  /** When this replica executed each operation, by number. Guarded by this. */
+  private final Map<Integer, Duration> executionTimes = new HashMap<>();
+
   Ledger(int server, Book book) {
     this.server = server;
     this.book = book;
@@ -137,6 +150,7 @@ final class Ledger implements StateMachine {
       book.check(server, numbers.size() + 1, number);
     }
     isJustRestored = false;
+    executionTimes.put(number, book.now());
     numbers.add(number);
     return numbers.size();
   }
@@ -194,6 +208,11 @@ final class Ledger implements StateMachine {
     numbers.clear();
     numbers.addAll(restored);
     isJustRestored = true;
+  }
+
+  /** When this replica executed an operation; empty if it has not, or has only restored it. */
+  synchronized Optional<Duration> executionTime(int number) {
+    return Optional.ofNullable(executionTimes.get(number));
   }
 
   synchronized List<Integer> numbers() {

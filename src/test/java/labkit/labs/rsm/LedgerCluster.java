@@ -23,6 +23,7 @@ import labkit.cluster.clients.Await;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
+import labkit.cluster.raft.Stalls;
 import labkit.labs.rsm.Ledger.Added;
 import labkit.labs.rsm.Ledger.LedgerAdd;
 import labkit.processes.remote.ServerPrograms;
@@ -56,13 +57,25 @@ public final class LedgerCluster implements AttackTarget {
 
   /** A submit() call that has not returned. */
   private record Waiting(
-      int number, int server, CompletableFuture<Optional<SubmitResult>> result) {}
+      int number,
+      int server,
+      CompletableFuture<Optional<SubmitResult>> result,
+      Aftermath aftermath) {}
+
+  /** What is known about a call once it has returned. It is set before the call's result. */
+  private static final class Aftermath {
+    Duration duration = Duration.ZERO;
+
+    /** Runs once the return is recorded, so that a failure's report shows it. */
+    Runnable check = () -> {};
+  }
 
   private final RsmPeer.Factory factory;
   private final int maxRaftState;
   private final Ledger.Book book = new Ledger.Book();
   private final AtomicReferenceArray<Member> members;
   private final Cluster cluster;
+  private final RefusalChecks refusalChecks = new RefusalChecks(this);
   private final AtomicInteger numbers = new AtomicInteger();
   private final AtomicInteger lastAnswered = new AtomicInteger();
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
@@ -175,23 +188,28 @@ public final class LedgerCluster implements AttackTarget {
     int number = numbers.incrementAndGet();
     int answeredBefore = lastAnswered.get();
     RecordedSubmit recorded = RecordedSubmit.call(cluster, server, new LedgerAdd(number));
+    Aftermath aftermath = new Aftermath();
     CompletableFuture<Optional<SubmitResult>> result =
         cluster
             .run()
             .fork(
                 "submit-" + number,
-                () ->
-                    recorded
-                        .returned(
-                            servers()
-                                .ask(
-                                    server,
-                                    () ->
-                                        checksRefusals
-                                            ? submitAndCheckRefusal(server, number)
-                                            : submitTo(server, number)))
-                        .map(answer -> checked(answer, server, number, answeredBefore)));
-    waiting.add(new Waiting(number, server, result));
+                () -> {
+                  Duration start = book.now();
+                  Optional<SubmitResult> outcome =
+                      servers()
+                          .ask(
+                              server,
+                              () ->
+                                  checksRefusals
+                                      ? submitAndCheckRefusal(server, number, aftermath)
+                                      : submitTo(server, number));
+                  aftermath.duration = book.now().minus(start);
+                  Optional<SubmitResult> returned = recorded.returned(outcome);
+                  aftermath.check.run();
+                  return returned.map(answer -> checked(answer, server, number, answeredBefore));
+                });
+    waiting.add(new Waiting(number, server, result, aftermath));
     return number;
   }
 
@@ -206,7 +224,8 @@ public final class LedgerCluster implements AttackTarget {
                 .run()
                 .fork(
                     "submit-" + number,
-                    () -> ServerGroup.askTheDead(() -> submitTo(server, number)))));
+                    () -> ServerGroup.askTheDead(() -> submitTo(server, number))),
+            new Aftermath()));
   }
 
   /** Runs on a thread of the server's current incarnation, so it reaches that incarnation's Rsm. */
@@ -218,27 +237,36 @@ public final class LedgerCluster implements AttackTarget {
         server);
   }
 
-  /** From now on, WrongLeader fails the test if none of the reasons in lab4.md can apply. */
+  /** From now on, judges each WrongLeader from a leader; see {@link RefusalChecks}. */
   public void checkRefusals() {
     checksRefusals = true;
   }
 
-  private SubmitResult submitAndCheckRefusal(int server, int number) {
+  /** Completes {@link #checkRefusals}. Call it once all faults have ended. */
+  public void checkForLostResults() throws InterruptedException {
+    refusalChecks.resolveDoubt();
+  }
+
+  private SubmitResult submitAndCheckRefusal(int server, int number, Aftermath aftermath) {
     Member member = members.get(server);
     if (killed.contains(member)) {
       return submitTo(server, number); // getState() is meaningless now
     }
     RaftState before = member.raft.getState();
+    Duration start = book.now();
     SubmitResult answer = submitTo(server, number);
     if (before.isLeader() && !(answer instanceof Done)) {
+      Duration end = book.now();
+      Optional<Duration> sinceStall = Stalls.timeSinceLast();
       // An event loop may publish its new role just after it has released the waiting calls.
       LockSupport.parkNanos(ROLE_CHANGE_NANOS);
       if (!killed.contains(member)
           && before.equals(member.raft.getState())
           && !killed.contains(member)) {
-        throw CheckFailedError.fatal(
-            "submit(%d) to server %d returned WrongLeader, although that server was the leader of term %d throughout the call",
-            number, server, before.term());
+        Refusal refusal = new Refusal(number, server, before.term(), end.minus(start));
+        Optional<Duration> sinceExecution =
+            member.ledger.executionTime(number).map(end::minus).filter(it -> !it.isNegative());
+        aftermath.check = () -> refusalChecks.judge(refusal, sinceExecution, sinceStall);
       }
     }
     return answer;
@@ -361,23 +389,7 @@ public final class LedgerCluster implements AttackTarget {
   public void checkPatience(Duration patience) throws InterruptedException {
     int leader = awaitLeader();
     allBut(leader).forEach(servers()::disconnect);
-    Optional<RaftState> before = state(leader).filter(RaftState::isLeader);
-    int term = before.map(RaftState::term).orElse(0);
-    int number = submit(leader);
-    Thread.sleep(patience);
-    Optional<SubmitResult> answer = answerOf(number);
-    if (answer.isPresent() && before.isPresent() && state(leader).equals(before)) {
-      throw CheckFailedError.fatal(
-          "submit(%d) to server %d returned %s, although the server"
-              + " is still the leader of term %d; %s",
-          number,
-          leader,
-          answer.get().getClass().getSimpleName(),
-          term,
-          term > Byte.MAX_VALUE
-              ? "does your code compare Integers with ==?"
-              : "keep waiting, because the operation may still be executed");
-    }
+    refusalChecks.checkPatience(leader, patience);
     servers().connectAll();
     checkAllReturn();
   }
@@ -386,6 +398,11 @@ public final class LedgerCluster implements AttackTarget {
   public Optional<SubmitResult> answerOf(int number) {
     Waiting submit = last(number);
     return submit.result.isDone() ? submit.result.join() : Optional.empty();
+  }
+
+  /** How long a submit() call took, once {@link #answerOf} has its result. */
+  Duration durationOf(int number) {
+    return last(number).aftermath.duration;
   }
 
   /** The operations that a server has executed since it started, or restored from a snapshot. */

@@ -228,7 +228,7 @@ class BrokenRsmTest {
   }
 
   /** The reference RSM, with {@code submit} replaced. */
-  private static RsmPeer.Factory withSubmit(BiFunction<RsmPeer, Object, SubmitResult> broken) {
+  static RsmPeer.Factory withSubmit(BiFunction<RsmPeer, Object, SubmitResult> broken) {
     return (peers, me, disk, maxRaftState, counter) -> {
       RsmPeer rsm = new Rsm(peers, me, disk, maxRaftState, counter);
       return new RsmPeer() {

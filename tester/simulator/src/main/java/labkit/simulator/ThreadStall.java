@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import labkit.Lab;
@@ -48,6 +49,9 @@ public final class ThreadStall {
    */
   public record Summary(List<String> places, Optional<String> stall) {}
 
+  /** Where a thread was held. */
+  private record Spot(OptionalInt server, List<String> instructions) {}
+
   private final Set<String> packages;
   private final int selectedPoint;
   private final Consumer<String> announcer;
@@ -56,6 +60,9 @@ public final class ThreadStall {
   private OptionalInt watchedServer = OptionalInt.empty();
   private @Nullable SimulatedThread held;
   private @Nullable String description;
+  private @Nullable Spot firstSpot;
+  private @Nullable Duration repeatTime;
+  private OptionalLong endNanos = OptionalLong.empty();
 
   private ThreadStall(Set<String> packages, int selectedPoint, Consumer<String> announcer) {
     this.packages = packages;
@@ -95,6 +102,26 @@ public final class ThreadStall {
     return stall != null && stall.held != null;
   }
 
+  /** How long the current run has held no thread; empty if it never has. */
+  public static Optional<Duration> timeSinceLast() {
+    ThreadStall stall = Simulation.scheduler().stall;
+    if (isInProgress()) {
+      return Optional.of(Duration.ZERO);
+    }
+    return stall == null || stall.endNanos.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Duration.ofNanos(Simulation.nanosSinceStart() - stall.endNanos.getAsLong()));
+  }
+
+  /** Holds the next thread that gets to where the current run has held one, if it has. */
+  public static void repeat(Duration time) {
+    ThreadStall stall = Simulation.scheduler().stall;
+    if (stall != null && stall.firstSpot != null) {
+      stall.watchedServer = stall.firstSpot.server;
+      stall.repeatTime = time;
+    }
+  }
+
   /** Looks for points on this server. Places that were reached before count again. */
   public void watch(int server) {
     if (description == null) {
@@ -110,6 +137,7 @@ public final class ThreadStall {
     held = null;
     if (thread != null) {
       description += thread.isAlive() ? " to " + now() : " until its server crashed";
+      endNanos = OptionalLong.of(Simulation.nanosSinceStart());
       Simulation.scheduler().queue.add(thread);
     }
   }
@@ -131,26 +159,37 @@ public final class ThreadStall {
         frames.stream()
             .map(it -> it.getClassName() + "." + it.getMethodName() + "@" + it.getByteCodeIndex())
             .toList();
+    if (repeatTime != null) {
+      if (new Spot(thread.server(), key).equals(firstSpot)) {
+        description += ", and another from " + now();
+        hold(thread, describe(frames), repeatTime);
+      }
+      return;
+    }
     Set<Integer> visitors = visitorsByPlace.computeIfAbsent(key, _ -> new HashSet<>());
     if (!frames.isEmpty() && visitors.size() < THREADS_PER_PLACE && visitors.add(thread.number())) {
       String place = describe(frames);
       places.add(place);
       if (places.size() == selectedPoint) {
-        hold(thread, place);
+        firstSpot = new Spot(thread.server(), key);
+        description = "%s is held at %s from %s".formatted(nameOf(thread), place, now());
+        hold(thread, place, MAX_STALL);
       }
     }
   }
 
-  private void hold(SimulatedThread thread, String place) {
+  private void hold(SimulatedThread thread, String place, Duration limit) {
     watchedServer = OptionalInt.empty();
-    String name = "a thread of S" + thread.server().orElseThrow();
-    description = "%s is held at %s from %s".formatted(name, place, now());
-    announcer.accept(name + " stalls at " + place);
+    announcer.accept(nameOf(thread) + " stalls at " + place);
     held = thread;
-    Simulation.scheduler().timers.runAfter(MAX_STALL.toNanos(), this::end);
+    Simulation.scheduler().timers.runAfter(limit.toNanos(), this::end);
     SimulatedThread.yieldNow();
     held = null; // in case the thread was pinned, and could not yield
     announcer.accept("the stalled thread resumes");
+  }
+
+  private static String nameOf(SimulatedThread thread) {
+    return "a thread of S" + thread.server().orElseThrow();
   }
 
   private static String now() {

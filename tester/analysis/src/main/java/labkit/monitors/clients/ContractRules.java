@@ -98,7 +98,8 @@ public final class ContractRules extends Monitor {
         // Only a later start() proves that the server had not stepped down or been killed.
         Refusal refusal = calls.refusal;
         if (refusal != null && refusal.term == start.term() && refusal.lastCall < start.call()) {
-          reportViolation(refusal.evidence).lastsWhile(() -> true);
+          // Only suspicious, because submit() may have given up just before the execution.
+          reportSuspicion(refusal.evidence).lastsWhile(() -> true);
           calls.refusal = null;
         }
       }

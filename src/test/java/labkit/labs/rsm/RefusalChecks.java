@@ -1,0 +1,119 @@
+package labkit.labs.rsm;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.raft.Stalls;
+import raft.RaftState;
+import rsm.SubmitResult;
+import rsm.SubmitResult.Done;
+
+/**
+ * Decides what a {@link Refusal} costs. A timeout or another habit that a retry makes up for gets a
+ * note. The test fails only if a result was lost, or if retrying does not help. Thread-safe.
+ */
+final class RefusalChecks {
+
+  /** Ample time for a result to get from doOp to the caller, unless a thread is stalled. */
+  private static final Duration HANDOVER = Duration.ofMillis(100);
+
+  /** Long enough for an Rsm to have reacted to the last election. */
+  private static final Duration SETTLING = Duration.ofSeconds(1);
+
+  /** Longer than a commit takes, and shorter than a timeout. */
+  private static final Duration SHORT_STALL = Duration.ofMillis(100);
+
+  private static final int MAX_QUICK_REFUSALS = 3;
+
+  private final LedgerCluster ledgers;
+  private final AtomicBoolean hasNote = new AtomicBoolean();
+
+  /** Whether an executed operation was refused too soon to tell if its result was lost. */
+  private final AtomicBoolean hasDoubt = new AtomicBoolean();
+
+  private volatile boolean isResolvingDoubt;
+
+  RefusalChecks(LedgerCluster ledgers) {
+    this.ledgers = ledgers;
+  }
+
+  /**
+   * Judges a refusal in a script. The times are as of the call's return.
+   *
+   * @param sinceExecution empty if the server had not executed the operation
+   * @param sinceStall see {@link Stalls#timeSinceLast}
+   */
+  void judge(Refusal refusal, Optional<Duration> sinceExecution, Optional<Duration> sinceStall) {
+    if (sinceExecution.isPresent()) {
+      Duration executed = sinceExecution.get();
+      boolean keptWaiting =
+          executed.compareTo(HANDOVER) > 0 && sinceStall.orElse(executed).compareTo(HANDOVER) > 0;
+      if (keptWaiting || isResolvingDoubt) {
+        throw refusal.failAsLost(executed);
+      }
+      hasDoubt.set(true);
+    }
+    note(refusal);
+  }
+
+  /**
+   * A call may have given up just before its operation was executed, or it may have lost the
+   * result. To find out, this retries on a quiet cluster, with a thread stalled at the same place.
+   * Nothing prompts an Rsm to give up there, but one that loses results does so again.
+   */
+  void resolveDoubt() throws InterruptedException {
+    if (!hasDoubt.get()) {
+      return;
+    }
+    int leader = ledgers.awaitLeader();
+    int term = ledgers.term(leader);
+    ledgers.submitUntilDone(); // commits whatever is left from earlier terms
+    Thread.sleep(SETTLING);
+    if (ledgers.newestTerm() == term) {
+      isResolvingDoubt = true;
+      Stalls.repeat(SHORT_STALL);
+      ledgers.submit(leader);
+      ledgers.checkAllReturn();
+      isResolvingDoubt = false;
+    }
+  }
+
+  /** Submits to a leader that cannot reach a majority, and retries if it gives up quickly. */
+  void checkPatience(int leader, Duration patience) throws InterruptedException {
+    Optional<RaftState> before = ledgers.state(leader).filter(RaftState::isLeader);
+    List<Refusal> refusals = new ArrayList<>();
+    for (int calls = 1; ; calls++) {
+      int number = ledgers.submit(leader);
+      Thread.sleep(calls == 1 ? patience : Refusal.SHORTEST_TIMEOUT);
+      Optional<SubmitResult> answer = ledgers.answerOf(number);
+      if (answer.isEmpty() || before.isEmpty() || !ledgers.state(leader).equals(before)) {
+        break;
+      }
+      if (answer.get() instanceof Done) {
+        throw CheckFailedError.fatal(
+            "submit(%d) to server %d returned Done, although that server cannot reach a majority",
+            number, leader);
+      }
+      Refusal refusal =
+          new Refusal(number, leader, before.get().term(), ledgers.durationOf(number));
+      if (calls == MAX_QUICK_REFUSALS && !refusal.mayBeTimeout()) {
+        throw refusal.failAsImpatient(calls);
+      }
+      refusals.add(refusal);
+      if (refusal.mayBeTimeout()) {
+        break;
+      }
+    }
+    refusals.stream().max(Comparator.comparing(Refusal::duration)).ifPresent(this::note);
+  }
+
+  private void note(Refusal refusal) {
+    if (!hasNote.getAndSet(true)) {
+      ledgers.cluster().run().note(refusal.note());
+    }
+  }
+}
