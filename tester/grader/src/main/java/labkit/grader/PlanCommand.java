@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import labkit.Rules;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
@@ -121,6 +122,11 @@ final class PlanCommand extends GraderCommand.Subcommand {
           "the plan lacks these tests from the default plan; to grade one, add it by hand:");
       missing.forEach(
           (part, tests) -> System.out.println("  " + part + ": " + String.join(", ", tests)));
+    }
+    if (plan.rules() != Rules.LATEST) {
+      System.out.printf(
+          "the plan keeps the verdicts of kit %s; to grade as students' make does, set \"rules\": \"%s\"%n",
+          plan.rules(), Rules.LATEST);
     }
     return GraderCommand.EXIT_OK;
   }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
@@ -28,11 +29,12 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
 
   static SandboxedWorker start(
-      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
+      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Rules rules, Jit jit)
       throws IOException, Worker.NotStartedException {
     List<String> command =
         WorkerCommand.withJit(
             jit, WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
+    command.add(1, rules.jvmOption());
     Process process =
         sandbox.startMerged(
             command,

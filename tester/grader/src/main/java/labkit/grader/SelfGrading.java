@@ -109,9 +109,8 @@ final class SelfGrading {
 
   /** A handout has no reference solution, so the student's own classes stand in for it. */
   private SubmissionRunner newRunner() {
-    String classPath = settings.kit().classPath(folder(), settings.rafts().iterator().next());
-    return new SubmissionRunner(
-        MemoryBudget.of(settings.plan().limits()), Isolation.NONE, classPath);
+    return settings.newRunner(
+        settings.kit().classPath(folder(), settings.rafts().iterator().next()));
   }
 
   private Path folder() {
@@ -150,6 +149,12 @@ final class SelfGrading {
     Job prepare =
         runner -> {
           grader.prepare(runner.sandbox());
+          // A JVM that is warming up keeps two cores busy, so the first verdict comes sooner if
+          // the other workers wait for it.
+          Optional<Job> first = grader.claimJob();
+          if (first.isPresent()) {
+            first.get().run(runner);
+          }
           runQueue.add(grader, _ -> {});
         };
     runQueue.run(List.of(prepare), threads);

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.AboutFile;
@@ -54,6 +55,9 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   /** With fewer seeds left, starting another worker takes longer than running them. */
   private static final int MIN_SEEDS_TO_SHARE = 5;
 
+  /** An exploration counts as one run, but takes about as long as this many. */
+  private static final int EXPLORATION_COST = 30;
+
   /** The rank of a test that is not to be run. */
   private static final int UNWANTED = Integer.MAX_VALUE;
 
@@ -73,6 +77,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private RunJournal journal = new RunJournal();
   private final Queue<SeedBatch> waiting = new ArrayDeque<>();
   private final Map<SeedBatch, Claims> running = new LinkedHashMap<>();
+  private List<PartProgress> progress = List.of();
   private Map<String, Integer> ranks = Map.of();
   private long failedRunNanos;
 
@@ -111,6 +116,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     new StudentsFile(submission.students()).write(folder);
     if (submission.isRefused()) {
       compileAndVerify(sandbox);
+      updateRanks();
       return List.of();
     }
     Optional<IntakeFile> storedIntake = reusableIntake();
@@ -183,12 +189,16 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   // ---- Order
 
+  /** Empty unless there is a {@link RunOrder}. */
   synchronized List<PartProgress> progress() {
-    return PartProgress.of(settings.scorer(), journal);
+    return progress;
   }
 
   private void updateRanks() {
-    order.ifPresent(it -> ranks = it.rank(progress()));
+    if (order.isPresent()) {
+      progress = PartProgress.of(settings.scorer(), journal);
+      ranks = order.get().rank(progress);
+    }
   }
 
   private synchronized int rank(SeedBatch batch) {
@@ -284,7 +294,10 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private synchronized Jit jitFor(SeedBatch batch) {
     long cost =
         Stream.concat(Stream.of(batch), waiting.stream())
-            .mapToLong(it -> Jit.cost(it.test().seeds(), testClass(it)))
+            .mapToLong(it ->
+                Lab.isExplorationTest(it.test().name())
+                    ? EXPLORATION_COST
+                    : Jit.cost(it.test().seeds(), testClass(it)))
             .sum();
     return Jit.forCost(
         Math.min(

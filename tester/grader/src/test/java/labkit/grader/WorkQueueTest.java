@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import labkit.Rules;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
@@ -26,7 +27,8 @@ class WorkQueueTest {
 
   private SubmissionRunner newRunner() {
     threads.add(Thread.currentThread());
-    return new SubmissionRunner(MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, "");
+    return new SubmissionRunner(
+        MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, Rules.LATEST, "");
   }
 
   /** A submission with one test: one job starts it, and a second one joins in and finishes it. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.Sampled;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.grades.CompletedRun;
@@ -165,7 +166,8 @@ class LabSwitchTest {
   void refusesTheOrderOfDifferentClasses() throws Exception {
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE);
         SandboxedWorker started =
-            SandboxedWorker.start(sandbox, classPath, "dice.RedFirst", LIMITS, Jit.QUICK)) {
+            SandboxedWorker.start(
+                sandbox, classPath, "dice.RedFirst", LIMITS, Rules.LATEST, Jit.QUICK)) {
       Worker worker = started.worker();
       List<String> order = new ArrayList<>(worker.initializerOrder());
       WorkerSetup sameLab = SandboxedWorker.setup("dice.RedFirst", LIMITS);
@@ -182,7 +184,8 @@ class LabSwitchTest {
   }
 
   private static SubmissionRunner runner() {
-    return new SubmissionRunner(new MemoryBudget(16_384, LIMITS), Isolation.NONE, classPath);
+    return new SubmissionRunner(
+        new MemoryBudget(16_384, LIMITS), Isolation.NONE, Rules.LATEST, classPath);
   }
 
   private static SubmissionRunner runnerExpecting(String... labs) {

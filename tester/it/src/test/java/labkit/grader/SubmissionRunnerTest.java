@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.Outcome;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -112,7 +113,8 @@ class SubmissionRunnerTest {
 
   private static SubmissionRunner runner(long totalMb) {
     RunLimits limits = new RunLimits(20, 256, 50);
-    return new SubmissionRunner(new MemoryBudget(totalMb, limits), Isolation.NONE, classPath);
+    return new SubmissionRunner(
+        new MemoryBudget(totalMb, limits), Isolation.NONE, Rules.LATEST, classPath);
   }
 
   @AfterEach

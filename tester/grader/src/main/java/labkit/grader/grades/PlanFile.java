@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.Rules;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.runner.UsageException;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,6 +183,12 @@ public final class PlanFile {
       boolean isLabPackage = testList.packages().contains(name);
       require(isLabPackage, "'%s', listed under 'given', is not a lab package", name);
     }
+    String rules = plan.rulesVersion();
+    require(
+        rules == null || Rules.named(rules).isPresent(),
+        "'rules' is %s, but this kit knows only %s",
+        rules,
+        StringUtils.join(Rules.values(), " and "));
     RunLimits limits = plan.limits();
     require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
     require(limits.heapMb() >= MIN_HEAP_MB, "limits: 'heapMb' must be at least %d", MIN_HEAP_MB);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.LabPart;
@@ -81,6 +82,18 @@ class PlanFileTest {
   }
 
   @Test
+  void onlyANewPlanHasTheLatestRules() throws Exception {
+    Plan old = read(PLAN);
+    Plan raised = read(PLAN.replace("\"seeds\": 7", "\"rules\": \"1.3.0\", \"seeds\": 7"));
+
+    assertThat(old.rules()).isEqualTo(Rules.V1_2_0);
+    assertThat(PlanFile.format(old)).doesNotContain("rules");
+    assertThat(raised.forStudents().rules()).isEqualTo(Rules.V1_3_0);
+    assertThat(raised.runSettingsHash()).isNotEqualTo(old.runSettingsHash());
+    assertThat(roundTrip(DefaultPlan.of(testList, List.of("4"))).rules()).isEqualTo(Rules.LATEST);
+  }
+
+  @Test
   void aSubsetOfThePlanNeedsNoPartThatItLacks() throws Exception {
     Plan subset = read(PLAN).keepingTests("TestBasic4A"::equals);
 
@@ -146,6 +159,7 @@ class PlanFileTest {
           "name": "small"       | "format": 3, "x": 1
           "name": "small"       | "format": "1"
           "name": "small"       | "name": 2026
+          "seeds": 7            | "rules": "9.0.0"
           "seeds": 3            | "seeds": 3000000000
           "seeds": 3            | "seeds": 1e-99999999999
           "points": 1,          | "points": 1, "x":1,

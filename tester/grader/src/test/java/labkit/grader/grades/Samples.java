@@ -64,6 +64,7 @@ public final class Samples {
         plan.stops(),
         plan.parts(),
         allowed,
-        plan.givenPackages());
+        plan.givenPackages(),
+        plan.rulesVersion());
   }
 }

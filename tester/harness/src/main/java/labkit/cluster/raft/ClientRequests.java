@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import labkit.Rules;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
 import labkit.events.KvOperation;
@@ -66,6 +67,9 @@ final class ClientRequests {
 
   /** Whether a request stands in for the lab's RPC with this name, which is in lower case. */
   synchronized boolean standsFor(String name, Request request) {
+    if (Rules.OF_THIS_JVM == Rules.V1_2_0) {
+      return isStoreMethod(name) && usesOnlyOwnNames();
+    }
     String method = MessageKinds.methodOf(request);
     Optional<KvOperation> operation = pendingOperation.apply(request.from().number());
     if (operation.isEmpty()) {

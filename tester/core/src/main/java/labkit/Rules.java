@@ -1,0 +1,37 @@
+package labkit;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The version of the kit whose verdicts a run must give. A grading plan names one, so that a later
+ * and stricter kit lowers no grade under it. Fixes for unfair failures apply under every version.
+ */
+public enum Rules {
+  /** What a plan that names no version gets. */
+  V1_2_0,
+  /** Scripts aim their faults at a clerk's requests even if only some of its RPCs are renamed. */
+  V1_3_0;
+
+  public static final Rules LATEST = V1_3_0;
+
+  private static final String PROPERTY = "lab.rules";
+
+  /** Read once, so that the code under test cannot change it. */
+  public static final Rules OF_THIS_JVM = named(System.getProperty(PROPERTY, "")).orElse(LATEST);
+
+  public static Optional<Rules> named(String version) {
+    return Stream.of(values()).filter(rules -> rules.toString().equals(version)).findFirst();
+  }
+
+  /** The option that makes a worker JVM follow these rules. */
+  public String jvmOption() {
+    return "-D" + PROPERTY + "=" + this;
+  }
+
+  /** Such as {@code 1.3.0}. */
+  @Override
+  public String toString() {
+    return name().substring(1).replace('_', '.');
+  }
+}
