@@ -14,4 +14,4 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
-      - run: sh lab grade
+      - run: sh lab @check

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 public enum Rules {
   /** What a plan that names no version gets. */
   V1_2_0,
-  /** Scripts aim their faults at a clerk's requests even if only some of its RPCs are renamed. */
+  /**
+   * Scripts aim their faults at a clerk's requests even if only some of its RPCs are renamed, and
+   * the audit gives code with a static field fewer attempts.
+   */
   V1_3_0;
 
   public static final Rules LATEST = V1_3_0;

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import labkit.FileTree;
 import labkit.grader.GradeCommand;
+import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.packaging.Archive;
@@ -87,7 +89,7 @@ class SelfGradingTest {
     assertThat(handout.run("make lab4b").status()).isZero();
     Path upload = FileTree.withParents(folder.resolve("class/bob_1_2_lab4b-1.zip"));
     Files.copy(handout.folder().resolve("target/handin/lab4b.zip"), upload);
-    double points = gradeWithPublicSeeds(upload.getParent()).parts().get(2).points();
+    double points = gradeWithPublicSeeds(folder.resolve("class")).parts().get(2).points();
     assertThat(points).isStrictlyBetween(0.0, 6.0);
     assertThat(rows(graded))
         .contains("4B FAIL " + PlainText.formatScore(points, 6) + " 1 test fails");
@@ -104,12 +106,7 @@ class SelfGradingTest {
         "--out=" + out,
         "--public-seeds=0",
         "--jobs=1");
-    return SubmissionResult.read(
-        FileTree.files(out).stream()
-            .filter(file -> file.endsWith(SubmissionResult.NAME))
-            .findFirst()
-            .orElseThrow()
-            .getParent());
+    return ClassResults.read(out).results().getFirst();
   }
 
   @Test
@@ -131,6 +128,9 @@ class SelfGradingTest {
     Path zip = handout.folder().resolve("target/handin/lab4a.zip");
     Files.writeString(FileTree.withParents(zip), "the student's own");
     Files.writeString(handout.folder().resolve("src/main/java/rsm/notes.txt"), "");
+    Archive.write(
+        handout.folder().resolve("src/main/java/backup.zip"),
+        Map.of("rsm/Op.java", "package rsm; class Op { not Java }".getBytes(UTF_8)));
 
     assertThat(handout.run("make lab4a").out()).anyMatch(line -> line.contains("rsm/Rsm.java"));
     assertThat(Archive.read(zip, _ -> true).keySet())
@@ -157,7 +157,11 @@ class SelfGradingTest {
   @Tag("exclusive")
   void aClerkThatNeedsAStaticMapFailsTheAudit() throws IOException {
     HandoutCopy handout = original.copy("self-grading-audit").withReference();
-    edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");
+    edit(
+        handout,
+        "build/plan.json",
+        "\"audit\": \"none\"",
+        "\"audit\": \"processes\", \"rules\": \"1.3.0\"");
     edit(
         handout,
         CLERK,

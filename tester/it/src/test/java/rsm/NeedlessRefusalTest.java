@@ -84,6 +84,7 @@ class NeedlessRefusalTest {
     assertThat(Outcome.of(() -> partitionLeader(timingOutAfter(1500))).failure()).isEmpty();
   }
 
+  @SuppressWarnings("JUnitMethodInvoked") // the lab's test is what is being tested
   private static void partitionLeader(RsmPeer.Factory solution) throws Exception {
     new RsmTest() {
       @Override

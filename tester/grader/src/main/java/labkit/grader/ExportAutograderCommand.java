@@ -1,7 +1,9 @@
 package labkit.grader;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import labkit.KitJar;
 import labkit.Lab;
@@ -14,6 +16,7 @@ import labkit.grader.reports.AutograderPackager;
 import labkit.grader.reports.AutograderPackager.Assignment;
 import labkit.grader.reports.Visibility;
 import labkit.runner.UsageException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +34,8 @@ import picocli.CommandLine.Parameters;
         "  build/grade export-autograder gradescope upload --plan plan.json --key plan.json.key",
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
 final class ExportAutograderCommand extends GraderCommand.Subcommand {
+
+  private static final int DEFAULT_SECONDS = 600;
 
   /** Compiling a submission and writing its results can take half of this. */
   private static final int MIN_SECONDS = 60;
@@ -61,18 +66,18 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--time-limit",
       paramLabel = "SECONDS",
-      defaultValue = "600",
       description =
-          "The timeout that is set on the host; default: ${DEFAULT-VALUE}. Results are written before it.")
-  private int timeLimitSeconds;
+          "The timeout that is set on the host; default: 600. Results are written before it.")
+  private @Nullable Integer requestedSeconds;
 
   @Mixin private VisibilityOption visibility = new VisibilityOption();
 
   @Override
   public Integer call() throws Exception {
+    int timeLimitSeconds = timeLimit();
     if (timeLimitSeconds < MIN_SECONDS) {
       throw new UsageException(
-          "--time-limit must be at least %d, not %d".formatted(MIN_SECONDS, timeLimitSeconds));
+          "the time limit must be at least %d s, not %d".formatted(MIN_SECONDS, timeLimitSeconds));
     }
     Visibility shown = visibility.get(host == AutograderPackager.Host.GRADESCOPE);
     TestList testList = TestList.read(project());
@@ -102,5 +107,16 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     System.out.println(
         folder + " and " + zip + " contain the key and the reference solution: keep them secret");
     return GraderCommand.EXIT_OK;
+  }
+
+  /** A new export never changes a PrairieLearn question, so it must follow that one's timeout. */
+  private int timeLimit() throws IOException {
+    Optional<Integer> stored = AutograderPackager.questionTimeout(folder);
+    if (stored.isPresent() && requestedSeconds != null && !requestedSeconds.equals(stored.get())) {
+      throw new UsageException(
+          "%s has a timeout of %d s; change it there first"
+              .formatted(folder.resolve("info.json"), stored.get()));
+    }
+    return stored.orElse(requestedSeconds == null ? DEFAULT_SECONDS : requestedSeconds);
   }
 }

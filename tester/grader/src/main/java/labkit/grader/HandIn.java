@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,10 +76,12 @@ final class HandIn {
             .findFirst()
             .orElseThrow();
     List<Lab> needed = labsOf(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
+    // One upload serves the whole plan, so it needs the plan's earlier labs too.
+    List<String> order = course.testList().parts().stream().map(Part::lab).toList();
     List<Lab> packed =
         Stream.of(needed, labsOf(part.lab()), course.plan().labs(course.testList()))
             .flatMap(List::stream)
-            .filter(lab -> lab.part().equals(part.lab()))
+            .filter(lab -> order.indexOf(lab.part()) <= order.indexOf(part.lab()))
             .distinct()
             .toList();
     Submission submission = HandoutCourse.readSolution(request.solution(), packed);
@@ -102,10 +105,12 @@ final class HandIn {
   private boolean isAccepted(Submission submission, List<Lab> packed, List<Lab> needed)
       throws IOException, MachineException {
     KitClasses kit = KitClasses.ofHandout(request.project());
+    Set<RaftImplementation> rafts = EnumSet.noneOf(RaftImplementation.class);
+    packed.forEach(lab -> rafts.addAll(course.planFor(submission).rafts(lab)));
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE)) {
       Path folder = sandbox.newFolder();
       IntakeFile intake =
-          new SubmissionPreparation(kit, sandbox, Set.of(RaftImplementation.OWN))
+          new SubmissionPreparation(kit, sandbox, rafts)
               .prepare(submission, folder, List.of(), packed);
       AboutFile.read(folder).stream()
           .flatMap(about -> about.notes().stream())
@@ -116,7 +121,8 @@ final class HandIn {
         return false;
       }
       if (!needed.stream()
-          .allMatch(lab -> KitClasses.isCompiled(folder, RaftImplementation.OWN, lab))) {
+          .allMatch(
+              lab -> rafts.stream().anyMatch(raft -> KitClasses.isCompiled(folder, raft, lab)))) {
         System.out.println("The grader could not run all of the tests, for the reason above.");
         return false;
       }
@@ -171,7 +177,7 @@ final class HandIn {
     String names = String.join(" ", files);
     System.out.println("    " + WordUtils.wrap(names, WIDTH, "\n    ", false));
     System.out.printf(
-        "It follows the submission rules, so you can upload it. For its points, run %s %sgrade%n",
+        "It follows the submission rules, so you can upload it. To see your points, run %s %sgrade%n",
         request.program(), request.variables());
   }
 }

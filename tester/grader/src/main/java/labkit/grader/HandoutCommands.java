@@ -40,7 +40,7 @@ public final class HandoutCommands implements HandoutGrader {
   public int grade(Request request) throws IOException, InterruptedException {
     if (!hasPlan(request.project())) {
       throw new UsageException(
-          "This handout has no grading plan. If you deleted %s or %s, unpack the handout again"
+          "This handout cannot grade, because it lacks %s or %s; try the target test instead"
               .formatted(
                   PublishedTests.planFile(request.project()),
                   PublishedTests.archive(request.project())));

@@ -8,6 +8,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
@@ -28,12 +29,19 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
     }
   }
 
+  /** Without both a Raft of the student's and a compiled one, there is only one to test with. */
+  Plan planFor(Submission submission) {
+    boolean hasTwoRafts =
+        submission.hasPackage("raft") && Files.exists(testList.project().givenJar("raft"));
+    return hasTwoRafts ? plan : plan.withRaft(RaftSetting.OWN);
+  }
+
   /** Reads the student's files as the grader will read the upload. */
   static Submission readSolution(Path folder, List<Lab> labs) throws IOException {
     if (!Files.isDirectory(folder)) {
       throw new UsageException("SOLUTION: no such folder: " + folder);
     }
-    Submission read = Submission.read(folder.toRealPath(), labs);
+    Submission read = Submission.readSources(folder.toRealPath(), labs);
     // Each version gets its own results, so undoing an edit brings its results back.
     String id = read.isRefused() ? "refused" : read.hash().substring(0, 16);
     return new Submission(id, id, folder, read.files(), read.refusals(), read.notes());

@@ -1,5 +1,7 @@
 package labkit.grader;
 
+import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +28,6 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
-import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
@@ -40,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 final class SelfGrading {
 
   private static final int EXIT_FAILED = 1;
-  private static final int EXIT_INTERRUPTED = 130;
 
   /** How long the results for a version of the code are kept after their last use. */
   private static final Duration MAX_AGE = Duration.ofDays(2);
@@ -70,10 +71,7 @@ final class SelfGrading {
     submission =
         HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
     KitClasses kit = KitClasses.ofHandout(request.project());
-    // Without both a Raft of the student's and a compiled one, there is only one to test with.
-    boolean hasTwoRafts =
-        submission.hasPackage("raft") && Files.exists(request.project().givenJar("raft"));
-    Plan plan = hasTwoRafts ? course.plan() : course.plan().withRaft(RaftSetting.OWN);
+    Plan plan = course.planFor(submission);
     ResultsFolder results = new ResultsFolder(request.project().graderTarget().resolve("own"));
     settings =
         new GradingSettings(plan, course.testList(), kit, SeedKey.PUBLIC, Isolation.NONE, results);
@@ -104,7 +102,13 @@ final class SelfGrading {
                   request.selection(),
                   parts.stream().map(LabPart::name).collect(Collectors.joining(", "))));
     }
-    return chosen.stream().map(LabPart::name).collect(Collectors.toSet());
+    Set<String> names = new HashSet<>(chosen.stream().map(LabPart::name).toList());
+    for (LabPart part : parts.reversed()) {
+      if (names.contains(part.name())) {
+        names.addAll(part.needs()); // its points depend on them
+      }
+    }
+    return names;
   }
 
   /** A handout has no reference solution, so the student's own classes stand in for it. */

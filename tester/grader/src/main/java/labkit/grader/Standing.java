@@ -63,8 +63,15 @@ record Standing(
         && score(part).filter(it -> it.points() >= it.maxPoints()).isPresent();
   }
 
-  Optional<PartProgress> firstSelectedPartNotPassed() {
-    return parts.stream().filter(part -> order.isSelected(part) && !hasPassed(part)).findFirst();
+  /** Includes a known failure in an earlier part that is not selected this time. */
+  Optional<PartProgress> firstPartNotPassed() {
+    return parts.subList(0, parts.indexOf(lastSelectedPart()) + 1).stream()
+        .filter(part -> !hasPassed(part) && (order.isSelected(part) || !part.failures().isEmpty()))
+        .findFirst();
+  }
+
+  PartProgress lastSelectedPart() {
+    return parts.stream().filter(order::isSelected).toList().getLast();
   }
 
   Optional<Finding> failedAudit() {
@@ -74,7 +81,7 @@ record Standing(
 
   boolean hasPassed() {
     return isRunnable()
-        && firstSelectedPartNotPassed().isEmpty()
+        && firstPartNotPassed().isEmpty()
         && audits.apply().status() == Status.GRADED;
   }
 }

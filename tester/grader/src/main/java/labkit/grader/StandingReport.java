@@ -14,6 +14,7 @@ import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
+import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -55,10 +56,10 @@ final class StandingReport {
   // ---- Table
 
   private void addTable() {
-    addRow("rules", standing.isRunnable() ? "PASS" : "FAIL", "", "");
+    addRulesRow();
     standing.parts().forEach(this::addRow);
     if (course.plan().audit() != AuditMode.NONE) {
-      addRow("audit", auditVerdict(), "", "");
+      addAuditRow();
     }
     boolean isWhole =
         !standing.isRunnable() || standing.parts().stream().allMatch(PartProgress::isFinished);
@@ -85,13 +86,32 @@ final class StandingReport {
         !part.isFinished() ? "stopped early" : part.failures().isEmpty() ? "" : failed);
   }
 
-  private String auditVerdict() {
+  private void addRulesRow() {
+    Plan plan = standing.settings().plan();
+    boolean isAllCompiled =
+        plan.labs(course.testList()).stream()
+            .allMatch(lab -> standing.isCompiled(lab, plan.rafts(lab).getLast()));
+    if (standing.isRunnable()) {
+      addRow(
+          "rules",
+          "PASS",
+          "",
+          isAllCompiled ? "" : "apart from code that is missing or does not compile");
+    } else {
+      addRow("rules", "FAIL", "", "");
+    }
+  }
+
+  private void addAuditRow() {
+    List<String> audited = standing.audits().plan().parts().stream().map(LabPart::name).toList();
+    String scope =
+        audited.size() < standing.parts().size() ? "only " + String.join(", ", audited) : "";
     Verdict verdict = standing.audits().apply().audit().verdict();
-    return switch (verdict) {
-      case AGREES -> "PASS";
-      case DIFFERS -> "FAIL";
-      case NOT_RUN -> "not run";
-    };
+    switch (verdict) {
+      case AGREES -> addRow("audit", "PASS", "", scope);
+      case DIFFERS -> addRow("audit", "FAIL", "", "");
+      case NOT_RUN -> addRow("audit", "not run", "", "");
+    }
   }
 
   private static String score(double points, double maxPoints) {
@@ -115,7 +135,7 @@ final class StandingReport {
     }
     Plan used = standing.settings().plan();
     if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
-      caveats += " It tests later labs with its own Raft, which you do not have.";
+      caveats += " It uses its own Raft in place of yours for some tests.";
     }
     addWrapped("", caveats);
   }
@@ -123,7 +143,7 @@ final class StandingReport {
   // ---- Next step
 
   private void addNextStep() {
-    Optional<PartProgress> part = standing.firstSelectedPartNotPassed();
+    Optional<PartProgress> part = standing.firstPartNotPassed();
     if (!standing.isRunnable()) {
       boolean isRefused = standing.result().status() != Status.NOT_COMPILED;
       lines.add(isRefused ? "Next: follow the submission rules." : "Next: fix the compile error.");
@@ -182,9 +202,7 @@ final class StandingReport {
   private void addSuccess() {
     Optional<PartProgress> next =
         standing.parts().stream().filter(part -> !standing.hasPassed(part)).findFirst();
-    List<PartProgress> selected =
-        standing.parts().stream().filter(standing.order()::isSelected).toList();
-    String lastTest = selected.getLast().part().tests().getFirst().name();
+    String lastTest = standing.lastSelectedPart().part().tests().getFirst().name();
     TestList.Part last = course.testList().part(lastTest);
     String handIn = command(HandoutGrader.handInTarget(next.isEmpty() ? last.lab() : last.name()));
     lines.add(

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import labkit.Rules;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Audits;
@@ -104,7 +105,8 @@ final class SubmissionAudit {
     RaftImplementation raft = settings.plan().rafts(settings.lab(test)).getLast();
     Path classes = KitClasses.classesFolder(folder(), raft);
     boolean isLikelySharing =
-        !SharedStatics.find(classes).isEmpty()
+        settings.plan().rules() != Rules.V1_2_0
+            && !SharedStatics.find(classes).isEmpty()
             && passesInSimulation(runner, test, raft, STRICT_CONTROL_SEEDS, STRICT_CONTROL_SEEDS);
     return isLikelySharing
         ? ATTEMPTS_AFTER_STRICT_CONTROL - (failedOnce.contains(test) ? 1 : 0)

@@ -99,9 +99,15 @@ final class HandoutWriter {
     copyImportedContracts();
     if (grading.isPresent()) {
       grading.get().write(new ProjectLayout(folder), studentPackages);
+      if (!environment.getOrDefault("RAFT", "").isBlank()) {
+        printNote(
+            "students' make grade uses RAFT, but the grader's given Raft is the one in src/main/java");
+      }
     }
-    Map<String, String> replacements =
-        new HashMap<>(new LabTexts(project, folder, labs, precompiledPackages).placeholders());
+    LabTexts texts = new LabTexts(project, folder, labs, precompiledPackages, grading.isPresent());
+    Path usage = project.buildFile("usage");
+    writeText(usage, texts.addGraderTargets(Files.readString(usage)));
+    Map<String, String> replacements = new HashMap<>(texts.placeholders());
     replacements.put("@libraries", libraries.dependencies());
     for (Path file : templateFiles()) {
       fillPlaceholders(file, replacements);
@@ -179,8 +185,6 @@ final class HandoutWriter {
         KitFiles.labTestSources(project).stream()
             .map(file -> project.testSources().relativize(file) + "\n");
     writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
-    Path usage = project.buildFile("usage");
-    writeText(usage, LabTexts.addGraderTargets(Files.readString(usage), labs));
     Path flags = project.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
   }

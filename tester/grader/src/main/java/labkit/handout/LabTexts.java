@@ -27,9 +27,14 @@ import labkit.command.HandoutGrader;
  * @param folder the handout, whose other files must already have been copied
  * @param labs the labs that students implement
  * @param precompiled the packages that students get precompiled
+ * @param canGrade whether the handout has a grading plan
  */
 record LabTexts(
-    ProjectLayout project, Path folder, List<Lab> labs, Collection<String> precompiled) {
+    ProjectLayout project,
+    Path folder,
+    List<Lab> labs,
+    Collection<String> precompiled,
+    boolean canGrade) {
 
   /** The rows of a table that has packages in its second column. */
   private static final Pattern PACKAGE_TABLE =
@@ -40,6 +45,7 @@ record LabTexts(
     return Map.of(
         "@labs", String.join("\n", taskLines()),
         "@first-step", FirstTest.of(labs.getFirst()).toMarkdown(),
+        "@check", canGrade ? "grade" : "test",
         "@commands", String.join("\n", commands()),
         // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
@@ -64,14 +70,16 @@ record LabTexts(
   }
 
   /** Adds the targets that only a handout has to the text of {@code make help}. */
-  static String addGraderTargets(String usage, List<Lab> labs) {
+  String addGraderTargets(String usage) {
     StringBuilder rows = new StringBuilder();
-    graderTargets(labs)
-        .forEach((name, purpose) -> rows.append("  %-18s%s\n".formatted(name, purpose)));
+    graderTargets().forEach((name, purpose) -> rows.append("  %-18s%s\n".formatted(name, purpose)));
     return usage.replace("@labs", rows + "\n@labs");
   }
 
-  private static Map<String, String> graderTargets(List<Lab> labs) {
+  private Map<String, String> graderTargets() {
+    if (!canGrade) {
+      return Map.of();
+    }
     Map<String, String> targets = new LinkedHashMap<>();
     targets.put("grade", "show your points for each part, and what to fix next");
     for (Lab lab : labs) {
@@ -85,7 +93,7 @@ record LabTexts(
   /** The README's make commands, without the torture tests, which hunt for rare bugs. */
   private List<String> commands() {
     List<String> commands = new ArrayList<>();
-    graderTargets(labs).forEach((name, purpose) -> commands.add(command(name, purpose)));
+    graderTargets().forEach((name, purpose) -> commands.add(command(name, purpose)));
     labs.stream()
         .filter(lab -> !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));

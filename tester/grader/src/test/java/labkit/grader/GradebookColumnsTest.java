@@ -134,8 +134,11 @@ class GradebookColumnsTest {
   @Test
   void leavesTheRestOfABrightspaceExportAsItIs() throws IOException {
     String export =
-        "OrgDefinedId,Username,Lab 2 Points Grade <Numeric MaxPoints:50>,End-of-Line Indicator\r\n"
-            + "#,#ada,?,#\r\n#,#bob,,#\r\n";
+        """
+        OrgDefinedId,Username,Lab 2 Points Grade <Numeric MaxPoints:50>,End-of-Line Indicator\r
+        #,#ada,?,#\r
+        #,#bob,,#\r
+        """;
     export(export.replace("?", ""), null, null);
     assertThat(Files.readString(course.graded)).isEqualTo(export.replace("?", "40"));
   }

@@ -58,7 +58,9 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
       return HandoutGrader.load().handIn(target, request);
     }
     int status = HandoutGrader.load().grade(request);
-    JvmCaches.recordInBackground(variables);
+    if (status != HandoutGrader.EXIT_INTERRUPTED) {
+      JvmCaches.recordInBackground(variables);
+    }
     return status;
   }
 

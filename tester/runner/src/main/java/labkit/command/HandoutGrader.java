@@ -15,6 +15,9 @@ import labkit.ProjectLayout;
  */
 public interface HandoutGrader {
 
+  /** The exit status after Ctrl-C. */
+  int EXIT_INTERRUPTED = 130;
+
   /**
    * What the student asked for.
    *

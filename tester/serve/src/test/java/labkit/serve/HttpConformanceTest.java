@@ -225,8 +225,10 @@ class HttpConformanceTest {
           1.0 | no-keep-alive     | close
           """)
   void readsConnectionAsAList(String version, String options, String expected) throws IOException {
-    String request = "GET /status HTTP/%s\r\nHost: localhost\r\nConnection: %s\r\n\r\n";
-    assertThat(sendRaw(request.formatted(version, options))).contains("Connection: " + expected);
+    String request =
+        "GET /status HTTP/%s\r\nHost: localhost\r\nConnection: %s\r\n\r\n"
+            .formatted(version, options);
+    assertThat(sendRaw(request)).contains("Connection: " + expected);
   }
 
   @ParameterizedTest

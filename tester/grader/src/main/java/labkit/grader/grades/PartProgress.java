@@ -15,6 +15,8 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
   private static final Duration SLOW_FAILURES = Duration.ofSeconds(10);
 
   /**
+   * The same for one test.
+   *
    * @param runs the runs so far, on the student's Raft first
    * @param failure the first failed run on the last Raft that the plan tries
    */

@@ -240,9 +240,16 @@ final class PartScorer {
    * without a failure multiplier ({@link LabPart#withFailures}), where each test's own floor has
    * already been deducted.
    */
-  private static double floor(LabPart part, List<PlannedTest> counted) {
+  private double floor(LabPart part, List<PlannedTest> counted) {
     return part.withFailures() == null
         ? 0
-        : counted.stream().mapToDouble(test -> test.points() * test.floor()).sum();
+        : counted.stream().mapToDouble(test -> test.points() * test.floor() * shareRun(test)).sum();
+  }
+
+  /** Seeds for which there was no time have earned no free points, so none are deducted. */
+  private double shareRun(PlannedTest test) {
+    return scored(test).isFinished()
+        ? 1
+        : 1 - (double) result(test).notRun() / result(test).seeds();
   }
 }

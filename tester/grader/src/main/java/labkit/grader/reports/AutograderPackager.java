@@ -13,8 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -23,6 +26,7 @@ import java.util.zip.ZipFile;
 import labkit.FileTree;
 import labkit.GeneratedFolder;
 import labkit.KitJar;
+import labkit.SourceText;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ShortHash;
 import labkit.packaging.ThirdPartyNotices;
@@ -54,6 +58,8 @@ public final class AutograderPackager {
 
   private static final List<String> BOOKKEEPING =
       List.of(GeneratedFolder.CHECKSUMS, GraderFiles.BACKUP_FOLDER);
+
+  private static final Pattern TIMEOUT = Pattern.compile("\"timeout\"\\s*:\\s*(\\d{1,9})");
 
   private static final int MODE_EXECUTABLE = 0755;
   private static final int MODE_READABLE = 0644;
@@ -144,6 +150,16 @@ public final class AutograderPackager {
     }
   }
 
+  /** The timeout in seconds of the PrairieLearn question in a folder, if it has one. */
+  public static Optional<Integer> questionTimeout(Path folder) throws IOException {
+    Path file = folder.resolve(INFO_FILE);
+    if (Files.notExists(file)) {
+      return Optional.empty();
+    }
+    Matcher timeout = TIMEOUT.matcher(SourceText.of(file).text());
+    return timeout.find() ? Optional.of(Integer.valueOf(timeout.group(1))) : Optional.empty();
+  }
+
   private static void requireReplaceable(Path question, List<Path> replaced, GraderFiles files)
       throws IOException {
     requireNoOtherFiles(
@@ -172,6 +188,11 @@ public final class AutograderPackager {
     for (String file : host.templates) {
       Path target = to.resolve(file);
       if (file.equals(QUESTION_FILE) && Files.exists(target)) {
+        if (SourceText.of(target).text().contains("\"submission.zip\"")) {
+          System.err.println(
+              "note: %s accepts only submission.zip, so students must rename the zip that make packs"
+                  .formatted(target));
+        }
         continue;
       }
       try (InputStream from = AutograderPackager.class.getResourceAsStream(host + "/" + file)) {

@@ -100,6 +100,12 @@ public record Submission(
     return SubmissionReader.readOne(source, Lab.packagesOf(labs));
   }
 
+  /** Reads the Java files below a source root. Archives there, such as backups, are ignored. */
+  public static Submission readSources(Path root, Collection<Lab> labs) throws IOException {
+    Upload upload = Upload.of(SubmissionEntry.ofSources(root), Map.of());
+    return SubmissionReader.read(Submitter.of(List.of(upload)), Lab.packagesOf(labs));
+  }
+
   Submission withId(String otherId) {
     return new Submission(
         otherId, name, origin, files, refusals, needsReview, notes, students, uploadHash);

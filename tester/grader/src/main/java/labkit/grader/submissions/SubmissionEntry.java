@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.ProjectLayout;
 import labkit.grader.submissions.SubmissionContent.Kind;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -77,6 +79,30 @@ record SubmissionEntry(
         reader,
         bytes,
         () -> kind == Kind.FOLDER ? allIn(file) : List.of());
+  }
+
+  /** A student's source root, with nothing but its Java files, as in the zip that they hand in. */
+  static SubmissionEntry ofSources(Path root) throws IOException {
+    Reader reader =
+        (content, _) -> {
+          for (Path file : FileTree.files(root)) {
+            String path = ProjectLayout.DEFAULT_SOLUTION + "/" + FileNames.relativePath(root, file);
+            if (path.endsWith(".java")) {
+              content.add(
+                  path, Kind.FILE, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
+            }
+          }
+        };
+    return new SubmissionEntry(
+        "sources",
+        /* isFolder= */ true,
+        ArchiveFormat.NONE,
+        /* isInsideZip= */ false,
+        root,
+        modifiedMicros(root),
+        reader,
+        InputStream::nullInputStream,
+        List::of);
   }
 
   /** An entry in a zip. {@code files} is the entry or the files below it, by path in the zip. */

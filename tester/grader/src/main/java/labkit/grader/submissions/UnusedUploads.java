@@ -92,14 +92,14 @@ final class UnusedUploads {
         .forEach((location, fate) -> {
           String label = ledger.label(upload, location);
           Predicate<String> isCopy = path -> isOnlyCopy(contents, location, path);
-          if (fate == Fate.UNREAD_ARCHIVE) {
-            parts.add(new Unread(upload, label, "cannot be read as a zip or tar", _ -> true));
-          } else if (fate == Fate.EMPTY_ARCHIVE) {
-            parts.add(new Unread(upload, label, NO_JAVA_FILES, _ -> true));
-          } else if (fate == Fate.MISNAMED) {
-            parts.add(new Unread(upload, label, "does not end in .java", isCopy));
-          } else if (fate == Fate.NO_PACKAGE) {
-            parts.add(new Unread(upload, label, "has no package declaration", isCopy));
+          switch (fate) {
+            case UNREAD_ARCHIVE ->
+                parts.add(new Unread(upload, label, "cannot be read as a zip or tar", _ -> true));
+            case EMPTY_ARCHIVE -> parts.add(new Unread(upload, label, NO_JAVA_FILES, _ -> true));
+            case MISNAMED -> parts.add(new Unread(upload, label, "does not end in .java", isCopy));
+            case NO_PACKAGE ->
+                parts.add(new Unread(upload, label, "has no package declaration", isCopy));
+            default -> {}
           }
         });
     return parts;

@@ -86,7 +86,7 @@ class ScorerTest {
   void runsThatNeverHappenedEarnNothingButAreNotFailures() {
     Plan plan =
         plan(
-            strictPart("3A", test(RAFT_TEST, 4), new PlannedTest("TestManyElections3A", 4, 2, 0)),
+            strictPart("3A", test(RAFT_TEST, 4), new PlannedTest("TestManyElections3A", 4, 2, 1)),
             strictPart("4A", test(RSM_TEST, 3), after("3A", "TestSpeed4B", 1)));
     run(journal, RaftImplementation.OWN, RAFT_TEST, SEEDS);
     journal.add(RunFixtures.passed("TestManyElections3A", 1));
@@ -95,7 +95,9 @@ class ScorerTest {
 
     SubmissionResult result = new Scorer(plan, testList, "kit", "key").scoreSoFar(intake, journal);
 
-    assertThat(result.parts().getFirst().points()).as("no penalty").isEqualTo(4 + 2);
+    assertThat(result.parts().getFirst().points())
+        .as("no penalty, and only the 2 free points that were earned are deducted")
+        .isEqualTo(Scorer.rounded(4.0 / 6 * 8));
     assertLastPart("time ran out", result, 3, 4); // nothing excuses TestSpeed4B
     assertThat(result(plan, journal).status()).isEqualTo(Status.INCOMPLETE);
   }

@@ -152,7 +152,7 @@ class AutogradersTest {
   void gradescopeScriptLeavesNoResultWithoutAGrade() throws Exception {
     Path autograder = setUpGradescope();
     Path results = autograder.resolve("results/results.json");
-    for (String scenario : List.of("EXIT=3", "EXIT=2", "NO_GRADE=1", "EXIT=130")) {
+    for (String scenario : List.of("EXIT=3", "EXIT=2", "NO_GRADE=1", "EXIT=130", "EXIT=137")) {
       Files.writeString(results, "of an earlier run");
       assertThat(run(RUN_AUTOGRADER, scenario)).endsWith("status 1");
       assertThat(results).doesNotExist();
@@ -166,7 +166,7 @@ class AutogradersTest {
     Path results = setUpGradescope().resolve("results/results.json");
     assertThat(run(RUN_AUTOGRADER, "EXIT=124")).isEqualTo("status 0");
     assertThat(results).hasContent("{\"by\":\"gradescope\"}");
-    assertThat(run(RUN_AUTOGRADER, "EXIT=137", "NO_GRADE=1")).isEqualTo("status 0");
+    assertThat(run(RUN_AUTOGRADER, "EXIT=124", "NO_GRADE=1")).isEqualTo("status 0");
     assertThat(JsonParser.parseString(Files.readString(results)).getAsJsonObject().keySet())
         .containsExactly("score", "output");
   }
@@ -197,6 +197,7 @@ class AutogradersTest {
     assertThat(grading.get("enabled").getAsBoolean()).as("older servers need it").isTrue();
     assertThat(grading.get("entrypoint").getAsString()).isEqualTo("/grader/grade.sh");
     assertThat(grading.get("timeout").getAsInt()).isLessThanOrEqualTo(600);
+    assertThat(AutograderPackager.questionTimeout(question)).hasValue(600);
     assertThat(question.resolve("question.html")).content().contains(" <code>raft</code>.<");
   }
 

@@ -149,7 +149,7 @@ class HostedGradingTest {
     Path host = folder.resolve("autograder");
     Files.move(source, FileTree.withParents(host.resolve("source")));
     Path lock = host.resolve("submission/kvsrv/Lock.java");
-    FileTree.copy(SOLUTION.resolve("kvsrv"), lock.getParent());
+    FileTree.copy(SOLUTION.resolve("kvsrv"), host.resolve("submission/kvsrv"));
     String loop = "void acquire() { for (long i = 0; i >= 0; i = 1) {}";
     Files.writeString(
         lock, Files.readString(lock).replaceFirst("void acquire\\(\\)[^{]*\\{", loop));

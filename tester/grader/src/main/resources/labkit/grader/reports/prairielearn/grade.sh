@@ -12,12 +12,15 @@ rm -f "$grade/results/results.json"
 cp -RP "$grade/student" "$work/class/submission" || exit 1
 
 # The grader stops its runs in time. timeout is the last resort, for example if the compiler hangs.
-timeout -k 2 $((seconds * 95 / 100 - 8)) sh "$grader/kit/build/grade" run --submissions "$work/class" \
+last_resort=$((seconds * 95 / 100 - 8)) started=$(date +%s)
+timeout -k 2 "$last_resort" sh "$grader/kit/build/grade" run --submissions "$work/class" \
   --plan "$grader/plan.json" --key "$grader/plan.json.key" --out "$work/out" --isolation uid --no-reports \
   --time-limit $((seconds * 90 / 100 - 10))
 status=$?
+# Status 137 can also mean that memory ran out.
+[ "$status" != 137 ] || [ $(($(date +%s) - started)) -lt "$last_resort" ] || status=124
 # An incomplete result is reported as not gradable, which does not use up one of the student's attempts.
-case $status in 0 | 1 | 3 | 124 | 137) ;; *) echo "grading failed with exit status $status" >&2; exit 1 ;; esac
+case $status in 0 | 1 | 3 | 124) ;; *) echo "grading failed with exit status $status" >&2; exit 1 ;; esac
 sh "$grader/kit/build/grade" export prairielearn "$work/out"
 set -- "$work"/out/*/exports/prairielearn.json
 if [ ! -s "$1" ] && [ "$status" -gt 3 ]; then
