@@ -33,10 +33,10 @@ test: kit-tests simulated smoke
 # RAFT, if set. PLAN is the grading plan for the students' `make grade`. The shell reads these variables from its
 # environment, so they may contain any character. An OUT or PLAN that another program has exported does not count.
 HANDOUT_FOLDER := $(if $(filter command override,$(origin OUT)),$$OUT,target/handout)
-HANDOUT_PLAN := $(if $(filter command override,$(origin PLAN)),$$PLAN)
+HANDOUT_PLAN := $(if $(filter command override,$(origin PLAN)),"$$PLAN")
 handout: target/kit.jar
 	@sh lab check-targets
-	@$(JAVA) labkit.handout.HandoutCommand "$(HANDOUT_FOLDER)" "$${PARTS-3 4}" "$(HANDOUT_PLAN)"
+	@$(JAVA) labkit.handout.HandoutCommand "$(HANDOUT_FOLDER)" "$${PARTS-3 4}" $(HANDOUT_PLAN)
 
 # Grades a class; see docs/grading.md. The variables reach the grader exactly as they were typed.
 grade: export GRADE_TYPED := $(GRADE_TYPED)

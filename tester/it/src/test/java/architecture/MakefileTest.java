@@ -18,11 +18,11 @@ class MakefileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"..", "Ada's  \"labs\"", "$HOME $(PARTS) `pwd`", "a#b;c\\d,%*=e"})
-  void passesOutAndPartsVerbatim(String value) throws Exception {
+  void passesItsVariablesVerbatim(String value) throws Exception {
     String quoted = "'" + value.replace("'", "'\\''") + "'";
 
-    assertThat(argumentsOf("make handout OUT=%1$s PARTS=%1$s".formatted(quoted)))
-        .endsWith(value, value);
+    assertThat(argumentsOf("make handout OUT=%1$s PARTS=%1$s PLAN=%1$s".formatted(quoted)))
+        .endsWith(value, value, value);
   }
 
   @Test
@@ -31,8 +31,9 @@ class MakefileTest {
   }
 
   @Test
-  void takesPartsButNotOutFromTheEnvironment() throws Exception {
-    assertThat(argumentsOf("OUT=other PARTS=2 make handout")).endsWith("target/handout", "2");
+  void takesOnlyPartsFromTheEnvironment() throws Exception {
+    assertThat(argumentsOf("OUT=other PLAN=other PARTS=2 make handout"))
+        .endsWith("target/handout", "2");
   }
 
   @Test

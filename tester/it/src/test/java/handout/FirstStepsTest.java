@@ -32,8 +32,7 @@ class FirstStepsTest {
     ShellCommand.Result first = checkout.run("export AOT=; " + String.join(" && ", commands));
     assertThat(commands).hasSize(3);
     assertThat(first.text())
-        .containsSubsequence(
-            commands.get(1), commands.get(2), "Done(not executed)", "--- FAIL: TestBasic4A");
+        .containsSubsequence(commands.get(1), "Next: TestBasic4A fails", "Done(not executed)");
 
     // Running the tests does not count as a change.
     assertThat(checkout.run(commands.getFirst()).status()).isZero();

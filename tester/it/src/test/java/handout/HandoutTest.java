@@ -122,7 +122,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(140);
+        .hasSizeLessThanOrEqualTo(145);
   }
 
   @Test

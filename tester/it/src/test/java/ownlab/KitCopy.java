@@ -9,7 +9,8 @@ public record KitCopy(Path folder) {
 
   private static final String SOURCES =
       ".mvn LICENSE Makefile README.md build docs lab mvnw pom.xml scripts src tester";
-  private static final String BUILT = "target/kit.* target/*.jar* target/modules/*/classes";
+  private static final String BUILT =
+      "target/kit.* target/*.jar* target/modules/*/classes $(ls -d target/grader/test* 2>/dev/null)";
 
   /** Otherwise a new contract makes Maven compile every module again. */
   private static final String ONLY_CHANGED_FILES =

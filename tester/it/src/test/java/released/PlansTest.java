@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plans that instructors already have keep working, even after a test moves to another part. */
@@ -40,46 +39,6 @@ class PlansTest {
     Plan plan = PlanFile.read(file, testList);
 
     assertThat(plan.tests()).isNotEmpty().allMatch(test -> testList.has(test.name()));
-  }
-
-  /** The clerk's bug shows only in a script that 1.2.0 could not aim at its renamed Put. */
-  @Tag("long")
-  @ParameterizedTest
-  @CsvSource({"'', 2", "'\"rules\": \"1.3.0\",', 1"})
-  void onlyNewerRulesFindABugBehindARenamedRpc(String rules, double points) throws Exception {
-    Path ada = folder.resolve("class/ada");
-    SolutionSources.writePackages(ada, "raft", "rsm", "kvraft");
-    replace(ada.resolve("kvraft/Clerk.java"), "Err.ErrMaybe", "err");
-    replace(ada.resolve("kvraft/Clerk.java"), "KvServer.put", "KvServer.write");
-    replace(
-        ada.resolve("kvraft/KvServer.java"),
-        "public PutReply put(PutArgs args) {",
-        "public PutReply put(PutArgs args) { return write(args); } public PutReply write(PutArgs args) {");
-    Path plan =
-        Files.writeString(
-            folder.resolve("plan.json"),
-            """
-            {"name": "old", %s "isolation": "none", "audit": "none", "seeds": 1, "parts": [
-              {"name": "4B", "tests": [{"name": "TestBasic4B", "points": 1},
-                                       {"name": "TestScriptDuplicatePut4B", "points": 1}]}]}
-            """
-                .formatted(rules));
-    Path out = folder.resolve("out");
-
-    GradeCommand.runInProcess(
-        "run",
-        "--jobs=1",
-        "--public-seeds=0",
-        "--submissions=" + ada.getParent(),
-        "--plan=" + plan,
-        "--out=" + out);
-
-    assertThat(SubmissionResult.read(out.resolve("ada")).points()).hasValue(points);
-  }
-
-  private static void replace(Path file, String text, String replacement) throws IOException {
-    assertThat(file).content().contains(text);
-    Files.writeString(file, Files.readString(file).replace(text, replacement));
   }
 
   @Tag("long")

@@ -2,6 +2,7 @@ package released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,13 +28,14 @@ class ScriptsTest {
     return releases()
         .flatMap(release ->
             Release.sortedEntries(release.file("scripts")).stream()
+                .filter(folder -> !folder.endsWith("production")) // it has only a table
                 .map(folder -> Arguments.of(release, folder)));
   }
 
   @ParameterizedTest
   @MethodSource("releases")
   void stillParse(Release release) throws Exception {
-    List<Path> files = FileTree.files(release.file("scripts"));
+    List<Path> files = scriptsIn(release.file("scripts"));
     assertThat(files).isNotEmpty();
     for (Path file : files) {
       assertThat(Script.parse(ScriptFile.of(file)).lines()).as(file.toString()).isNotEmpty();
@@ -57,7 +59,14 @@ class ScriptsTest {
 
     assertThat(printed.text().lines().filter(line -> line.startsWith("--- PASS")))
         .as(printed.text())
-        .hasSameSizeAs(Release.sortedEntries(folder));
+        .hasSameSizeAs(scriptsIn(folder));
     assertThat(printed.status()).isZero();
+  }
+
+  /** Leaves out the tables of choices, which only the kit reads. */
+  private static List<Path> scriptsIn(Path folder) throws IOException {
+    return FileTree.files(folder).stream()
+        .filter(file -> file.toString().endsWith(ScriptFile.EXTENSION))
+        .toList();
   }
 }

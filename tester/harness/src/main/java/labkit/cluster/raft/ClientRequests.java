@@ -32,6 +32,7 @@ final class ClientRequests {
   private static final List<String> STEPS = List.of("freeze", "install", "delete");
 
   private final IntFunction<Optional<KvOperation>> pendingOperation;
+  private final Rules rules;
 
   // Guarded by this. A kind is GET or PUT.
   private final Set<String> methods = new HashSet<>();
@@ -43,7 +44,8 @@ final class ClientRequests {
   private final List<String> steps = new ArrayList<>();
 
   /** {@code pendingOperation} gives the Get or Put that a client is in the middle of. */
-  ClientRequests(IntFunction<Optional<KvOperation>> pendingOperation) {
+  ClientRequests(IntFunction<Optional<KvOperation>> pendingOperation, Rules rules) {
+    this.rules = rules;
     this.pendingOperation = pendingOperation;
   }
 
@@ -67,7 +69,7 @@ final class ClientRequests {
 
   /** Whether a request stands in for the lab's RPC with this name, which is in lower case. */
   synchronized boolean standsFor(String name, Request request) {
-    if (Rules.OF_THIS_JVM == Rules.V1_2_0) {
+    if (rules == Rules.V1_2_0) {
       return isStoreMethod(name) && usesOnlyOwnNames();
     }
     String method = MessageKinds.methodOf(request);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import labkit.Rules;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
@@ -93,7 +94,9 @@ public final class NetworkActions {
 
   public NetworkActions(Cluster cluster) {
     this.cluster = cluster;
-    messageKinds = new MessageKinds(new ClientRequests(cluster.operations()::pendingOperation));
+    messageKinds =
+        new MessageKinds(
+            new ClientRequests(cluster.operations()::pendingOperation, Rules.OF_THIS_JVM));
     held = new HeldMessages(cluster);
     heldLinks = new HeldLinks(held, messageKinds);
     cluster.watchRequests(this::onRequest);
