@@ -4,6 +4,7 @@ import static labkit.cluster.Expect.expect;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import kvraft.rpc.Err;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
@@ -29,6 +30,10 @@ class ContractKvTest {
   private static final int SERVERS = 3;
   private static final int NO_SNAPSHOTS = -1;
   private static final int SHORT_LOG = 1000;
+
+  /** Enough operations to exceed eight times SHORT_LOG, even with entries of 70 bytes. */
+  private static final int LONG_RUN = 120;
+
   private static final int MAX_REQUESTS = 900;
   private static final Duration WITHOUT_LEADER = Duration.ofSeconds(2);
 
@@ -125,6 +130,33 @@ class ContractKvTest {
   void TestContractExtremes4C() throws InterruptedException {
     OneLeaderScenarios.checkExtremes(
         server(), clerk(), SHORT_LOG, "Contract test (4C): an empty store and a huge value");
+  }
+
+  // Contract (KvService.Factory): maxRaftState limits the Raft state, whatever the operations are.
+  // Those that change nothing still fill the log.
+  @Test
+  void TestContractSizeLimit4C() throws InterruptedException {
+    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, SHORT_LOG);
+    kv.cluster().begin("Contract test (4C): a long run of each kind of operation");
+    RecordedClerk clerk = kv.makeClerk();
+    long first = clerk.putAtLeastOnce("k", "v", 0);
+    checkLongRun(kv, "Gets", _ -> clerk.get("k"));
+    checkLongRun(kv, "Gets of a missing key", _ -> clerk.get("missing"));
+    checkLongRun(kv, "Puts with a wrong version", _ -> clerk.put("k", "w", 0));
+    checkLongRun(kv, "Puts to a missing key", _ -> clerk.put("missing", "w", 1));
+    checkLongRun(kv, "Puts that store the same value", i -> clerk.put("k", "v", first + i));
+    kv.checkHistory();
+    kv.cluster().end();
+  }
+
+  private static void checkLongRun(KvCluster kv, String kind, IntConsumer operation)
+      throws InterruptedException {
+    String run = LONG_RUN + " " + kind + " in a row";
+    kv.cluster().run().step(run);
+    for (int i = 0; i < LONG_RUN; i++) {
+      operation.accept(i);
+    }
+    kv.checkLogsTrimmed("after " + run + ", ");
   }
 
   // Contract (KvClerk.put): the result is accurate even if the Put's reply is lost, and before the

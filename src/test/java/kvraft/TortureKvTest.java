@@ -19,6 +19,7 @@ import labkit.cluster.clients.PutLoop;
 import labkit.cluster.clients.Rounds;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
+import labkit.cluster.raft.Guarantees;
 import labkit.labs.kvraft.KvCluster;
 import labkit.labs.kvraft.RecordedClerk;
 import labkit.labs.kvraft.Workload;
@@ -218,6 +219,7 @@ class TortureKvTest {
     }
     kv.cluster().network().reliable(true);
     PutCounts puts = clients.get();
+    Guarantees.checkCatchUp(kv.servers());
     if (keys.size() == 1) {
       checkNumberOfPuts(kv, keys.getFirst(), puts);
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import labkit.cluster.LabTest;
 import labkit.events.Assumption;
+import labkit.labs.production.MajorityTrials;
 import labkit.labs.production.ProductionCluster;
 import org.junit.jupiter.api.Test;
 import production.rpc.ProductionRsm.Membership;
@@ -150,6 +151,22 @@ class MembershipTest {
         "S%d needs the vote of S2, which missed its own promotion, and was not elected"
             .formatted(next));
     c.clients.put("after", List.of(next, 2));
+    c.end();
+  }
+
+  // Does every kind of change need a majority of the new voters, whoever else the leader can reach?
+  @Test
+  void TestContractMajorities6C() throws Exception {
+    ProductionCluster c = openWithLearners("one voter short of a majority", 3, List.of(3, 4));
+    MajorityTrials trials = new MajorityTrials(c);
+    trials.promote(3);
+    trials.promote(4);
+    trials.removeLeader();
+    int removed = trials.removeFollower();
+    trials.removeLeader();
+    c.operator.commit(ADD_LEARNER, removed, c.servers.all());
+    trials.promote(removed);
+    trials.removeFollower();
     c.end();
   }
 

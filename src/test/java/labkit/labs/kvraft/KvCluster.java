@@ -22,6 +22,7 @@ import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
 import labkit.cluster.raft.DiskSizes;
+import labkit.cluster.raft.Guarantees;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Servers;
@@ -64,6 +65,7 @@ public final class KvCluster implements AttackTarget {
     rafts = new AtomicReferenceArray<>(size);
     cluster = new Cluster(size, net, this::startServer);
     history = new ClientHistory(cluster);
+    Guarantees.watch(cluster).ifPresent(it -> it.setMaxRaftState(maxRaftState));
     Attacker.watch(this);
     cluster.servers().startAll();
   }
@@ -203,6 +205,11 @@ public final class KvCluster implements AttackTarget {
    * been stalled: it gets a moment to execute its backlog, which no snapshot can cover yet.
    */
   public void checkLogsTrimmed() throws InterruptedException {
+    checkLogsTrimmed("");
+  }
+
+  /** Like {@link #checkLogsTrimmed()}, with a prefix for the failure message. */
+  public void checkLogsTrimmed(String prefix) throws InterruptedException {
     boolean mayHaveStalled =
         cluster.isSimulated() ? cluster.holdsServersUp() : areLongLogsOnLaggingServers();
     for (int poll = 0; mayHaveStalled && poll < CATCH_UP_POLLS && !areLogsTrimmed(); poll++) {
@@ -210,7 +217,8 @@ public final class KvCluster implements AttackTarget {
     }
     if (!areLogsTrimmed()) {
       CheckFailedError.fatal(
-          "logs were not trimmed (%d > 8 * %d)%s",
+          "%slogs were not trimmed (%d > 8 * %d)%s",
+          prefix,
           servers().raftStateSize(),
           maxRaftState,
           DiskSizes.ofLargeStates(servers(), 8 * maxRaftState));

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import labkit.cluster.Cluster;
 import labkit.cluster.Expect;
 import labkit.cluster.ServerGroup;
+import labkit.cluster.raft.Guarantees;
 import production.rpc.ProductionRsm.Membership;
 import production.rpc.ProductionRsm.Outcome;
 import raft.RaftState;
@@ -46,6 +47,11 @@ public final class DirectCalls {
             Cluster.Net.RELIABLE,
             (peers, me, disk) ->
                 new StoreServer(peers, me, disk, maxRaftState, voters).asReplica());
+    Guarantees.watch(cluster)
+        .ifPresent(it -> {
+          it.setVoters(voters);
+          it.setMaxRaftState(maxRaftState);
+        });
     clients = new Clients(cluster);
     operator = new Operator(cluster);
     changes = new ChangeHistory(new Membership(voters, List.of()));

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import labkit.cluster.Cluster;
 import labkit.cluster.RetryingClerk;
+import labkit.cluster.raft.Guarantees;
 import labkit.labs.production.StoreServer.Nothing;
 import labkit.labs.production.StoreServer.Result;
 import labkit.labs.production.StoreServer.Target;
@@ -53,6 +54,7 @@ public final class Operator {
   /** Makes one call on server {@code at}, in the background. A transfer's false becomes REFUSED. */
   public CompletableFuture<Outcome> start(int at, Action action, int server) {
     cluster.run().step("%s is called on S%d".formatted(action.describe(server), at));
+    reportRequest(action, server);
     return cluster
         .run()
         .fork(
@@ -60,8 +62,23 @@ public final class Operator {
             () ->
                 ends.get(at)
                     .call("Store." + action.method, new Target(server), Result.class)
-                    .map(Result::outcome)
+                    .map(result -> reportOutcome(action, server, result.outcome()))
                     .orElse(Outcome.WRONG_LEADER));
+  }
+
+  private void reportRequest(Action action, int server) {
+    if (action == Action.REMOVE) {
+      Guarantees.of(cluster.servers()).ifPresent(it -> it.onRemovalRequested(server));
+    }
+  }
+
+  private Outcome reportOutcome(Action action, int server, Outcome outcome) {
+    if (outcome == Outcome.OK && action == Action.REMOVE) {
+      Guarantees.of(cluster.servers()).ifPresent(it -> it.onRemoved(server));
+    } else if (outcome == Outcome.OK && action == Action.PROMOTE) {
+      Guarantees.of(cluster.servers()).ifPresent(it -> it.onPromoted(server));
+    }
+    return outcome;
   }
 
   /** Makes one call, and checks its result. {@code why} completes "because ...". */
@@ -85,7 +102,9 @@ public final class Operator {
   public void commit(Action action, int server, List<Integer> asked) throws InterruptedException {
     cluster.run().step(action.describe(server) + " is retried until it succeeds");
     RetryingClerk clerk = new RetryingClerk(asked.stream().map(ends::get).toList());
-    Predicate<Result> isOk = result -> result.outcome() == Outcome.OK;
+    reportRequest(action, server);
+    Predicate<Result> isOk =
+        result -> reportOutcome(action, server, result.outcome()) == Outcome.OK;
     Future<?> done =
         cluster
             .run()
@@ -130,6 +149,7 @@ public final class Operator {
   /** Calls kill() but leaves the server on the network, so that its pending calls can return. */
   public void kill(int server) {
     cluster.run().step("kill() is called on S" + server);
+    Guarantees.of(cluster.servers()).ifPresent(it -> it.onKill(server));
     Nothing _ = ends.get(server).call("Store.kill", new Nothing(), Nothing.class).orElseThrow();
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerGroup;
+import labkit.cluster.raft.Guarantees;
 import production.rpc.ProductionRsm.Membership;
 import raft.RaftState;
 
@@ -61,6 +62,11 @@ public final class ProductionCluster {
     clients = new Clients(cluster);
     operator = new Operator(cluster);
     voters = first(voterCount);
+    Guarantees.watch(cluster)
+        .ifPresent(it -> {
+          it.setVoters(voters);
+          it.setMaxRaftState(compacting < machines ? -1 : MAX_RAFT_STATE);
+        });
     voters.forEach(servers::start);
     cluster.begin(title);
     if (machines > voterCount) {
@@ -167,6 +173,7 @@ public final class ProductionCluster {
         RECOVERY,
         () -> loops.stream().allMatch(Future::isDone),
         "the faults ended, but the clients did not finish");
+    Guarantees.checkCatchUp(servers);
     clients.get("shared", servers.all());
   }
 

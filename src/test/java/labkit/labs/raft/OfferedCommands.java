@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import labkit.cluster.raft.Guarantees;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
 
@@ -27,6 +28,7 @@ public final class OfferedCommands {
 
   /** With all servers connected, describes a command that is not at the index that it was given. */
   public Optional<String> check() throws InterruptedException {
+    Guarantees.checkCatchUp(cluster.servers());
     cluster.agree();
     List<Object> log = cluster.appliedBy(0);
     for (Offered offer : offered) {

@@ -23,6 +23,7 @@ import labkit.cluster.clients.Await;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
+import labkit.cluster.raft.Guarantees;
 import labkit.cluster.raft.Stalls;
 import labkit.labs.rsm.Ledger.Added;
 import labkit.labs.rsm.Ledger.LedgerAdd;
@@ -95,6 +96,7 @@ public final class LedgerCluster implements AttackTarget {
     this.maxRaftState = maxRaftState;
     members = new AtomicReferenceArray<>(servers);
     cluster = new Cluster(servers, Net.RELIABLE, this::startReplica);
+    Guarantees.watch(cluster).ifPresent(it -> it.setMaxRaftState(maxRaftState));
     Attacker.watch(this);
     cluster.servers().startAll();
     cluster.begin(title);
@@ -276,6 +278,7 @@ public final class LedgerCluster implements AttackTarget {
   public void kill(int server) {
     Member member = members.get(server);
     killed.add(member);
+    Guarantees.of(servers()).ifPresent(it -> it.onKill(server));
     servers().disconnect(server);
     var _ =
         cluster

@@ -363,6 +363,11 @@ public final class Cluster {
     if (run.isDecided()) {
       throw new IllegalStateException("the test has already failed on another thread");
     }
+    try {
+      servers.observer().onEnd();
+    } catch (InterruptedException e) {
+      throw CheckFailedError.interrupted(e);
+    }
     if (run.events().skipReason().isPresent()) {
       return; // a skipped run has not passed
     }

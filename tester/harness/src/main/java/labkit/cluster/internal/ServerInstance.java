@@ -13,6 +13,7 @@ import labkit.ProcessGoneException;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Program;
+import labkit.cluster.ServerObserver;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.ProcessControl;
@@ -59,6 +60,9 @@ public abstract sealed class ServerInstance extends ThreadOwner
   final Set<Class<?>> codecTypes = ConcurrentHashMap.newKeySet();
 
   public final ServiceProgress progress = new ServiceProgress();
+
+  /** Set before the server starts. */
+  public volatile ServerObserver observer = ServerObserver.NONE;
 
   private volatile boolean gone; // set by detach(): the test now ignores this instance
 
@@ -186,7 +190,11 @@ public abstract sealed class ServerInstance extends ThreadOwner
 
   /** Asks the server's Raft peer, if it has one, for its term and role. */
   public Optional<RaftState> raftState() {
-    return raft.flatMap(peer -> ask(peer::getState));
+    return raft.flatMap(peer -> ask(() -> readState(peer)));
+  }
+
+  RaftState readState(RaftPeer peer) {
+    return observer.readState(ServerId.numberOf(server), peer);
   }
 
   /** Null if the instance runs in the test's process. */

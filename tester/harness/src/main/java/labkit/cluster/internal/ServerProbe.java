@@ -11,6 +11,7 @@ import labkit.events.EventLog;
 import labkit.events.LogLine;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
+import labkit.events.ServerId;
 import labkit.events.TestOutput;
 import org.jspecify.annotations.Nullable;
 import trace.Probe;
@@ -108,6 +109,9 @@ final class ServerProbe extends Probe {
     }
     recordReceived(index);
     addAtSendPosition(new Event.Applied(server(), index, events.commandOrItsText(command)));
+    if (owner() instanceof SimulatedInstance server && !server.isGone()) {
+      server.observer.onCommand(ServerId.numberOf(server.server()), index, command);
+    }
     offerCrashPoint(Moment.APPLIED);
   }
 
@@ -115,6 +119,9 @@ final class ServerProbe extends Probe {
   public void snapshotApplied(int index) {
     recordReceived(index);
     addAtSendPosition(new Event.SnapshotApplied(server(), index));
+    if (owner() instanceof SimulatedInstance server && !server.isGone()) {
+      server.observer.onSnapshot(ServerId.numberOf(server.server()), index);
+    }
     offerCrashPoint(Moment.APPLIED);
   }
 

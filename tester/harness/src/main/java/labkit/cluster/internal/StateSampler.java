@@ -39,7 +39,7 @@ record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable 
   private @Nullable RaftState sample() {
     UncaughtExceptions.install(); // again, in case the solution has replaced the handler
     try {
-      return raft.getState();
+      return instance.readState(raft);
     } catch (RuntimeException _) {
       return null;
     }

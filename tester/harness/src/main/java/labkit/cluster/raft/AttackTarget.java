@@ -29,8 +29,9 @@ public interface AttackTarget extends RaftGroup {
   void execute(int server, int commandCount, int replicaCount, Duration timeout)
       throws InterruptedException;
 
-  /** Checks that all servers can agree on a new command, and ends the test. */
+  /** Checks that the servers, all connected, catch up and agree on a command. Ends the test. */
   default void endInAgreement() throws InterruptedException {
+    Guarantees.checkCatchUp(servers());
     agree();
     cluster().end();
   }

@@ -133,6 +133,9 @@ public final class ExplorationActions implements ScriptPlay.Performer {
             ? NO_ERROR
             : Optional.of("S%d has not applied it".formatted(server));
       }
+      case ExpectAgreement() when !hasLastingFaults() -> {
+        return catchUpAndAgree();
+      }
       case ExpectRecovery() -> {
         return recover();
       }
@@ -213,7 +216,22 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       problem = awaitClient(client);
     }
     checkLeaders();
-    return problem.isPresent() ? problem : lab.perform(new ExpectAgreement());
+    return problem.isPresent() ? problem : catchUpAndAgree();
+  }
+
+  /** Whether the script may have caused a fault that outlasts {@code expect agreement}. */
+  private boolean hasLastingFaults() {
+    return script.has(HoldAll.class) || script.has(HoldRequests.class) || !slowServers.isEmpty();
+  }
+
+  private Optional<String> catchUpAndAgree() throws InterruptedException {
+    for (RaftGroup group : servers.groups()) {
+      if (Guarantees.of(group.servers()).isPresent()) {
+        servers.endFaults();
+        Guarantees.checkCatchUp(group.servers());
+      }
+    }
+    return lab.perform(new ExpectAgreement());
   }
 
   private Optional<String> awaitClient(int client) throws InterruptedException {

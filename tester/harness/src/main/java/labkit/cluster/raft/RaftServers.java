@@ -18,6 +18,7 @@ import labkit.cluster.Cluster;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerGroup;
+import labkit.cluster.ServerObserver;
 import labkit.cluster.TestRun;
 import labkit.cluster.raft.RaftCluster.Started;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
@@ -47,6 +48,8 @@ abstract class RaftServers {
   private final ConcurrentMap<Integer, Integer> leaderOfTerm = new ConcurrentHashMap<>();
 
   private final Cluster cluster;
+  private final ServerObserver observer;
+  private final Optional<SafetyRules> safety;
   final AppliedLog appliedLog;
 
   /** {@code commandDelay} gives the time that each server's service takes per command. */
@@ -62,6 +65,8 @@ abstract class RaftServers {
     appliedLog = new AppliedLog(size);
     services = new AtomicReferenceArray<>(size);
     cluster = new Cluster(size, net, this::startServer);
+    safety = Guarantees.watch(cluster).map(it -> it.safety);
+    observer = cluster.servers().observer();
   }
 
   private ServerFactory.Replica startServer(List<ClientEnd> peers, int me, Persister disk) {
@@ -120,7 +125,7 @@ abstract class RaftServers {
   }
 
   private RaftState nonNullState(int server) {
-    return CheckFailedError.answered(raft(server).getState(), "getState() on server %d", server);
+    return CheckFailedError.answered(observer.readState(server, raft(server)), "getState() on server %d", server);
   }
 
   public int term(int server) {
@@ -184,8 +189,11 @@ abstract class RaftServers {
   /** Starts a command on a server. Returns empty if the server is not running or not the leader. */
   public Optional<Started> start(int server, Object command) {
     appliedLog.recordSubmitted(command);
-    return servers()
-        .ask(server, () -> checkedStart(server, command))
+    ServerGroup servers = servers();
+    safety.ifPresent(it -> it.onStartCalled(command));
+    Optional<StartResult> answer = servers.ask(server, () -> checkedStart(server, command));
+    safety.ifPresent(it -> it.onStartEnded(server, command, answer));
+    return answer
         .filter(StartResult::isLeader)
         .map(result -> new Started(server, result.term(), result.index()));
   }

@@ -1,0 +1,165 @@
+package labkit.cluster.raft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.raft.ObservedGroup.Server;
+import org.jspecify.annotations.Nullable;
+import raft.RaftPeer;
+import raft.RaftState;
+import raft.StartResult;
+
+/**
+ * The safety properties that show in the results of getState() and start(), and on the
+ * ApplyChannel.
+ *
+ * <ul>
+ *   <li>A running server's term never decreases (Figure 2). After a restart it may be lower,
+ *       because a term need not be persisted until the server acts on it.
+ *   <li>Election Safety: a term has at most one leader.
+ *   <li>Leader Append-Only: a leader gives each index to only one command.
+ *   <li>State Machine Safety: all servers apply the same command at an index.
+ *   <li>A command is applied only at an index that start() returned for it.
+ * </ul>
+ */
+final class SafetyRules {
+
+  private record Applied(int server, Object command) {}
+
+  private record Slot(int term, int index) {}
+
+  /** What start() has said about a command, which a test may pass to it several times. */
+  private static final class Promises {
+    final List<Integer> indexes = new ArrayList<>();
+
+    /** A call that a crash cut short may have put the command anywhere. */
+    int unansweredCalls;
+  }
+
+  private final ObservedGroup group;
+  private final Map<Integer, Integer> leaderOfTerm = new HashMap<>();
+  private final Map<Integer, Applied> firstApplied = new TreeMap<>();
+  private final Set<Slot> givenSlots = new HashSet<>();
+  private final Map<Object, Promises> promises = new HashMap<>();
+  private int startsInProgress;
+  private @Nullable String firstViolation;
+
+  SafetyRules(ObservedGroup group) {
+    this.group = group;
+  }
+
+  private void report(String format, Object... args) {
+    if (firstViolation == null) {
+      firstViolation = "at " + group.now() + ", " + String.format(format, args);
+    }
+  }
+
+  RaftState readState(Server server, RaftPeer raft) {
+    // Calls may overlap, so this one is ordered only after those that have already returned.
+    int earlierTerm = server.state.term();
+    RaftState state = raft.getState();
+    if (state == null || !server.isRunning) {
+      return state;
+    }
+    if (state.term() < earlierTerm) {
+      report(
+          "getState() on S%d returned term %d after term %d, but a running server's term must"
+              + " never decrease",
+          server.number, state.term(), earlierTerm);
+    }
+    if (state.isLeader()) {
+      onLeader(server.number, state.term());
+    }
+    server.raft = raft;
+    if (state.term() >= server.state.term()) {
+      server.state = state;
+    }
+    return state;
+  }
+
+  private void onLeader(int server, int term) {
+    int first = leaderOfTerm.computeIfAbsent(term, _ -> server);
+    if (first != server) {
+      report(
+          "S%d claimed to be the leader of term %d, as S%d had, but a term may have only one leader",
+          server, term, first);
+    }
+  }
+
+  void onStartCalled(Object command) {
+    startsInProgress++;
+    promises.computeIfAbsent(command, _ -> new Promises()).unansweredCalls++;
+  }
+
+  /** The result is empty if the server was not running, or crashed during the call. */
+  void onStartEnded(int server, Object command, Optional<StartResult> result) {
+    startsInProgress--;
+    if (result.isEmpty()) {
+      return;
+    }
+    Promises promised = promises.computeIfAbsent(command, _ -> new Promises());
+    promised.unansweredCalls--;
+    if (result.get().isLeader()) {
+      promised.indexes.add(result.get().index());
+      onAccepted(group.server(server), result.get().term(), result.get().index());
+    }
+  }
+
+  private void onAccepted(Server server, int term, int index) {
+    onLeader(server.number, term);
+    if (!givenSlots.add(new Slot(term, index))) {
+      report(
+          "start() on S%d returned index %d for the second time in term %d, but each command"
+              + " needs an index of its own",
+          server.number, index, term);
+    }
+    if (term > server.acceptedTerm
+        || (term == server.acceptedTerm && index > server.acceptedIndex)) {
+      server.acceptedTerm = term;
+      server.acceptedIndex = index;
+    }
+  }
+
+  boolean isStartInProgress() {
+    return startsInProgress > 0;
+  }
+
+  void onCommand(int server, int index, Object command) {
+    Applied first = firstApplied.putIfAbsent(index, new Applied(server, command));
+    if (first != null && CommandJson.areDifferentValues(first.command, command)) {
+      report(
+          "S%d applied %s at index %d, but S%d had applied %s there",
+          server, CommandJson.of(command), index, first.server, CommandJson.of(first.command));
+    }
+  }
+
+  /** Fails the test for the first violation, if there was one. */
+  void check() {
+    if (firstViolation != null) {
+      throw CheckFailedError.unsafe("%s", firstViolation);
+    }
+    if (!promises.isEmpty()) {
+      firstApplied.forEach(this::checkPromised);
+    }
+  }
+
+  private void checkPromised(int index, Applied applied) {
+    Promises promised = promises.get(applied.command);
+    if (promised != null && promised.unansweredCalls == 0 && !promised.indexes.contains(index)) {
+      throw CheckFailedError.unsafe(
+          "S%d applied %s at index %d, but start() had %s",
+          applied.server,
+          AppliedLog.describe(applied.command),
+          index,
+          promised.indexes.isEmpty()
+              ? "rejected that command"
+              : "returned index %d for that command".formatted(promised.indexes.getLast()));
+    }
+  }
+}

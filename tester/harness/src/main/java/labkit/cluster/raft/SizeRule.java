@@ -1,0 +1,71 @@
+package labkit.cluster.raft;
+
+import java.time.Duration;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.clients.Await;
+import labkit.cluster.raft.ObservedGroup.Server;
+import labkit.events.Harm;
+
+/**
+ * A service keeps its Raft state within the limit, whatever operations it executes. Uncommitted
+ * entries or a few large ones can exceed any limit, so a server is at fault only if it has gone on
+ * executing commands without compacting its log.
+ */
+final class SizeRule {
+
+  // Lab 4's most lenient bound: eight times a limit of 1000 bytes.
+  private static final int ALLOWED_FACTOR = 8;
+  private static final int SMALLEST_LIMIT = 1000;
+
+  private static final int MAX_COMMANDS_OVER_LIMIT = 25;
+
+  /** For a service that takes its snapshots in the background. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  private final ObservedGroup group;
+  private int limit;
+  private long allowedBytes = Long.MAX_VALUE;
+
+  SizeRule(ObservedGroup group) {
+    this.group = group;
+  }
+
+  void setLimit(int bytes) {
+    limit = bytes;
+    allowedBytes =
+        bytes < 0 ? Long.MAX_VALUE : (long) ALLOWED_FACTOR * Math.max(bytes, SMALLEST_LIMIT);
+  }
+
+  void onCommand(Server server) {
+    server.commandsOverLimit = isStillGrowing(server) ? server.commandsOverLimit + 1 : 0;
+    server.stateBytes = server.disk.raftStateSize();
+  }
+
+  private boolean isStillGrowing(Server server) {
+    int bytes = server.disk.raftStateSize();
+    return bytes > allowedBytes && bytes >= server.stateBytes;
+  }
+
+  private boolean isAtFault(Server server) {
+    return server.isRunning
+        && server.commandsOverLimit > MAX_COMMANDS_OVER_LIMIT
+        && isStillGrowing(server);
+  }
+
+  void check() throws InterruptedException {
+    for (Server server : group.servers) {
+      if (isAtFault(server)
+          && group.hasTimeToWait()
+          && !Await.until(GRACE, () -> !isAtFault(server))) {
+        throw CheckFailedError.tooMuch(
+            Harm.SPACE,
+            "S%d's Raft state has grown to %d bytes, although maxRaftState is %d; it has applied"
+                + " its last %d commands without compacting its log",
+            server.number,
+            server.disk.raftStateSize(),
+            limit,
+            server.commandsOverLimit);
+      }
+    }
+  }
+}
