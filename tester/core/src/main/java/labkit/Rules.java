@@ -12,7 +12,8 @@ public enum Rules {
   V1_2_0,
   /**
    * Scripts aim their faults at a clerk's requests even if only some of its RPCs are renamed, and
-   * the audit gives code with a static field fewer attempts.
+   * the audit gives code with a static field fewer attempts. Scripts, explorations and torture
+   * tests are also judged by Raft's general guarantees.
    */
   V1_3_0;
 

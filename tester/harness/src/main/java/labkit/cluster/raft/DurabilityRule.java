@@ -53,7 +53,8 @@ final class DurabilityRule {
     }
 
     String describeRestarted() {
-      return lacking.stream().map(it -> "S" + it).collect(Collectors.joining(", "));
+      String names = lacking.stream().map(it -> "S" + it).collect(Collectors.joining(", "));
+      return names.replaceFirst(", (S\\d+)$", " and $1");
     }
   }
 

@@ -68,6 +68,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   private final Map<Integer, Integer> requestsByClient = new ConcurrentHashMap<>();
   private @Nullable ClientActions<?> clients;
   private Duration operationLimit = Duration.ZERO;
+  private int stallServer;
 
   /**
    * Wraps a lab's performer.
@@ -115,7 +116,10 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   @Override
   public Optional<String> perform(Action action) throws InterruptedException {
     switch (action) {
-      case AllowStall(int server) -> Objects.requireNonNull(stall).watch(server);
+      case AllowStall(int server) -> {
+        Objects.requireNonNull(stall).watch(server);
+        stallServer = server;
+      }
       case EndStall() -> endStall();
       case HoldAll link -> network.heldLinks.add(link);
       case HoldRequests kind -> network.heldLinks.add(kind);
@@ -148,6 +152,11 @@ public final class ExplorationActions implements ScriptPlay.Performer {
 
   private void endStall() {
     if (stall != null) {
+      if (ThreadStall.isInProgress()) {
+        for (RaftGroup group : servers.groups()) {
+          Guarantees.of(group.servers()).ifPresent(it -> it.watchClosely(stallServer));
+        }
+      }
       stall.end();
     }
   }

@@ -2,7 +2,9 @@ package labkit.cluster.raft;
 
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import labkit.Rules;
 import labkit.cluster.Cluster;
@@ -30,6 +32,9 @@ public final class Guarantees {
 
   /** Lab 6's torture tests are called TestRandom. */
   private static final String TORTURE_TESTS = "Test(Torture|Random).*";
+
+  private static final List<Duration> CLOSE_POLLS =
+      List.of(Duration.ZERO, Duration.ofNanos(100_000), Duration.ofNanos(400_000));
 
   private final ObservedGroup group;
   private final SizeRule size;
@@ -77,6 +82,27 @@ public final class Guarantees {
     if (guarantees.isPresent()) {
       new CatchUpRule(guarantees.get().group, guarantees.get().safety).check();
     }
+  }
+
+  /**
+   * Polls a server's state closely for a moment, because its stalled thread is about to resume. A
+   * term that the thread writes back may last only until the next message arrives.
+   */
+  void watchClosely(int server) {
+    ServerGroup servers = group.cluster.servers();
+    var _ =
+        group
+            .cluster
+            .run()
+            .fork(
+                "state poller",
+                () -> {
+                  for (Duration pause : CLOSE_POLLS) {
+                    Thread.sleep(pause);
+                    Optional<RaftState> _ = servers.raftState(server);
+                  }
+                  return server; // unused, but fork() needs a result
+                });
   }
 
   /** Sets the {@code maxRaftState} that the servers were given; -1 if they take no snapshots. */
