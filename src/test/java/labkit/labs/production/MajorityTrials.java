@@ -28,7 +28,8 @@ public final class MajorityTrials {
 
   public void promote(int learner) throws InterruptedException {
     int leader = settle();
-    voters.addFirst(learner); // so it is cut off first, which may leave a majority of the old voters
+    voters.addFirst(
+        learner); // so it is cut off first, which may leave a majority of the old voters
     change(leader, Action.PROMOTE, learner);
   }
 

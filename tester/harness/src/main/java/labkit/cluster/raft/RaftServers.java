@@ -125,7 +125,8 @@ abstract class RaftServers {
   }
 
   private RaftState nonNullState(int server) {
-    return CheckFailedError.answered(observer.readState(server, raft(server)), "getState() on server %d", server);
+    return CheckFailedError.answered(
+        observer.readState(server, raft(server)), "getState() on server %d", server);
   }
 
   public int term(int server) {
