@@ -11,6 +11,7 @@ import labkit.events.EventLog;
 import labkit.events.LogLine;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
+import labkit.events.ServerId;
 import labkit.events.TestOutput;
 import labkit.messages.CommandReader;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,9 @@ final class ServerProbe extends Probe {
     recordReceived(index);
     Object kept = events.retainsCommands() ? command : CommandReader.describe(command);
     addAtSendPosition(new Event.Applied(server(), index, kept));
+    if (owner() instanceof SimulatedInstance server && !server.isGone()) {
+      server.observer.onCommand(ServerId.numberOf(server.server()), index, command);
+    }
     offerCrashPoint(Moment.APPLIED);
   }
 
@@ -117,6 +121,9 @@ final class ServerProbe extends Probe {
   public void snapshotApplied(int index) {
     recordReceived(index);
     addAtSendPosition(new Event.SnapshotApplied(server(), index));
+    if (owner() instanceof SimulatedInstance server && !server.isGone()) {
+      server.observer.onSnapshot(ServerId.numberOf(server.server()), index);
+    }
     offerCrashPoint(Moment.APPLIED);
   }
 

@@ -68,6 +68,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   private final Map<Integer, Integer> requestsByClient = new ConcurrentHashMap<>();
   private @Nullable ClientActions<?> clients;
   private Duration operationLimit = Duration.ZERO;
+  private int stallServer;
 
   /**
    * Wraps a lab's performer.
@@ -115,7 +116,10 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   @Override
   public Optional<String> perform(Action action) throws InterruptedException {
     switch (action) {
-      case AllowStall(int server) -> Objects.requireNonNull(stall).watch(server);
+      case AllowStall(int server) -> {
+        Objects.requireNonNull(stall).watch(server);
+        stallServer = server;
+      }
       case EndStall() -> endStall();
       case HoldAll link -> network.heldLinks.add(link);
       case HoldRequests kind -> network.heldLinks.add(kind);
@@ -133,6 +137,9 @@ public final class ExplorationActions implements ScriptPlay.Performer {
             ? NO_ERROR
             : Optional.of("S%d has not applied it".formatted(server));
       }
+      case ExpectAgreement() when !hasLastingFaults() -> {
+        return catchUpAndAgree();
+      }
       case ExpectRecovery() -> {
         return recover();
       }
@@ -145,6 +152,11 @@ public final class ExplorationActions implements ScriptPlay.Performer {
 
   private void endStall() {
     if (stall != null) {
+      if (ThreadStall.isInProgress()) {
+        for (RaftGroup group : servers.groups()) {
+          Guarantees.of(group.servers()).ifPresent(it -> it.watchClosely(stallServer));
+        }
+      }
       stall.end();
     }
   }
@@ -213,7 +225,22 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       problem = awaitClient(client);
     }
     checkLeaders();
-    return problem.isPresent() ? problem : lab.perform(new ExpectAgreement());
+    return problem.isPresent() ? problem : catchUpAndAgree();
+  }
+
+  /** Whether the script may have caused a fault that outlasts {@code expect agreement}. */
+  private boolean hasLastingFaults() {
+    return script.has(HoldAll.class) || script.has(HoldRequests.class) || !slowServers.isEmpty();
+  }
+
+  private Optional<String> catchUpAndAgree() throws InterruptedException {
+    for (RaftGroup group : servers.groups()) {
+      if (Guarantees.of(group.servers()).isPresent()) {
+        servers.endFaults();
+        Guarantees.checkCatchUp(group.servers());
+      }
+    }
+    return lab.perform(new ExpectAgreement());
   }
 
   private Optional<String> awaitClient(int client) throws InterruptedException {
