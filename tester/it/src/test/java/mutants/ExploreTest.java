@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.Sampled;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
@@ -34,17 +36,19 @@ class ExploreTest {
     return Lab.explorable(Lab.all(CURRENT)).stream().map(Lab::name).toList();
   }
 
+  private static List<Scenario> scenariosOf(Lab lab, Rules rules) {
+    return ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage()), rules);
+  }
+
   @Test
   void everyScenarioIsAValidScriptThatTheDefaultPlanRunsOnce() throws Exception {
     Set<String> tests = new TreeSet<>();
     for (Lab lab : Lab.explorable(Lab.all(CURRENT))) {
-      for (ChoiceTable table : ChoiceTable.bundled(lab.testPackage())) {
-        for (Scenario scenario : table.scenarios()) {
-          assertThat(
-                  Script.parse(scenario.script(Scenario.NO_STALL)).has(Action.ExpectRecovery.class))
-              .isTrue();
-          tests.add(scenario.test());
-        }
+      for (Scenario scenario : scenariosOf(lab, Rules.LATEST)) {
+        assertThat(
+                Script.parse(scenario.script(Scenario.NO_STALL)).has(Action.ExpectRecovery.class))
+            .isTrue();
+        tests.add(scenario.test());
       }
     }
     List<String> numbers = List.of("3", "4", "5", "6");
@@ -98,10 +102,20 @@ class ExploreTest {
   @MethodSource("labs")
   @Tag("long")
   @Tag("soak")
-  void correctSolutionsPass(String lab) throws Exception {
+  void correctSolutionsPassAndReachNearlyAllScenarios(String lab) throws Exception {
     for (String solution : List.of("", "SOLUTION=src/test/fixtures/drawn")) {
-      assertThat(ShellCommand.run("make %s explore %s".formatted(solution, lab)).text())
-          .contains("\nPASS\n");
+      String report = ShellCommand.run("make %s explore %s".formatted(solution, lab)).text();
+      assertThat(report).contains("\nPASS\n", "No bug was found");
+      assertThat(total(report, "unreachable")).as(report).isLessThan(total(report, "passed") / 10);
     }
+  }
+
+  /** Adds up one of the counts in the tests' summary lines. */
+  private static int total(String report, String outcome) {
+    return Pattern.compile("(?m)^TestExplore.* (\\d+) " + outcome)
+        .matcher(report)
+        .results()
+        .mapToInt(count -> Integer.parseInt(count.group(1)))
+        .sum();
   }
 }

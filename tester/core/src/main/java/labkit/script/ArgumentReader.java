@@ -23,6 +23,7 @@ final class ArgumentReader {
 
   private static final int SHARD_GROUP_SIZE = 3;
   private static final Duration MAX_LATENCY = Duration.ofMillis(20);
+  private static final int MAX_PADDED_LENGTH = 100_000;
   private static final String SIDE_SEPARATOR = "|";
 
   private final Iterator<String> words;
@@ -50,6 +51,15 @@ final class ArgumentReader {
 
   int positiveInt() throws ScriptException {
     return Integer.parseInt(word(POSITIVE, "'%s' is not a positive integer"));
+  }
+
+  /** Reads a length, and extends the text to it. */
+  String padded(String text) throws ScriptException {
+    int length = positiveInt();
+    if (length > MAX_PADDED_LENGTH) {
+      throw new ScriptException("'padded to' allows at most %d bytes".formatted(MAX_PADDED_LENGTH));
+    }
+    return text + ".".repeat(Math.max(0, length - text.length()));
   }
 
   long version() throws ScriptException {

@@ -5,7 +5,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -13,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.SourceText;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
@@ -23,11 +26,16 @@ import org.apache.commons.lang3.Validate;
  *
  * @param name a lowercase word, such as {@code submits}
  * @param part the earliest part of the lab that its scenarios need, such as 4A
+ * @param since the rules that first explore it. A later table extends the one with the same name.
  * @param steps each step's alternatives; a step that all scenarios share has only one
  */
-public record ChoiceTable(String name, String part, List<List<Option>> steps) {
+public record ChoiceTable(String name, String part, Rules since, List<List<Option>> steps) {
 
-  private static final Pattern HEADER = Pattern.compile("table ([a-z]+) (\\d[A-Z])");
+  /** In an extension, how many of a scenario's options may differ from the first ones. */
+  private static final int MAX_DEPARTURES = 2;
+
+  private static final Pattern HEADER =
+      Pattern.compile("table ([a-z]+) (\\d[A-Z])(?: since (\\S+))?");
   private static final Pattern OPTION =
       Pattern.compile(
           "(?:(?<mark>[-*]) )?(?:\\[(?<part>\\d[A-Z])] )?(?:(?<sentence>.*?) ?=>)?(?<lines>.*)");
@@ -60,7 +68,12 @@ public record ChoiceTable(String name, String part, List<List<Option>> steps) {
       String row = StringUtils.normalizeSpace(line);
       Matcher header = HEADER.matcher(row);
       if (header.matches()) {
-        tables.add(new ChoiceTable(header.group(1), header.group(2), new ArrayList<>()));
+        Rules since =
+            header.group(3) == null
+                ? Rules.V1_2_0
+                : Rules.named(header.group(3))
+                    .orElseThrow(() -> new IllegalArgumentException("unknown version in " + row));
+        tables.add(new ChoiceTable(header.group(1), header.group(2), since, new ArrayList<>()));
         isInChoice = false;
       } else if (!row.isEmpty() && !row.startsWith("#")) {
         Validate.isTrue(!tables.isEmpty(), "'%s' is not in a table", row);
@@ -86,8 +99,22 @@ public record ChoiceTable(String name, String part, List<List<Option>> steps) {
         Stream.of(match.group("lines").split(";")).map(String::strip).toList());
   }
 
-  /** Every meaningful combination, starting with those that depart least from the first options. */
-  public List<Scenario> scenarios() {
+  /**
+   * The scenarios that these rules explore. An extension's scenarios are numbered after those of
+   * the earlier tables with its name, so a scenario has the same name and seed under all rules.
+   */
+  public static List<Scenario> scenarios(List<ChoiceTable> tables, Rules rules) {
+    Map<String, List<Scenario>> byName = new LinkedHashMap<>();
+    for (ChoiceTable table : tables) {
+      if (table.since.compareTo(rules) <= 0) {
+        table.addScenarios(byName.computeIfAbsent(table.name, _ -> new ArrayList<>()));
+      }
+    }
+    return byName.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Adds the meaningful combinations, starting with those closest to the first options. */
+  private void addScenarios(List<Scenario> scenarios) {
     List<List<Option>> combinations = List.of(List.of());
     for (List<Option> step : steps) {
       combinations =
@@ -97,12 +124,12 @@ public record ChoiceTable(String name, String part, List<List<Option>> steps) {
                       .map(next -> Stream.concat(start.stream(), Stream.of(next)).toList()))
               .toList();
     }
-    List<Scenario> scenarios = new ArrayList<>();
     for (List<Option> chosen :
         combinations.stream().sorted(Comparator.comparingLong(this::departures)).toList()) {
-      Scenario.of(name, scenarios.size() + 1, chosen).ifPresent(scenarios::add);
+      if (since == Rules.V1_2_0 || departures(chosen) <= MAX_DEPARTURES) {
+        Scenario.of(name, scenarios.size() + 1, chosen).ifPresent(scenarios::add);
+      }
     }
-    return scenarios;
   }
 
   private long departures(List<Option> chosen) {

@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectRecovery;
 import labkit.script.Script.Line;
 import labkit.script.Script.Role;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Parses one script line, including the modifiers {@code try}, {@code await} and {@code within}.
@@ -41,11 +43,13 @@ record LineReader(Grammar grammar, int servers, int groups) {
 
   /** The words of a line without its comment. */
   static List<String> words(String line) {
-    return Arrays.stream(SPACES.split(INVISIBLE.matcher(line).replaceAll("")))
-        .map(word -> JOINERS_AT_WORD_ENDS.matcher(word).replaceAll(""))
-        .filter(word -> !word.isEmpty())
-        .takeWhile(word -> !word.startsWith("#"))
-        .toList();
+    // The patterns are slow, and an exploration reads tens of thousands of lines.
+    Stream<String> words =
+        StringUtils.isAsciiPrintable(line)
+            ? Arrays.stream(line.split(" "))
+            : Arrays.stream(SPACES.split(INVISIBLE.matcher(line).replaceAll("")))
+                .map(word -> JOINERS_AT_WORD_ENDS.matcher(word).replaceAll(""));
+    return words.filter(word -> !word.isEmpty()).takeWhile(word -> !word.startsWith("#")).toList();
   }
 
   Line read(int lineNumber, List<String> allWords) throws ScriptException {

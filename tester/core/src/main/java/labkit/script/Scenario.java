@@ -6,12 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.script.ChoiceTable.Option;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
@@ -100,10 +102,8 @@ public record Scenario(
   }
 
   /** The scenarios that one of a lab's exploration tests runs, simplest first. */
-  public static List<Scenario> ofTest(String labPackage, String test) {
-    return ChoiceTable.bundled(labPackage).stream()
-        .filter(table -> test.startsWith(testName(table.name(), "")))
-        .flatMap(table -> table.scenarios().stream())
+  public static List<Scenario> ofTest(String labPackage, String test, Rules rules) {
+    return bundled(labPackage, table -> test.startsWith(testName(table, "")), rules)
         .filter(scenario -> scenario.test().equals(test))
         .toList();
   }
@@ -114,13 +114,18 @@ public record Scenario(
     if (!match.matches()) {
       return Optional.empty();
     }
-    return ChoiceTable.bundled(labPackage).stream()
-        .filter(table -> table.name().equals(match.group(1)))
-        .flatMap(table -> table.scenarios().stream())
+    return bundled(labPackage, match.group(1)::equals, Rules.LATEST)
         .filter(scenario -> scenario.number == Integer.parseInt(match.group(2)))
         .filter(scenario -> scenario.allowsStalls || match.group(3) == null)
         .findFirst()
         .map(scenario -> scenario.script(NumberUtils.toInt(match.group(3), NO_STALL)));
+  }
+
+  private static Stream<Scenario> bundled(
+      String labPackage, Predicate<String> isWanted, Rules rules) {
+    List<ChoiceTable> tables =
+        ChoiceTable.bundled(labPackage).stream().filter(it -> isWanted.test(it.name())).toList();
+    return ChoiceTable.scenarios(tables, rules).stream();
   }
 
   /** The test that runs this scenario, such as TestExploreSubmits4A. */

@@ -72,6 +72,7 @@ import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.Transfer;
 import labkit.script.Action.Voters;
 import labkit.script.Action.Wait;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * How one kind of {@link Action} is written in a script. The action's documentation says what the
@@ -299,7 +300,20 @@ public record Syntax(String form, String example, Parser parser) {
               "expect every change is committed",
               "expect every change is committed",
               _ -> new ExpectChangesCommitted()),
-          new Syntax("expect progress", "expect progress", _ -> new ExpectProgress()));
+          new Syntax("expect progress", "expect progress", _ -> new ExpectProgress()),
+          new Syntax(
+              "submit SERVER COMMAND padded to BYTES",
+              "submit S0 x padded to 5000",
+              args -> new Submit(args.server(), args.padded(args.word()))),
+          new Syntax(
+              "put CLIENT KEY VALUE VERSION padded to BYTES",
+              "put C0 k v 0 padded to 5000",
+              Syntax::paddedPut));
+
+  private static Put paddedPut(ArgumentReader args) throws ScriptException {
+    Put put = new Put(args.client(), args.word(), args.word(), args.version());
+    return new Put(put.client(), put.key(), args.padded(put.value()), put.version());
+  }
 
   /** For labs in which only clients send RPCs: rewrites the example to use a client's request. */
   Syntax withClientExample() {
@@ -321,7 +335,7 @@ public record Syntax(String form, String example, Parser parser) {
 
   /** The first word, which is always a keyword. */
   public String verb() {
-    return parts().getFirst();
+    return StringUtils.substringBefore(form, ' ');
   }
 
   private static boolean isPlaceholder(String part) {
@@ -330,6 +344,9 @@ public record Syntax(String form, String example, Parser parser) {
 
   /** Whether the keywords and the number of words match. Arguments are not validated. */
   boolean matches(List<String> words) {
+    if (!form.startsWith(words.getFirst())) { // rules out most forms without splitting them
+      return false;
+    }
     List<String> parts = parts();
     boolean isVariadic = parts.getLast().endsWith("...");
     if (isVariadic ? words.size() < parts.size() : words.size() != parts.size()) {

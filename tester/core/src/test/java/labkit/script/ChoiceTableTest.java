@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
+import labkit.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,7 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChoiceTableTest {
 
   private static List<Scenario> scenarios(String rows) {
-    return ChoiceTable.parse("table sample 4A\n" + rows).getFirst().scenarios();
+    return scenarios(rows, Rules.LATEST);
+  }
+
+  private static List<Scenario> scenarios(String rows, Rules rules) {
+    return ChoiceTable.scenarios(ChoiceTable.parse("table sample 4A\n" + rows), rules);
   }
 
   @Test
@@ -20,6 +25,24 @@ class ChoiceTableTest {
         .extracting(scenario -> String.join(" ", scenario.lines()))
         .containsExactly(
             "a shared x", "a shared y", "a shared z", "b shared x", "b shared y", "b shared z");
+  }
+
+  @Test
+  void anExtensionFollowsTheOldScenariosAndNeedsItsRules() {
+    String rows = "One?\n- => a\n- => b\ntable sample 4A since 1.3.0\nc";
+    assertThat(scenarios(rows, Rules.V1_3_0))
+        .startsWith(scenarios(rows, Rules.V1_2_0).toArray(Scenario[]::new))
+        .extracting(scenario -> scenario.number() + " " + scenario.lines())
+        .containsExactly("1 [a]", "2 [b]", "3 [c]");
+    assertThat(scenarios(rows, Rules.V1_2_0)).hasSize(2);
+  }
+
+  @Test
+  void anExtensionDepartsFromAtMostTwoFirstOptions() {
+    assertThat(
+            scenarios("old\ntable sample 4A since 1.3.0\n" + "Which?\n- => a\n- => b\n".repeat(3)))
+        .extracting(scenario -> String.join("", scenario.lines()))
+        .containsExactly("old", "aaa", "aab", "aba", "baa", "abb", "bab", "bba");
   }
 
   @Test
@@ -52,7 +75,12 @@ class ChoiceTableTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"- => an option without a question", "set a $b; set b $a; $a"})
+  @ValueSource(
+      strings = {
+        "- => an option without a question",
+        "set a $b; set b $a; $a",
+        "table sample 4A since 0.1"
+      })
   void rejectsAMalformedTable(String rows) {
     assertThatIllegalArgumentException().isThrownBy(() -> scenarios(rows));
   }
@@ -65,7 +93,8 @@ class ChoiceTableTest {
 
   @Test
   void findsAScenarioByTheNameInItsReplayCommand() {
-    ScriptFile script = Scenario.ofTest("rsm", "TestExploreSubmits4A").getFirst().script(5);
+    ScriptFile script =
+        Scenario.ofTest("rsm", "TestExploreSubmits4A", Rules.LATEST).getFirst().script(5);
     assertThat(Scenario.findScript("rsm", script.name())).contains(script);
     assertThat(Scenario.findScript("rsm", "submits-99999")).isEmpty();
     assertThat(Scenario.findScript("kvsrv", script.name())).isEmpty();

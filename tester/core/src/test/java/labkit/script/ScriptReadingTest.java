@@ -241,6 +241,14 @@ class ScriptReadingTest {
   }
 
   @Test
+  void padsCommandsAndValuesUpToALimit() throws ScriptException {
+    assertThat(parse("submit S0 x padded to 3\nput C0 k value 7 padded to 3").lines())
+        .extracting(Script.Line::action)
+        .containsExactly(new Action.Submit(0, "x.."), new Action.Put(0, "k", "value", 7));
+    assertThat(errorOf(() -> parse("submit S0 x padded to 100001"))).contains("at most 100000");
+  }
+
+  @Test
   void everyExampleParses() throws ScriptException {
     for (Syntax syntax : Syntax.ALL) {
       String settings =

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import labkit.events.Notice;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
@@ -77,10 +78,21 @@ final class ExplorationReport extends PerTestReport {
 
   @Override
   Optional<String> closingNote() {
-    return hasPassedRun && !hasFailed
-        ? Optional.of(
+    if (hasFailed || finished.isEmpty()) {
+      return Optional.empty();
+    }
+    // A violation and a large share of unreachable runs are both reported as warnings.
+    boolean hasWarnings =
+        finished.values().stream()
+            .flatMap(done -> done.result.warnings().stream())
+            .anyMatch(notice -> notice.level() == Notice.Level.WARNING);
+    if (hasWarnings) {
+      return Optional.of(
+          "No run failed, but see the warnings above: each may point to a bug, or to a gap in the search.");
+    }
+    return Optional.of(
             "No bug was found in the combinations of scripts/%s/choices.txt. That is not a proof."
                 .formatted(flags.packageName()))
-        : Optional.empty();
+        .filter(_ -> hasPassedRun);
   }
 }

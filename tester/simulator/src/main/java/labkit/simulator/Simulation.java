@@ -50,6 +50,7 @@ public final class Simulation {
    * @param races the data races found, if race detection is on
    * @param unsupportedCalls the first few calls that cannot be simulated, even if the code under
    *     test swallowed their exceptions
+   * @param stalls where a script could stall a thread, and where it did
    */
   public record Outcome(
       @Nullable Throwable failure,
@@ -61,7 +62,8 @@ public final class Simulation {
       List<Injection> injections,
       List<DataRace> races,
       Set<String> unsupportedCalls,
-      UntimedWork.Cost untimedWork) {}
+      UntimedWork.Cost untimedWork,
+      ThreadStall.Summary stalls) {}
 
   /** The system property that enables race detection at JVM startup. */
   public static final String RACES_PROPERTY = "simulator.races";
@@ -210,7 +212,8 @@ public final class Simulation {
         scheduler.choices.recorded(),
         RaceDetector.races(),
         scheduler.warnings.unsupportedCalls(),
-        new UntimedWork.Cost(scheduler.untimedSteps, scheduler.isUntimedWorkOverBudget));
+        new UntimedWork.Cost(scheduler.untimedSteps, scheduler.isUntimedWorkOverBudget),
+        ThreadStall.summaryOf(scheduler.stall));
   }
 
   private static void runCapturingFailure(AtomicReference<@Nullable Throwable> failure, Body body) {

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import labkit.Standalone;
+import labkit.simulator.StallPoints.Step;
 import labkit.simulator.hooks.HookHandler;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
@@ -127,12 +128,42 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void maybeYieldBeforeSync() {
+    maybeYieldBefore(Step.SYNC);
+  }
+
+  @Override
+  public void maybeYieldBeforeInertSync() {
+    maybeYieldBefore(Step.INERT_SYNC);
+  }
+
+  @Override
+  public void maybeYieldBeforeMonitor(@Nullable Object monitor) {
+    boolean isReentry = scheduler.stall != null && scheduler.running().heldLocks.contains(monitor);
+    maybeYieldBefore(isReentry ? Step.INERT_SYNC : Step.SYNC);
+  }
+
+  private void maybeYieldBefore(Step step) {
     SimulatedThread me = scheduler.running();
     me.polling.onSharedRead();
     if (scheduler.stall != null) {
-      scheduler.stall.beforeSync(me);
+      scheduler.stall.before(step, me);
     }
     me.tryPreempt();
+  }
+
+  @Override
+  public void maybeYieldBeforeCollection(@Nullable Object collection) {
+    SimulatedThread me = scheduler.runningOrNull();
+    if (scheduler.stall != null && me != null && collection != null && isThreadSafe(collection)) {
+      scheduler.stall.before(Step.COLLECTION_CALL, me);
+    }
+    maybeYieldIfUnlocked();
+  }
+
+  private static boolean isThreadSafe(Object collection) {
+    String type = collection.getClass().getName();
+    return type.startsWith("java.util.concurrent.")
+        || type.startsWith("java.util.Collections$Synchronized");
   }
 
   @Override
@@ -226,6 +257,10 @@ final class SimulationHookHandler extends HookHandler {
     scheduler.queue.register(simulated);
     threads.add(simulated);
     JdkInternals.setScheduler(thread, simulated);
+    SimulatedThread parent = scheduler.runningOrNull();
+    if (scheduler.stall != null && parent != null) {
+      scheduler.stall.beforeStart(parent, simulated);
+    }
   }
 
   @Override
@@ -333,6 +368,10 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void onKitMethod(KitMethod method, Object argument) {
+    if (scheduler.stall != null
+        && (method == KitMethod.CALL || method == KitMethod.SAVE || method == KitMethod.APPEND)) {
+      scheduler.stall.before(Step.KIT_CALL, scheduler.running());
+    }
     scheduler.running().kitCalls.onEnter(method, argument);
   }
 

@@ -1,28 +1,24 @@
 package labkit.simulator;
 
-import java.lang.StackWalker.StackFrame;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import labkit.Lab;
+import labkit.simulator.StallPoints.Arrival;
+import labkit.simulator.StallPoints.Place;
+import labkit.simulator.StallPoints.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds up one thread just before it synchronizes, while everything else goes on. That exposes code
+ * Holds up one thread at a {@link StallPoint}, while everything else goes on. That exposes code
  * which checks something in one critical section and acts on it in the next.
  *
- * <p>A <em>point</em> is a thread's first arrival at a place in the solution's code. Points are
- * numbered in the order in which they are reached. Counting them does not affect a run, so one run
- * without a stall finds the points, and a rerun can stall at any of them.
+ * <p>Points are numbered in the order in which they are reached. Counting them does not affect a
+ * run, so one run without a stall finds the points, and a rerun can stall at any of them.
  *
  * <p>Threading: used by the scheduler and the running simulated thread, which never run at once.
  */
@@ -31,32 +27,28 @@ public final class ThreadStall {
   /** Long enough for a few elections. A scenario that waits for the stalled thread then goes on. */
   private static final Duration MAX_STALL = Duration.ofSeconds(3);
 
-  /** Two concurrent calls can fare differently, but further ones rarely add anything. */
-  private static final int THREADS_PER_PLACE = 2;
+  /** Shorter, because a held lock can freeze a whole server, and any script line that calls it. */
+  private static final Duration MAX_STALL_IN_LOCK = Duration.ofSeconds(1);
 
-  /** A synchronized getter is a different place for each of its callers. */
-  private static final int FRAMES_PER_PLACE = 2;
-
-  private static final StackWalker WALKER = StackWalker.getInstance();
-
-  private static @Nullable ThreadStall latest;
+  /** Ample time for a thread to get out of a critical section. */
+  private static final Duration TIME_TO_UNLOCK = Duration.ofMillis(5);
 
   /**
    * What a run found.
    *
-   * @param places the place of each point, in order
+   * @param points all of them, unless the run was to stall at one
    * @param stall which thread was held, where and when; empty if none was
    */
-  public record Summary(List<String> places, Optional<String> stall) {}
+  public record Summary(List<StallPoint> points, Optional<String> stall) {
+    public static final Summary NONE = new Summary(List.of(), Optional.empty());
+  }
 
   /** Where a thread was held. */
-  private record Spot(OptionalInt server, List<String> instructions) {}
+  private record Spot(OptionalInt server, Place place) {}
 
-  private final Set<String> packages;
+  private final StallPoints points;
   private final int selectedPoint;
   private final Consumer<String> announcer;
-  private final List<String> places = new ArrayList<>();
-  private final Map<List<String>, Set<Integer>> visitorsByPlace = new HashMap<>();
   private OptionalInt watchedServer = OptionalInt.empty();
   private @Nullable SimulatedThread held;
   private @Nullable String description;
@@ -65,7 +57,7 @@ public final class ThreadStall {
   private OptionalLong endNanos = OptionalLong.empty();
 
   private ThreadStall(Set<String> packages, int selectedPoint, Consumer<String> announcer) {
-    this.packages = packages;
+    points = new StallPoints(packages, selectedPoint);
     this.selectedPoint = selectedPoint;
     this.announcer = announcer;
   }
@@ -80,20 +72,19 @@ public final class ThreadStall {
   public static ThreadStall install(Set<String> packages, int point, Consumer<String> announcer) {
     ThreadStall stall = new ThreadStall(packages, point, announcer);
     Simulation.scheduler().stall = stall;
-    latest = stall;
     return stall;
   }
 
-  public static void forgetLatest() {
-    latest = null;
+  /** What the current run has found so far, for reporting a run that will never return. */
+  public static Summary summarySoFar() {
+    Scheduler scheduler = Simulation.schedulerOrNull();
+    return summaryOf(scheduler == null ? null : scheduler.stall);
   }
 
-  /** The summary of the last run that was prepared for a stall. */
-  public static Summary latestSummary() {
-    ThreadStall stall = latest;
+  static Summary summaryOf(@Nullable ThreadStall stall) {
     return stall == null
-        ? new Summary(List.of(), Optional.empty())
-        : new Summary(List.copyOf(stall.places), Optional.ofNullable(stall.description));
+        ? Summary.NONE
+        : new Summary(stall.points.found(), Optional.ofNullable(stall.description));
   }
 
   /** Whether the current run is holding a thread. */
@@ -126,7 +117,7 @@ public final class ThreadStall {
   public void watch(int server) {
     if (description == null) {
       watchedServer = OptionalInt.of(server);
-      visitorsByPlace.clear();
+      points.forgetVisitors();
     }
   }
 
@@ -139,7 +130,16 @@ public final class ThreadStall {
       description += thread.isAlive() ? " to " + now() : " until its server crashed";
       endNanos = OptionalLong.of(Simulation.nanosSinceStart());
       Simulation.scheduler().queue.add(thread);
+      SimulatedThread script = Simulation.scheduler().runningOrNull();
+      if (script != null && isExtraStallInLock(thread)) {
+        // If the script crashed the server now, a lock in a static field would never be released.
+        script.pause(TIME_TO_UNLOCK.toNanos());
+      }
     }
+  }
+
+  private boolean isExtraStallInLock(SimulatedThread thread) {
+    return selectedPoint >= StallPoint.FIRST_EXTRA && thread.heldLocks.hasUserLock();
   }
 
   /** Whether the scheduler must leave this runnable thread alone. */
@@ -147,45 +147,51 @@ public final class ThreadStall {
     return held == thread;
   }
 
-  void beforeSync(SimulatedThread thread) {
-    if (watchedServer.isEmpty()
-        || !watchedServer.equals(thread.server())
-        || !thread.isPreemptible()) {
-      return;
-    }
-    List<StackFrame> frames = framesOf(thread);
-    // One line can synchronize several times, so a place is identified by its instructions.
-    List<String> key =
-        frames.stream()
-            .map(it -> it.getClassName() + "." + it.getMethodName() + "@" + it.getByteCodeIndex())
-            .toList();
-    if (repeatTime != null) {
-      if (new Spot(thread.server(), key).equals(firstSpot)) {
-        description += ", and another from " + now();
-        hold(thread, describe(frames), repeatTime);
-      }
-      return;
-    }
-    Set<Integer> visitors = visitorsByPlace.computeIfAbsent(key, _ -> new HashSet<>());
-    if (!frames.isEmpty() && visitors.size() < THREADS_PER_PLACE && visitors.add(thread.number())) {
-      String place = describe(frames);
-      places.add(place);
-      if (places.size() == selectedPoint) {
-        firstSpot = new Spot(thread.server(), key);
-        description = "%s is held at %s from %s".formatted(nameOf(thread), place, now());
-        hold(thread, place, MAX_STALL);
-      }
+  /** Called by the running thread, which may be held before this returns. */
+  void before(Step step, SimulatedThread thread) {
+    if (tryHold(step, thread, thread)) {
+      SimulatedThread.yieldNow();
+      held = null; // in case the thread was pinned, and could not yield
+      announcer.accept("the stalled thread resumes");
     }
   }
 
-  private void hold(SimulatedThread thread, String place, Duration limit) {
+  /** Called by the running thread, before the new one first becomes runnable. */
+  void beforeStart(SimulatedThread parent, SimulatedThread child) {
+    boolean _ = tryHold(Step.START_THREAD, parent, child);
+  }
+
+  /** Marks the target as held, if the running thread has reached the selected point. */
+  private boolean tryHold(Step step, SimulatedThread running, SimulatedThread target) {
+    if (watchedServer.isEmpty()
+        || !watchedServer.equals(running.server())
+        || !running.isPreemptible()) {
+      return false;
+    }
+    Arrival arrival = points.locate(running, step).orElse(null);
+    if (arrival == null) {
+      return false;
+    }
+    Spot spot = new Spot(running.server(), arrival.place());
+    Duration limit = repeatTime;
+    if (limit != null) {
+      if (!spot.equals(firstSpot)) {
+        return false;
+      }
+      description += ", and another from " + now();
+    } else {
+      if (points.count(running, arrival).filter(it -> it.number() == selectedPoint).isEmpty()) {
+        return false;
+      }
+      firstSpot = spot;
+      description = "%s is held at %s from %s".formatted(nameOf(target), arrival.describe(), now());
+      limit = isExtraStallInLock(target) ? MAX_STALL_IN_LOCK : MAX_STALL;
+    }
     watchedServer = OptionalInt.empty();
-    announcer.accept(nameOf(thread) + " stalls at " + place);
-    held = thread;
+    announcer.accept(nameOf(target) + " stalls at " + arrival.describe());
+    held = target;
     Simulation.scheduler().timers.runAfter(limit.toNanos(), this::end);
-    SimulatedThread.yieldNow();
-    held = null; // in case the thread was pinned, and could not yield
-    announcer.accept("the stalled thread resumes");
+    return true;
   }
 
   private static String nameOf(SimulatedThread thread) {
@@ -194,39 +200,5 @@ public final class ThreadStall {
 
   private static String now() {
     return String.format(Locale.ROOT, "%.3f s", Simulation.nanosSinceStart() / 1e9);
-  }
-
-  /** Where the thread is in the solution's code; empty if it should not stall there. */
-  private List<StackFrame> framesOf(SimulatedThread thread) {
-    List<StackFrame> frames = WALKER.walk(all -> all.dropWhile(ThreadStall::isSimulator).toList());
-    List<StackFrame> own = frames.stream().filter(this::isOwn).toList();
-    // The script itself calls getState(), and could not go on without the result.
-    if (own.isEmpty() || own.getLast().getMethodName().equals("getState")) {
-      return List.of();
-    }
-    // Inside a critical section nothing can change, except the state of a layer below.
-    if (thread.heldLocks.hasUserLock() && isOwn(frames.getFirst())) {
-      return List.of();
-    }
-    return own.subList(0, Math.min(own.size(), FRAMES_PER_PLACE));
-  }
-
-  /** A synchronized method locks before its first line, so its frame has no line number yet. */
-  private static String describe(List<StackFrame> own) {
-    return own.stream()
-        .filter(frame -> frame.getLineNumber() > 0)
-        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-        .reduce((inner, outer) -> inner + " (called from " + outer + ")")
-        .orElse("the start of " + own.getFirst().getMethodName() + "()");
-  }
-
-  private static boolean isSimulator(StackFrame frame) {
-    return frame.getClassName().startsWith("labkit.simulator.");
-  }
-
-  private boolean isOwn(StackFrame frame) {
-    String name = frame.getClassName();
-    return packages.contains(name.substring(0, Math.max(0, name.indexOf('.'))))
-        && !Lab.isScriptClass(name);
   }
 }

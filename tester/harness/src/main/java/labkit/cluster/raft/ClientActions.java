@@ -18,6 +18,7 @@ import labkit.script.Action.ExpectEitherAnswer;
 import labkit.script.Action.ExpectWaiting;
 import labkit.script.Action.Get;
 import labkit.script.Action.Put;
+import org.apache.commons.lang3.StringUtils;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientActions<S extends RecordedStore> {
 
   private static final Optional<String> NO_ERROR = Optional.empty();
+
+  /** A padded value would fill the screen. */
+  private static final int MAX_DESCRIPTION = 80;
 
   private final TestRun run;
   private final Supplier<S> clerkFactory;
@@ -133,7 +137,8 @@ public final class ClientActions<S extends RecordedStore> {
 
   /** Queues a client's operation, described by {@code what}, after all of its earlier ones. */
   public void ask(int client, String what, Supplier<String> call) {
-    client(client).enqueue(new Request(what, call));
+    client(client)
+        .enqueue(new Request(StringUtils.abbreviateMiddle(what, "...", MAX_DESCRIPTION), call));
   }
 
   /** Executes one script line, and returns what went wrong; empty on success. */

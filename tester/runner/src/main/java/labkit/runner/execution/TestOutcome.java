@@ -2,6 +2,9 @@ package labkit.runner.execution;
 
 import java.time.Duration;
 import java.util.Optional;
+import labkit.events.EventLog;
+import labkit.events.RecordedRun;
+import labkit.simulator.ThreadStall;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,19 +14,40 @@ import org.jspecify.annotations.Nullable;
  * @param failure what the test, its setup or another thread threw; otherwise null
  * @param time how long it took; virtual time in simulation
  * @param hash a digest of the simulated run; null in real time, or if the run was not deterministic
+ * @param recording its events, violations and notes; empty if the test recorded none
+ * @param stalls where its script could stall a thread, and where it did
  */
 public record TestOutcome(
-    @Nullable String skipReason, @Nullable Throwable failure, Duration time, @Nullable Long hash) {
+    @Nullable String skipReason,
+    @Nullable Throwable failure,
+    Duration time,
+    @Nullable Long hash,
+    Optional<RecordedRun> recording,
+    ThreadStall.Summary stalls) {
+
+  /** The outcome of the run that has just ended, if that run could stall no thread. */
+  public TestOutcome(
+      @Nullable String skipReason,
+      @Nullable Throwable failure,
+      Duration time,
+      @Nullable Long hash) {
+    this(skipReason, failure, time, hash, RecordedRun.latest(), ThreadStall.Summary.NONE);
+  }
+
+  public Optional<EventLog> log() {
+    return recording.map(RecordedRun::log);
+  }
 
   /** Marks the outcome as skipped if a reason is present, unless the test failed. */
   public TestOutcome skippedIf(Optional<String> reason) {
     return failure == null && reason.isPresent()
-        ? new TestOutcome(reason.get(), null, time, hash)
+        ? new TestOutcome(reason.get(), null, time, hash, recording, stalls)
         : this;
   }
 
   /** The outcome of a test that was disabled or could not start. */
   static TestOutcome notRun(@Nullable String skipReason, @Nullable Throwable failure) {
-    return new TestOutcome(skipReason, failure, Duration.ZERO, null);
+    return new TestOutcome(
+        skipReason, failure, Duration.ZERO, null, Optional.empty(), ThreadStall.Summary.NONE);
   }
 }

@@ -4,23 +4,27 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.Rules;
 import labkit.events.Notice;
 import labkit.events.Plurals;
+import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
 import labkit.script.Scenario;
 import labkit.script.ScriptFile;
+import labkit.simulator.StallPoint;
 import labkit.simulator.ThreadStall;
 import org.apache.commons.text.WordUtils;
 import org.jspecify.annotations.Nullable;
@@ -41,16 +45,30 @@ final class Exploration {
   /** A few runs are unreachable by chance. A larger share of them needs an explanation. */
   private static final double NOTABLE_UNREACHABLE_SHARE = 0.25;
 
+  /** With a smaller share of its scenarios reached, a test says too little to count as passed. */
+  private static final double MIN_REACHED_SHARE = 0.25;
+
+  /** Extra stall points are many, so the scenarios that reach one take turns at trying it. */
+  private static final int SCENARIOS_PER_EXTRA_STALL = 3;
+
+  private static final String FIRST_PART_WITH_PERSISTENCE = "3C";
+
   private static final int LINE_WIDTH = 104;
   private static final String INDENT = "    ";
 
   /**
    * What one script did.
    *
+   * @param violations what the monitors saw before any fault injection
    * @param lastLine the last line that it reached
    * @param wasAttacked whether it passed at first, and was rerun with targeted fault injection
    */
-  record Trial(TaskResult result, ThreadStall.Summary stalls, int lastLine, boolean wasAttacked) {}
+  record Trial(
+      TaskResult result,
+      ThreadStall.Summary stalls,
+      List<Violation> violations,
+      int lastLine,
+      boolean wasAttacked) {}
 
   /** The first run that had a kind of notice, and how many runs had it. */
   private record Noticed(Notice first, String replay, int runs) {
@@ -69,17 +87,21 @@ final class Exploration {
 
   private final Task task;
   private final List<Scenario> scenarios;
+  private final Rules rules;
   private final Function<Task, Trial> runner;
   private final Consumer<String> progress;
 
   private final SequencedMap<String, Failure> distinctFailures = new LinkedHashMap<>();
   private final Map<String, Noticed> noticesByKind = new LinkedHashMap<>();
   private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
+  private final Map<String, Noticed> violationsByKind = new LinkedHashMap<>();
+  private final Map<String, Integer> scenariosByExtraPlace = new HashMap<>();
   private final Set<String> symptoms = new HashSet<>();
   private final Set<String> stalledPlaces = new HashSet<>();
   private int planned;
   private int passed;
   private int unreachable;
+  private int unreachableScenarios;
   private int failed;
   private long nanos;
   private long hash;
@@ -89,10 +111,12 @@ final class Exploration {
   Exploration(
       Task task,
       List<Scenario> scenarios,
+      Rules rules,
       Function<Task, Trial> runner,
       Consumer<String> progress) {
     this.task = task;
     this.scenarios = scenarios;
+    this.rules = rules;
     this.runner = runner;
     this.progress = progress;
     planned = scenarios.size();
@@ -103,16 +127,43 @@ final class Exploration {
     for (Scenario scenario : scenarios) {
       queue.add(() -> {
         Trial trial = run(scenario, Scenario.NO_STALL);
-        List<String> places = trial.result.isFailure() ? List.of() : trial.stalls.places();
-        planned += places.size();
-        IntStream.rangeClosed(1, places.size())
-            .forEach(point -> queue.add(() -> run(scenario, point)));
+        List<StallPoint> points =
+            trial.result.isFailure() ? List.of() : worthTrying(trial.stalls.points());
+        planned += points.size();
+        for (StallPoint point : points) {
+          queue.add(() -> {
+            if (run(scenario, point.number()).stalls.stall().isPresent()) {
+              stalledPlaces.add(point.place());
+            }
+          });
+        }
       });
     }
     while (!queue.isEmpty() && failed < MAX_FAILED_RUNS) {
       queue.remove().run();
     }
     return result();
+  }
+
+  private List<StallPoint> worthTrying(List<StallPoint> points) {
+    if (rules == Rules.V1_2_0) {
+      return points.stream().filter(point -> point.kind() != StallPoint.Kind.EXTRA).toList();
+    }
+    points.stream()
+        .filter(point -> point.kind() == StallPoint.Kind.EXTRA)
+        .map(StallPoint::place)
+        .distinct()
+        .forEach(place -> scenariosByExtraPlace.merge(place, 1, Integer::sum));
+    return points.stream()
+        .filter(point ->
+            switch (point.kind()) {
+              case BASIC -> true;
+              case REDUNDANT -> false;
+              case EXTRA ->
+                  scenariosByExtraPlace.getOrDefault(point.place(), 0) % SCENARIOS_PER_EXTRA_STALL
+                      == 1;
+            })
+        .toList();
   }
 
   private Trial run(Scenario scenario, int stallPoint) {
@@ -123,9 +174,6 @@ final class Exploration {
     Trial trial = runner.apply(next);
     TaskResult result = trial.result;
     boolean hasStalled = trial.stalls.stall().isPresent();
-    if (hasStalled) {
-      stalledPlaces.add(trial.stalls.places().getLast());
-    }
     if (result.isFailure()) {
       failed++;
       Failure failure = describe(next, trial);
@@ -137,9 +185,10 @@ final class Exploration {
       passed++;
     } else {
       unreachable++;
+      unreachableScenarios += stallPoint == Scenario.NO_STALL ? 1 : 0;
     }
     if (!result.isFailure()) {
-      collectNotices(result, next.replay().forScript(script.name(), next.seed()));
+      collectNotices(scenario, trial, next.replay().forScript(script.name(), next.seed()));
     }
     nanos += result.nanos();
     hash = 31 * hash + Objects.hashCode(result.hash());
@@ -150,21 +199,44 @@ final class Exploration {
     return trial;
   }
 
-  private void collectNotices(TaskResult result, String replay) {
-    String obstacle = result.skipReason();
+  private void collectNotices(Scenario scenario, Trial trial, String replay) {
+    String obstacle = trial.result.skipReason();
     if (obstacle != null) {
-      obstaclesByKind.merge(
-          Failure.groupingKey(obstacle),
-          new Noticed(Notice.note(obstacle), replay, 1),
-          Noticed::plus);
+      count(obstaclesByKind, Notice.warning("unreachable: " + obstacle), replay);
+    }
+    boolean mustPersist = scenario.part().compareTo(FIRST_PART_WITH_PERSISTENCE) >= 0;
+    Optional<String> violation =
+        trial.violations.stream()
+            .filter(it -> it.isSure() && (mustPersist || !it.isAboutPersistence()))
+            .map(Violation::headline)
+            .findFirst();
+    if (violation.isPresent()) {
+      String outcome =
+          trial.wasAttacked
+              ? "targeted fault injection did not turn this violation into a failure"
+              : "this violation did not fail the run";
+      count(violationsByKind, Notice.warning(violation.get() + ", but " + outcome), replay);
     }
     Set<String> kinds = new HashSet<>();
-    for (Notice notice : result.warnings()) {
-      String kind = Failure.groupingKey(notice.line());
-      if (kinds.add(kind)) {
-        noticesByKind.merge(kind, new Noticed(notice, replay, 1), Noticed::plus);
+    for (Notice notice : trial.result.warnings()) {
+      boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
+      if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
+        count(noticesByKind, notice, replay);
       }
     }
+  }
+
+  private static void count(Map<String, Noticed> byKind, Notice notice, String replay) {
+    byKind.merge(Failure.groupingKey(notice.line()), new Noticed(notice, replay, 1), Noticed::plus);
+  }
+
+  /** Warnings come first, so that no number of notes can hide one. */
+  private static Stream<Noticed> mostFrequent(Map<String, Noticed> byKind) {
+    return byKind.values().stream()
+        .sorted(
+            Comparator.comparing((Noticed it) -> it.first.level())
+                .thenComparing(Noticed::runs, Comparator.reverseOrder()))
+        .limit(MAX_NOTICES_SHOWN);
   }
 
   /** Adds the running scenario to the result of a worker that has to exit. */
@@ -196,29 +268,46 @@ final class Exploration {
   }
 
   private TaskResult result() {
+    int reached = scenarios.size() - unreachableScenarios;
+    boolean isConclusive =
+        rules == Rules.V1_2_0 ? passed > 0 : reached >= MIN_REACHED_SHARE * scenarios.size();
     TaskResult.Kind kind =
         failed > 0
             ? TaskResult.Kind.FAILED
-            : passed > 0 ? TaskResult.Kind.PASSED : TaskResult.Kind.SKIPPED;
+            : isConclusive ? TaskResult.Kind.PASSED : TaskResult.Kind.SKIPPED;
     List<String> lines =
         distinctFailures.values().stream()
             .limit(MAX_FAILURES_SHOWN)
             .flatMap(it -> it.lines().stream())
             .toList();
+    boolean hasGaps =
+        unreachable > NOTABLE_UNREACHABLE_SHARE * planned
+            || unreachableScenarios > NOTABLE_UNREACHABLE_SHARE * scenarios.size();
     List<Noticed> notices =
-        Stream.concat(
-                noticesByKind.values().stream(),
-                obstaclesByKind.values().stream()
-                    .filter(_ -> unreachable > NOTABLE_UNREACHABLE_SHARE * planned))
-            .sorted(Comparator.comparingInt(Noticed::runs).reversed())
-            .limit(MAX_NOTICES_SHOWN)
+        Stream.of(
+                violationsByKind,
+                hasGaps ? obstaclesByKind : Map.<String, Noticed>of(),
+                noticesByKind)
+            .flatMap(Exploration::mostFrequent)
             .toList();
+    String skipReason =
+        kind == TaskResult.Kind.SKIPPED
+            ? "%s of its %s could be set up"
+                .formatted(
+                    reached == 0 ? "none" : "only " + reached,
+                    Plurals.of(scenarios.size(), "scenario", "scenarios"))
+            : null;
     List<String> notes =
-        Stream.concat(Stream.of(coverage()), notices.stream().flatMap(Noticed::lines)).toList();
+        Stream.of(
+                Stream.of(coverage()),
+                Stream.ofNullable(skipReason).map(reason -> "skipped: " + reason),
+                notices.stream().flatMap(Noticed::lines))
+            .flatMap(Function.identity())
+            .toList();
     return new TaskResult(
         task.number(),
         kind,
-        kind == TaskResult.Kind.SKIPPED ? "none of its scenarios could be set up" : null,
+        skipReason,
         failed > 0 ? distinctFailures.firstEntry().getValue().withLines(lines) : null,
         nanos,
         Long.toHexString(hash),

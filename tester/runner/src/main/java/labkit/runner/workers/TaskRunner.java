@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
@@ -61,6 +62,9 @@ final class TaskRunner {
 
   private volatile boolean wasAttacked;
 
+  /** The stalls of the running task's latest rerun; null if there has been none. */
+  private ThreadStall.@Nullable Summary stallsOfRerun;
+
   TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> toParent) {
     this.setup = setup;
     this.executor = executor;
@@ -108,13 +112,14 @@ final class TaskRunner {
   TaskResult run(Task task) {
     List<Scenario> scenarios = scenariosOf(task);
     if (scenarios.isEmpty()) {
-      return runOnce(task);
+      return runOnce(task).result();
     }
     Exploration search =
         new Exploration(
             task,
             scenarios,
-            next -> trialOf(runOnce(next)),
+            Rules.OF_THIS_JVM,
+            this::runOnce,
             line -> toParent.accept(WorkerMessage.activity(line)));
     exploration = search;
     TaskResult result = search.run();
@@ -126,21 +131,21 @@ final class TaskRunner {
     return Lab.isExplorationTest(task.test())
             && Lab.isScriptClass(setup.testClass())
             && setup.scripts().isEmpty()
-        ? Scenario.ofTest(ClassUtils.getPackageName(setup.testClass()), task.test())
+        ? Scenario.ofTest(
+            ClassUtils.getPackageName(setup.testClass()), task.test(), Rules.OF_THIS_JVM)
         : List.of();
   }
 
-  private Exploration.Trial trialOf(TaskResult result) {
-    return new Exploration.Trial(
-        result,
-        ThreadStall.latestSummary(),
-        LatestRun.log().map(EventLog::scriptLine).orElse(0),
-        wasAttacked);
+  private Exploration.Trial trialOf(
+      TaskResult result, ThreadStall.Summary stalls, List<Violation> violations) {
+    // The line is that of the run which the report describes, and that may be a rerun.
+    int lastLine = LatestRun.log().map(EventLog::scriptLine).orElse(0);
+    return new Exploration.Trial(result, stalls, violations, lastLine, wasAttacked);
   }
 
-  private TaskResult runOnce(Task task) {
+  private Exploration.Trial runOnce(Task task) {
     wasAttacked = false;
-    ThreadStall.forgetLatest();
+    stallsOfRerun = null;
     uncaught.set(null);
     RecordedRun.forget(); // or LatestRun might return the previous test's events
     captureOutput(); // again: an earlier test may have replaced the streams
@@ -161,14 +166,15 @@ final class TaskRunner {
       RecordedRun.latest().map(ScriptTranscript::of).ifPresent(lines -> lines.forEach(this::print));
     }
     report.collectStatistics();
+    List<Violation> violations = outcome.log().map(EventLog::violations).orElse(List.of());
     if (thrown != null) {
-      fail(report, explain(task, outcome, thrown), reruns);
+      fail(report, explain(task, outcome, thrown), outcome, reruns);
     } else {
-      Optional<Failure> vacuous = checkVacuous(task);
+      Optional<Failure> vacuous = checkVacuous(task, outcome);
       if (vacuous.isPresent()) {
         report.fail(vacuous.get());
       } else if (outcome.skipReason() == null) {
-        judgeViolations(task, report, reruns);
+        judgeViolations(task, report, outcome, violations, reruns);
       }
     }
     if (setup.fields().isPresent()) {
@@ -176,15 +182,21 @@ final class TaskRunner {
     }
     TaskResult result = report.result(outcome);
     running = null;
-    return result;
+    // Under the old rules, an attacked scenario gets only the stall points that the attack reached.
+    ThreadStall.Summary stalls =
+        Rules.OF_THIS_JVM == Rules.V1_2_0 && stallsOfRerun != null
+            ? stallsOfRerun
+            : outcome.stalls();
+    return trialOf(result, stalls, violations);
   }
 
   /** Exempts a user's script, which is not graded, and may well end before the first RPC. */
-  private Optional<Failure> checkVacuous(Task task) {
+  private Optional<Failure> checkVacuous(Task task, TestOutcome outcome) {
     if (task.script() != null || setup.script(task.test()).isPresent()) {
       return Optional.empty();
     }
-    return LatestRun.log()
+    return outcome
+        .log()
         .filter(log -> log.skipReason().isEmpty())
         .flatMap(log -> VacuousRuns.checkPass(setup.testClass(), log.work()));
   }
@@ -199,7 +211,8 @@ final class TaskRunner {
     }
     outcome =
         outcome.skippedIf(
-            LatestRun.log()
+            outcome
+                .log()
                 .flatMap(EventLog::skipReason)
                 .map(reason ->
                     settings.script().isPresent()
@@ -275,11 +288,15 @@ final class TaskRunner {
    * Handles any invariant violations of a run that passed. Strict mode fails the run for a definite
    * one, and attack mode reruns it with a fault injected at the moment of the violation.
    */
-  private void judgeViolations(Task task, TaskReport report, Optional<SimulatedReruns> reruns) {
-    List<Violation> violations = LatestRun.violations();
+  private void judgeViolations(
+      Task task,
+      TaskReport report,
+      TestOutcome outcome,
+      List<Violation> violations,
+      Optional<SimulatedReruns> reruns) {
     Throwable strict = strictFailure(violations);
     if (strict != null) {
-      fail(report, FailureText.of(strict, violations), reruns);
+      fail(report, FailureText.of(strict, violations), outcome, reruns);
     } else if (setup.monitorMode() == MonitorMode.ATTACK && reruns.isPresent()) {
       boolean isScript = setup.script(task.test()).isPresent() || exploration != null;
       List<Violation> attackable =
@@ -304,12 +321,14 @@ final class TaskRunner {
   }
 
   private Optional<Throwable> failureOfRerun(Simulation.Outcome run) {
+    stallsOfRerun = run.stalls();
     Throwable thrown = takeFailure(run.failure());
     return Optional.ofNullable(thrown == null ? strictFailure(LatestRun.violations()) : thrown);
   }
 
-  private void fail(TaskReport report, Failure failure, Optional<SimulatedReruns> reruns) {
-    Optional<String> stall = ThreadStall.latestSummary().stall();
+  private void fail(
+      TaskReport report, Failure failure, TestOutcome outcome, Optional<SimulatedReruns> reruns) {
+    Optional<String> stall = outcome.stalls().stall();
     if (stall.isPresent()) {
       // No minimization: with other delays, the point's number would select a different stall.
       report.fail(
@@ -350,7 +369,9 @@ final class TaskRunner {
     }
     TaskResult result = report.abort(stop);
     Exploration search = exploration;
-    return search == null ? result : search.abort(trialOf(result));
+    return search == null
+        ? result
+        : search.abort(trialOf(result, ThreadStall.summarySoFar(), List.of()));
   }
 
   /** A phrase such as " during TestBasic4A (1.20s)"; empty unless runs are fully traced. */

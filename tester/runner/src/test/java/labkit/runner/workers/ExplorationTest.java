@@ -2,16 +2,20 @@ package labkit.runner.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import labkit.Rules;
 import labkit.events.Notice;
+import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
+import labkit.runner.workers.Exploration.Trial;
 import labkit.runner.workers.TaskResult.Kind;
 import labkit.script.ChoiceTable;
-import labkit.script.Scenario;
+import labkit.simulator.StallPoint;
 import labkit.simulator.ThreadStall;
 import org.junit.jupiter.api.Test;
 
@@ -23,55 +27,66 @@ class ExplorationTest {
           "TestExploreSample4A",
           99,
           new ReplayLine("rsm1", "rsm.ScriptTest", List.of("SIM=1"), "-run X"));
-  private static final List<Scenario> SCENARIOS =
-      ChoiceTable.parse("table sample 4A\nWhich?\n* First. => heal\n- Second. => heal")
-          .getFirst()
-          .scenarios();
+
+  private static TaskResult explore(int scenarios, Rules rules, Function<Task, Trial> runner) {
+    String table =
+        "table sample 4A\nWhich?\n* First. => heal" + "\n* Second. => heal".repeat(scenarios - 1);
+    return new Exploration(
+            TASK, ChoiceTable.scenarios(ChoiceTable.parse(table), rules), rules, runner, _ -> {})
+        .run();
+  }
 
   /** Explores two scenarios, of which the first has this many stall points. */
   private static TaskResult explore(int points, Function<String, Kind> verdict) {
-    Function<Task, Exploration.Trial> runner =
-        task -> {
-          Kind kind = verdict.apply(task.test());
-          Failure failure = kind == Kind.FAILED ? Failure.of(Failure.Kind.FATAL, "broken") : null;
-          ThreadStall.Summary stalls =
-              new ThreadStall.Summary(
-                  Collections.nCopies(task.seed() == 1 ? points : 0, "Rsm.java:1"),
-                  Optional.of("held at Rsm.java:1").filter(_ -> task.test().contains("stall")));
-          return new Exploration.Trial(
-              TaskResult.of(task.number(), kind, null, failure, 1), stalls, 9, false);
-        };
-    return new Exploration(TASK, SCENARIOS, runner, _ -> {}).run();
+    return explore(
+        2,
+        Rules.LATEST,
+        task ->
+            trial(
+                task,
+                verdict.apply(task.test()),
+                IntStream.rangeClosed(1, task.seed() == 1 ? points : 0)
+                    .mapToObj(number -> new StallPoint(number, StallPoint.Kind.BASIC, "Rsm.java:1"))
+                    .toList()));
+  }
+
+  private static Trial trial(Task task, Kind kind, List<StallPoint> points) {
+    Failure failure = kind == Kind.FAILED ? Failure.of(Failure.Kind.FATAL, "broken") : null;
+    String obstacle = kind == Kind.SKIPPED ? "could not elect S1" : null;
+    Optional<String> stall =
+        Optional.of("held at Rsm.java:1").filter(_ -> task.test().contains("stall"));
+    return new Trial(
+        TaskResult.of(task.number(), kind, obstacle, failure, 1),
+        new ThreadStall.Summary(points, stall),
+        List.of(),
+        9,
+        false);
+  }
+
+  private static TaskResult passedWith(List<Notice> notices) {
+    return new TaskResult(
+        7, Kind.PASSED, null, null, 1, null, notices, WorkDone.NONE, TaskResult.Details.NONE);
   }
 
   @Test
   void countsUnreachableRunsApartFromPasses() {
-    TaskResult result = explore(3, name -> name.endsWith("2") ? Kind.SKIPPED : Kind.PASSED);
+    TaskResult result = explore(3, name -> name.endsWith("stall-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.details().notes())
-        .containsExactly("2 scenarios, 3 stalls at 1 place: 3 passed, 2 unreachable");
+        .containsExactly("2 scenarios, 3 stalls at 1 place: 4 passed, 1 unreachable");
   }
 
   @Test
   void reportsEachKindOfNoteOnceWithItsFirstRun() {
-    Function<Task, Exploration.Trial> runner =
-        task -> {
-          Notice note = Notice.note("gave up after " + task.seed() + " s");
-          TaskResult result =
-              new TaskResult(
-                  task.number(),
-                  task.seed() == 1 ? Kind.PASSED : Kind.SKIPPED,
-                  null,
-                  null,
-                  1,
-                  null,
-                  List.of(note, note),
-                  WorkDone.NONE,
-                  TaskResult.Details.NONE);
-          return new Exploration.Trial(
-              result, new ThreadStall.Summary(List.of(), Optional.empty()), 9, false);
-        };
-    TaskResult result = new Exploration(TASK, SCENARIOS, runner, _ -> {}).run();
+    TaskResult result =
+        explore(
+            2,
+            Rules.LATEST,
+            task -> {
+              Notice note = Notice.note("gave up after " + task.seed() + " s");
+              return new Trial(
+                  passedWith(List.of(note, note)), ThreadStall.Summary.NONE, List.of(), 9, false);
+            });
 
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.warnings()).containsExactly(Notice.note("gave up after 1 s"));
@@ -81,24 +96,79 @@ class ExplorationTest {
   }
 
   @Test
-  void saysWhyIfManyRunsAreUnreachable() {
-    Function<Task, Exploration.Trial> runner =
-        task ->
-            new Exploration.Trial(
-                task.seed() == 1
-                    ? TaskResult.of(task.number(), Kind.PASSED, null, null, 1)
-                    : TaskResult.of(task.number(), Kind.SKIPPED, "could not elect S1", null, 1),
-                new ThreadStall.Summary(List.of(), Optional.empty()),
-                9,
-                false);
+  void warnsOfAViolationThatFailedNoRun() {
+    Violation violation =
+        new Violation(
+            0, 0, Violation.Certainty.SURE, "terms", "S0 goes back a term", "", List.of(0));
+    TaskResult result =
+        explore(
+            2,
+            Rules.LATEST,
+            task ->
+                new Trial(
+                    passedWith(List.of()),
+                    ThreadStall.Summary.NONE,
+                    task.seed() == 2 ? List.of(violation) : List.of(),
+                    9,
+                    false));
 
-    assertThat(new Exploration(TASK, SCENARIOS, runner, _ -> {}).run().details().notes())
-        .contains("note in 1 run: could not elect S1");
+    assertThat(result.kind()).isEqualTo(Kind.PASSED);
+    assertThat(result.warnings()).extracting(Notice::level).containsExactly(Notice.Level.WARNING);
+    assertThat(result.details().notes())
+        .endsWith(
+            "warning in 1 run: S0 goes back a term, but this violation did not fail the run",
+            "    replay: make SCRIPT=sample-2 SEED=2 rsm1");
+  }
+
+  @Test
+  void saysWhyIfManyScenariosAreUnreachableHoweverManyStallsPass() {
+    TaskResult result = explore(30, name -> name.equals("sample-2") ? Kind.SKIPPED : Kind.PASSED);
+    assertThat(result.details().notes())
+        .endsWith(
+            "warning in 1 run: unreachable: could not elect S1",
+            "    replay: make SCRIPT=sample-2 SEED=2 rsm1");
   }
 
   @Test
   void doesNotPassIfNothingIsReachable() {
     assertThat(explore(0, _ -> Kind.SKIPPED).kind()).isEqualTo(Kind.SKIPPED);
+  }
+
+  @Test
+  void passesWithHardlyAnythingReachableOnlyUnderTheOldRules() {
+    Function<Task, Trial> runner =
+        task -> trial(task, task.seed() == 1 ? Kind.PASSED : Kind.SKIPPED, List.of());
+    assertThat(explore(5, Rules.V1_2_0, runner).kind()).isEqualTo(Kind.PASSED);
+    assertThat(explore(5, Rules.V1_3_0, runner).skipReason())
+        .isEqualTo("only 1 of its 5 scenarios could be set up");
+  }
+
+  @Test
+  void theRulesSelectTheStalls() {
+    assertThat(stallsTried(Rules.V1_2_0))
+        .containsExactly("1-1", "1-2", "2-1", "2-2", "3-1", "3-2", "4-1", "4-2");
+    assertThat(stallsTried(Rules.V1_3_0))
+        .containsExactly("1-2", "1-1001", "2-2", "3-2", "4-2", "4-1001");
+  }
+
+  /** The scenario and the point of each stall, if four scenarios have a point of each kind. */
+  private static List<String> stallsTried(Rules rules) {
+    List<StallPoint> points =
+        List.of(
+            new StallPoint(1, StallPoint.Kind.REDUNDANT, "Rsm.java:1"),
+            new StallPoint(2, StallPoint.Kind.BASIC, "Rsm.java:2"),
+            new StallPoint(StallPoint.FIRST_EXTRA, StallPoint.Kind.EXTRA, "Rsm.java:3"));
+    List<String> tried = new ArrayList<>();
+    explore(
+        4,
+        rules,
+        task -> {
+          if (task.test().contains("stall")) {
+            tried.add(task.test().replaceAll("sample-|stall-", ""));
+          }
+          return trial(task, Kind.PASSED, points);
+        });
+    return tried;
   }
 
   @Test

@@ -37,6 +37,16 @@ public final class HeldLocks {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // List.contains would call the user's equals
+  public boolean contains(@Nullable Object lock) {
+    for (int i = 0; i < locks.size(); i++) {
+      if (locks.get(i) == lock) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public boolean isEmpty() {
     return locks.isEmpty();
   }

@@ -38,6 +38,14 @@ public abstract class HookHandler {
   /** Before an operation that may observe other threads' writes. */
   public void maybeYieldBeforeSync() {}
 
+  /** Before a call into java.util.concurrent that observes nothing, such as unlock(). */
+  public void maybeYieldBeforeInertSync() {}
+
+  public void maybeYieldBeforeMonitor(@Nullable Object monitor) {}
+
+  /** Like {@link #maybeYieldIfUnlocked}, where the collection is known. */
+  public void maybeYieldBeforeCollection(@Nullable Object collection) {}
+
   /** Before and after a call to a collection; does nothing if the thread holds a lock. */
   public void maybeYieldIfUnlocked() {}
 

@@ -164,6 +164,18 @@ public final class Hooks {
     active().maybeYieldBeforeSync();
   }
 
+  public static void maybeYieldBeforeInertSync() {
+    active().maybeYieldBeforeInertSync();
+  }
+
+  public static void maybeYieldBeforeMonitor(@Nullable Object monitor) {
+    active().maybeYieldBeforeMonitor(monitor);
+  }
+
+  public static void maybeYieldBeforeCollection(@Nullable Object collection) {
+    active().maybeYieldBeforeCollection(collection);
+  }
+
   public static void maybeYieldIfUnlocked() {
     active().maybeYieldIfUnlocked();
   }

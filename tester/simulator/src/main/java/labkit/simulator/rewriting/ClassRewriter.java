@@ -191,7 +191,7 @@ public final class ClassRewriter implements ClassTransform {
   /** Replaces the synchronized modifier with hooks that exit the monitor on every path. */
   private void rewriteSynchronizedBody(CodeBuilder code, CodeModel original, MethodModel method) {
     if (!type.isKit()) {
-      HookEmitter.call(code, "maybeYieldBeforeSync");
+      HookEmitter.call(loadMonitor(code, method), "maybeYieldBeforeMonitor");
     }
     emitMonitorHook(code, method, "monitorEnter");
     CodeTransform exitMonitor =
@@ -210,12 +210,14 @@ public final class ClassRewriter implements ClassTransform {
     code.athrow();
   }
 
+  private CodeBuilder loadMonitor(CodeBuilder code, MethodModel method) {
+    return method.flags().has(AccessFlag.STATIC)
+        ? code.loadConstant(type.model().thisClass().asSymbol())
+        : code.aload(0);
+  }
+
   private void emitMonitorHook(CodeBuilder code, MethodModel method, String hook) {
-    if (method.flags().has(AccessFlag.STATIC)) {
-      code.loadConstant(type.model().thisClass().asSymbol());
-    } else {
-      code.aload(0);
-    }
+    loadMonitor(code, method);
     if (raceInstrumenter.ignoresEdges) { // this class must create no happens-before edges
       HookEmitter.call(code, "ignoreEdges");
     }

@@ -113,6 +113,16 @@ final class HookedCalls {
         || locksInternally(classes, call.owner().asSymbol(), call.name().stringValue());
   }
 
+  /** Whether a synchronizing call gives up a lock, signals, or involves no other thread at all. */
+  static boolean isInert(InvokeInstruction call) {
+    String owner = call.owner().asInternalName();
+    return owner.equals(CONCURRENT + "ThreadLocalRandom")
+        || owner.equals(CONCURRENT + "TimeUnit")
+        || owner.equals(CONCURRENT + "locks/Condition")
+        || (owner.startsWith(CONCURRENT + "locks/")
+            && call.name().stringValue().matches("unlock|isHeldByCurrentThread"));
+  }
+
   /** Only in standalone mode, because new preemption points would change every lab's seeds. */
   private static boolean locksInternally(ClassFiles classes, ClassDesc owner, String method) {
     return Standalone.isOn()

@@ -5,6 +5,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -19,7 +20,9 @@ import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.MethodReferenceRewriter;
@@ -99,7 +102,7 @@ final class InstructionRewriter implements CodeTransform {
   private void rewriteMonitor(CodeBuilder code, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
     if (enters && !isKit) {
-      HookEmitter.call(code, "maybeYieldBeforeSync");
+      HookEmitter.call(code.dup(), "maybeYieldBeforeMonitor");
     }
     HookEmitter.call(code, enters ? "monitorEnter" : "monitorExit");
     if (!enters) {
@@ -152,14 +155,31 @@ final class InstructionRewriter implements CodeTransform {
 
   private void emitWithYields(CodeBuilder code, InvokeInstruction call) {
     if (!isKit && HookedCalls.isSynchronizingCall(classes, call)) {
-      HookEmitter.call(code, "maybeYieldBeforeSync");
+      HookEmitter.call(
+          code, HookedCalls.isInert(call) ? "maybeYieldBeforeInertSync" : "maybeYieldBeforeSync");
       emitYieldAfter(code.with(call));
     } else if (yieldsAfterSync && HookedCalls.isCollectionCall(call)) {
-      HookEmitter.call(code, "maybeYieldIfUnlocked");
+      emitYieldBeforeCollection(code, call.typeSymbol());
       HookEmitter.call(code.with(call), "maybeYieldIfUnlocked");
     } else {
       code.with(call);
     }
+  }
+
+  /** Gives the hook a copy of the receiver, unless the arguments bury it too deep in the stack. */
+  private static void emitYieldBeforeCollection(CodeBuilder code, MethodTypeDesc method) {
+    List<ClassDesc> arguments = method.parameterList();
+    if (arguments.size() > 2
+        || arguments.stream().anyMatch(it -> TypeKind.from(it).slotSize() > 1)) {
+      HookEmitter.call(code, "maybeYieldIfUnlocked");
+      return;
+    }
+    switch (arguments.size()) {
+      case 0 -> code.dup();
+      case 1 -> code.dup2().pop();
+      default -> code.dup2_x1().pop2().dup_x2();
+    }
+    HookEmitter.call(code, "maybeYieldBeforeCollection");
   }
 
   /** Yields after synchronization, since the next access may not be protected by a lock. */
