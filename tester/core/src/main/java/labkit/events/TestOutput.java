@@ -58,11 +58,6 @@ public final class TestOutput {
     return List.copyOf(explanation);
   }
 
-  public static void replaceExplanation(List<String> lines) {
-    explanation.clear();
-    explanation.addAll(lines);
-  }
-
   /** Prints one of the kit's lines, or holds it back for {@link #explanation}. */
   public static void print(String line) {
     PrintStream stream = kitStream;

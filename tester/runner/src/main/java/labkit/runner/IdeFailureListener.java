@@ -11,6 +11,7 @@ import labkit.runner.execution.BackgroundMonitors;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.FailureText;
+import labkit.runner.execution.RunEvidence;
 import labkit.runner.execution.TestFinder;
 import labkit.timeline.RunSummary;
 import org.junit.platform.engine.TestExecutionResult;
@@ -43,15 +44,17 @@ public final class IdeFailureListener implements TestExecutionListener {
     if (!identifier.isTest() || result.getStatus() != TestExecutionResult.Status.FAILED) {
       return;
     }
-    List<Violation> violations =
-        RecordedRun.latest().map(recording -> recording.log().explanation()).orElse(List.of());
+    RunEvidence evidence = RunEvidence.collect();
+    List<Violation> violations = evidence.explainingViolations();
     violations.stream().limit(1).map(Violation::line).forEach(System.out::println);
     Failure failure =
         FailureText.of(
             result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
-    FailureArtifacts.DEFAULT.serverStateLines(failure.lines()).forEach(System.out::println);
+    FailureArtifacts.DEFAULT
+        .serverStateLines(evidence, failure.lines())
+        .forEach(System.out::println);
     String replay = "";
-    Optional<RecordedRun> run = RecordedRun.latest();
+    Optional<RecordedRun> run = evidence.recording();
     Optional<SuggestedCommands> commands =
         run.isPresent() && identifier.getSource().orElse(null) instanceof MethodSource method
             ? commandsFor(method.getJavaClass())
@@ -68,7 +71,9 @@ public final class IdeFailureListener implements TestExecutionListener {
             failure.lines(),
             replay,
             /* isSimulated= */ false);
-    FailureArtifacts.DEFAULT.write(summary, Optional.empty()).forEach(System.out::println);
+    FailureArtifacts.DEFAULT
+        .write(evidence, summary, Optional.empty())
+        .forEach(System.out::println);
   }
 
   /** The commands of the first lab that runs this class's tests; empty if none does. */

@@ -71,7 +71,9 @@ public final class ScriptRunner {
     RecordedRun.forget();
     TestOutcome outcome = executor.execute(script.testName(), settings);
     RecordedRun recording =
-        RecordedRun.latest()
+        outcome
+            .evidence()
+            .recording()
             .orElseThrow(() -> new IllegalStateException("nothing has run", outcome.failure()));
     return new ScriptRun(
         recording,

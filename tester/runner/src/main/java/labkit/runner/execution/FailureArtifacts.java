@@ -50,21 +50,22 @@ public record FailureArtifacts(
   }
 
   /** The evidence to print below a failure, so that it fits on a screen with these other lines. */
-  public List<String> serverStateLines(List<String> otherLines) {
-    return evidence(it -> it.brief(Screen.ROWS - FRAME_ROWS - Screen.rows(otherLines)));
+  public List<String> serverStateLines(RunEvidence run, List<String> otherLines) {
+    return evidence(run, it -> it.brief(Screen.ROWS - FRAME_ROWS - Screen.rows(otherLines)));
   }
 
-  private static List<String> evidence(Function<FailureSummary, List<String>> part) {
+  private static List<String> evidence(
+      RunEvidence run, Function<FailureSummary, List<String>> part) {
     try {
-      return recording().map(FailureSummary::new).map(part).orElse(List.of());
+      return recording(run).map(FailureSummary::new).map(part).orElse(List.of());
     } catch (RuntimeException e) {
       return List.of("    cannot show the servers' state: " + e);
     }
   }
 
-  /** The latest test's recording, if the test had servers. */
-  private static Optional<RecordedRun> recording() {
-    return RecordedRun.latest().filter(latest -> latest.log().hasServers());
+  /** The run's recording, if the test had servers. */
+  private static Optional<RecordedRun> recording(RunEvidence run) {
+    return run.recording().filter(it -> it.log().hasServers());
   }
 
   /**
@@ -72,13 +73,13 @@ public record FailureArtifacts(
    *
    * @param similarRun a nearly identical run that passes, for the timeline to compare against
    */
-  public List<String> write(RunSummary summary, Optional<SimilarRun> similarRun) {
+  public List<String> write(RunEvidence run, RunSummary summary, Optional<SimilarRun> similarRun) {
     boolean hasFailed =
         summary.result() == RunSummary.Result.FAILED
             || summary.result() == RunSummary.Result.INTERRUPTED;
     boolean isWanted =
         includesPassingRuns() || (timelinePolicy == TimelinePolicy.FAILED && hasFailed);
-    Optional<RecordedRun> recording = recording();
+    Optional<RecordedRun> recording = recording(run);
     // Simulated threads can't do this kind of I/O.
     if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {
       return List.of();
@@ -91,7 +92,8 @@ public record FailureArtifacts(
       }
       Optional<Path> file = Optional.ofNullable(timelineFile).map(Path::of);
       RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
-      RunSummary full = hasFailed ? summary.plusLines(evidence(FailureSummary::full)) : summary;
+      RunSummary full =
+          hasFailed ? summary.plusLines(evidence(run, FailureSummary::full)) : summary;
       Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
       return List.of("info: wrote history visualization to " + page);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {

@@ -3,7 +3,6 @@ package labkit.runner.execution;
 import java.time.Duration;
 import java.util.Optional;
 import labkit.events.EventLog;
-import labkit.events.RecordedRun;
 import labkit.simulator.ThreadStall;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param failure what the test, its setup or another thread threw; otherwise null
  * @param time how long it took; virtual time in simulation
  * @param hash a digest of the simulated run; null in real time, or if the run was not deterministic
- * @param recording its events, violations and notes; empty if the test recorded none
  * @param stalls where its script could stall a thread, and where it did
  */
 public record TestOutcome(
@@ -22,7 +20,7 @@ public record TestOutcome(
     @Nullable Throwable failure,
     Duration time,
     @Nullable Long hash,
-    Optional<RecordedRun> recording,
+    RunEvidence evidence,
     ThreadStall.Summary stalls) {
 
   /** The outcome of the run that has just ended, if that run could stall no thread. */
@@ -31,23 +29,23 @@ public record TestOutcome(
       @Nullable Throwable failure,
       Duration time,
       @Nullable Long hash) {
-    this(skipReason, failure, time, hash, RecordedRun.latest(), ThreadStall.Summary.NONE);
+    this(skipReason, failure, time, hash, RunEvidence.collect(), ThreadStall.Summary.NONE);
   }
 
   public Optional<EventLog> log() {
-    return recording.map(RecordedRun::log);
+    return evidence.log();
   }
 
   /** Marks the outcome as skipped if a reason is present, unless the test failed. */
   public TestOutcome skippedIf(Optional<String> reason) {
     return failure == null && reason.isPresent()
-        ? new TestOutcome(reason.get(), null, time, hash, recording, stalls)
+        ? new TestOutcome(reason.get(), null, time, hash, evidence, stalls)
         : this;
   }
 
   /** The outcome of a test that was disabled or could not start. */
   static TestOutcome notRun(@Nullable String skipReason, @Nullable Throwable failure) {
     return new TestOutcome(
-        skipReason, failure, Duration.ZERO, null, Optional.empty(), ThreadStall.Summary.NONE);
+        skipReason, failure, Duration.ZERO, null, RunEvidence.NONE, ThreadStall.Summary.NONE);
   }
 }

@@ -11,6 +11,7 @@ import labkit.events.Harm;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.RunEvidence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +32,8 @@ final class CpuOverload {
   private final long startCpuNanos = system.getProcessCpuTime();
 
   /** Whether the test failed for being too slow, and kept a core busy while it ran. */
-  boolean explains(Failure failure) {
-    List<RecordedEvent> events = LatestRun.log().map(EventLog::entries).orElse(List.of());
+  boolean explains(Failure failure, RunEvidence run) {
+    List<RecordedEvent> events = run.log().map(EventLog::entries).orElse(List.of());
     return isTooSlow(failure.cause(), events)
         && wasBusy(System.nanoTime() - startNanos, system.getProcessCpuTime() - startCpuNanos);
   }

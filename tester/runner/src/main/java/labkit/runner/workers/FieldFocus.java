@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.FieldChange;
 import labkit.events.RecordedEvent;
-import labkit.events.RecordedRun;
 import labkit.events.Violation;
 import labkit.report.Cause;
+import labkit.runner.execution.RunEvidence;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
@@ -29,10 +29,10 @@ record FieldFocus(long nanos, long event, List<Integer> servers) {
 
   static final FieldFocus NONE = new FieldFocus(END, END, List.of());
 
-  static FieldFocus ofLatestRun(RunSummary summary) {
-    return RecordedRun.latest()
+  static FieldFocus of(RunEvidence run, RunSummary summary) {
+    return run.recording()
         .filter(_ -> summary.result() == RunSummary.Result.FAILED)
-        .map(run -> of(Timeline.of(run)))
+        .map(recording -> of(Timeline.of(recording)))
         .orElse(NONE);
   }
 

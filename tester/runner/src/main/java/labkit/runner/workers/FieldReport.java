@@ -15,6 +15,7 @@ import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
+import labkit.runner.execution.RunEvidence;
 import labkit.simulator.fields.FieldQuery;
 import labkit.simulator.fields.FieldQuery.Selector;
 import labkit.timeline.RunSummary;
@@ -38,14 +39,14 @@ record FieldReport(FieldQuery query, FieldHistory history, FieldFocus focus) {
   private record Row(long nanos, long event, int change, List<String> lines) {}
 
   /** The history if the user asked for it, or else a hint if that would have been possible. */
-  static List<String> ofLatestRun(WorkerSetup setup, RunSummary summary) {
-    EventLog log = LatestRun.log().orElse(null);
+  static List<String> linesFor(RunEvidence run, WorkerSetup setup, RunSummary summary) {
+    EventLog log = run.log().orElse(null);
     if (log == null || setup.simulation() == null || !log.retainsEvents()) {
       return List.of();
     }
     return setup
         .fields()
-        .map(query -> new FieldReport(query, log.fieldHistory(), FieldFocus.ofLatestRun(summary)))
+        .map(query -> new FieldReport(query, log.fieldHistory(), FieldFocus.of(run, summary)))
         .map(report -> report.lines(summary.replayCommand()))
         .orElse(
             summary.result() == RunSummary.Result.FAILED && log.hasServers()

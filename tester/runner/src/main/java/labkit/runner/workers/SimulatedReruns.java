@@ -22,15 +22,15 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.RecordedEvent;
-import labkit.events.RecordedRun;
 import labkit.events.RuleId;
 import labkit.events.ServerId;
-import labkit.events.TestOutput;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
+import labkit.runner.execution.RunEvidence;
 import labkit.runner.execution.SimulatedTestExecutor;
+import labkit.runner.execution.SimulatedTestExecutor.Rerun;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.FailureMinimizer.Budget;
 import labkit.runner.workers.TaskResult.MinimizedFailure;
@@ -48,8 +48,8 @@ import org.apache.commons.lang3.StringUtils;
 
 /**
  * Reruns a task's simulation to record full traces, to inject targeted faults ("attacks"), or to
- * minimize its failure. A failure report must describe a single run, so each method leaves that run
- * as the {@link LatestRun}.
+ * minimize its failure. A failure report must describe a single run, so a method that finds a
+ * better one hands it to the {@link TaskReport}.
  *
  * @param failureExtractor extracts the failure, if any, from a rerun's outcome
  */
@@ -57,7 +57,7 @@ record SimulatedReruns(
     SimulatedTestExecutor executor,
     WorkerSetup setup,
     Task task,
-    Function<Simulation.Outcome, Optional<Throwable>> failureExtractor) {
+    Function<Rerun, Optional<Throwable>> failureExtractor) {
 
   private static final int MAX_ATTACKS = 4;
 
@@ -78,6 +78,14 @@ record SimulatedReruns(
       "note: rerunning the same seed produced a different run; use -twice to see"
           + " where the two diverge";
 
+  private record Attempt(
+      Simulation.Outcome outcome, RunEvidence evidence, Optional<Throwable> thrown) {
+
+    Optional<Failure> failure() {
+      return thrown.map(evidence::describeFailure);
+    }
+  }
+
   static Worker.Verdict verdict(Failure failure, TaskReport report) {
     return new Worker.Verdict(
         failure.headlines().getLast(), report.runCpuTime().compareTo(COSTLY_RUN) > 0);
@@ -89,23 +97,19 @@ record SimulatedReruns(
         || Objects.requireNonNull(setup.simulation()).minimization() == Minimization.THOROUGH) {
       return false;
     }
-    addNote(
+    report.addNote(
         "note: this run took %d s of CPU time, so it was not %s; for that, use make why"
             .formatted(report.runCpuTime().toSeconds(), skipped));
     return true;
-  }
-
-  private static void addNote(String note) {
-    TestOutput.replaceExplanation(
-        Stream.concat(TestOutput.explanation().stream(), Stream.of(note)).toList());
   }
 
   private SimulationOptions options() {
     return Objects.requireNonNull(setup.simulation()).options();
   }
 
-  private Optional<Throwable> failureOf(RunSettings settings, SimulationOptions options) {
-    return failureExtractor.apply(executor.rerun(task.test(), settings, options));
+  private Attempt attempt(RunSettings settings, SimulationOptions options) {
+    Rerun run = executor.rerun(task.test(), settings, options);
+    return new Attempt(run.outcome(), run.evidence(), failureExtractor.apply(run));
   }
 
   /**
@@ -118,15 +122,12 @@ record SimulatedReruns(
     if (skipIfCostly(MAX_RUN_TO_TRACE, report, "checked for invariant violations")) {
       return thrown;
     }
-    LatestRun before = LatestRun.save();
-    Simulation.Outcome run =
-        executor.rerun(task.test(), setup.settings(task, TraceLevel.FULL), options());
-    Optional<Throwable> again = failureExtractor.apply(run);
-    if (Objects.equals(firstRun.hash(), run.hash())) {
-      return again.orElse(thrown);
+    Attempt again = attempt(setup.settings(task, TraceLevel.FULL), options());
+    if (Objects.equals(firstRun.hash(), again.outcome.hash())) {
+      report.describe(again.evidence);
+      return again.thrown.orElse(thrown);
     }
-    before.restore();
-    addNote(NONDETERMINISM_NOTE);
+    report.addNote(NONDETERMINISM_NOTE);
     return thrown;
   }
 
@@ -134,11 +135,10 @@ record SimulatedReruns(
    * Repeats the run that the report describes, to record its fields. Doing this last spares the
    * other reruns the cost, and a debugger stops only once.
    */
-  void recordFields() {
-    LatestRun before = LatestRun.save();
-    LatestRun.log()
+  void recordFields(RunEvidence described) {
+    described
+        .log()
         .ifPresent(log -> log.setFieldHistory(FieldRecording.record(() -> executor.repeat(log))));
-    before.restore();
   }
 
   // ---- Attacks
@@ -166,12 +166,11 @@ record SimulatedReruns(
    * monitor expects.
    */
   String attack(List<Violation> violations, TaskReport report) {
-    LatestRun before = LatestRun.save();
     for (AttackPlan attack : attacks(violations)) {
-      Optional<Throwable> thrown =
-          failureOf(setup.settings(task, setup.traces()).with(attack), options());
-      if (thrown.orElse(null) instanceof CheckFailedError check && check.isSafetyViolation()) {
-        report.fail(LatestRun.describeFailure(check));
+      Attempt run = attempt(setup.settings(task, setup.traces()).with(attack), options());
+      if (run.thrown.orElse(null) instanceof CheckFailedError check && check.isSafetyViolation()) {
+        report.describe(run.evidence);
+        report.fail(run.evidence.describeFailure(check));
         return String.format(
             Locale.ROOT,
             "note: the test passed, but failed when rerun with a targeted fault injected"
@@ -180,7 +179,6 @@ record SimulatedReruns(
             attack.violation().nanos() / 1e9);
       }
     }
-    before.restore();
     Notice note =
         Notice.note(
             "%s, but targeted fault injection did not turn this into a failure"
@@ -216,14 +214,12 @@ record SimulatedReruns(
     if (skipIfCostly(COSTLY_RUN, report, "minimized")) {
       return;
     }
-    LatestRun before = LatestRun.save();
     Optional<ScriptFile> script = setup.script(task.test());
     if (effort == Minimization.THOROUGH && script.isPresent()) {
       new ScriptMinimizer(this::groupingKeyOf)
           .minimize(script.get())
           .map(lines -> new MinimizedFailure(lines, task.seed(), ""))
           .ifPresent(minimized -> report.setMinimized(minimized, Optional.empty()));
-      before.restore();
       return;
     }
     Budget budget = effort == Minimization.THOROUGH ? Budget.THOROUGH : Budget.QUICK;
@@ -231,35 +227,35 @@ record SimulatedReruns(
     // only() is the ONLY= value that limits the injected faults and delays; empty allows them all.
     boolean hasSimplerRun = !explanation.only().isEmpty() || explanation.seed() != task.seed();
     if (!hasSimplerRun) {
-      before.restore();
-      report.setMinimized(describeMinimization(explanation), Optional.empty());
+      report.setMinimized(describeMinimization(explanation, report.evidence()), Optional.empty());
       return;
     }
     Optional<SimilarRun> similarRun = similarRun(explanation);
-    Optional<Throwable> thrown = rerunWithFullTraces(explanation.seed(), explanation.only());
-    if (thrown.isEmpty()) {
-      before.restore();
+    Attempt simpler = rerunWithFullTraces(explanation.seed(), explanation.only());
+    if (simpler.thrown.isEmpty()) {
       return;
     }
     if (similarRun.isPresent()) {
-      LatestRun.log()
+      simpler
+          .evidence
+          .log()
           .orElseThrow()
           .setTriggeringFaultTime(explanation.injections().getLast().nanos());
     }
-    report.fail(LatestRun.describeFailure(thrown.get()));
-    report.setMinimized(describeMinimization(explanation), similarRun);
+    report.describe(simpler.evidence);
+    report.fail(simpler.failure().orElseThrow());
+    report.setMinimized(describeMinimization(explanation, simpler.evidence), similarRun);
   }
 
   /** Runs a script, and returns a key that similar failures share; empty if it passes. */
   private Optional<String> groupingKeyOf(ScriptFile script) {
     RunSettings settings =
         new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(script));
-    return failureOf(settings, options())
-        .map(thrown -> LatestRun.describeFailure(thrown).groupingKey());
+    return attempt(settings, options()).failure().map(Failure::groupingKey);
   }
 
-  private Optional<Throwable> rerunWithFullTraces(long seed, String onlyFaults) {
-    return failureOf(
+  private Attempt rerunWithFullTraces(long seed, String onlyFaults) {
+    return attempt(
         new RunSettings(seed, Set.of(), TraceLevel.FULL).with(setup.script(task.test())),
         onlyFaults.isEmpty()
             ? options()
@@ -277,15 +273,18 @@ record SimulatedReruns(
     List<Injection> allButLast =
         explanation.injections().subList(0, explanation.injections().size() - 1);
     String only = allButLast.isEmpty() ? InjectionList.NONE : InjectionList.format(allButLast);
-    return rerunWithFullTraces(explanation.seed(), only).isPresent()
+    Attempt run = rerunWithFullTraces(explanation.seed(), only);
+    return run.thrown.isPresent()
         ? Optional.empty()
-        : RecordedRun.latest()
+        : run.evidence
+            .recording()
             .map(recording -> new SimilarRun(recording, "passes with ONLY=" + only));
   }
 
-  private static MinimizedFailure describeMinimization(FailureExplanation explanation) {
+  private static MinimizedFailure describeMinimization(
+      FailureExplanation explanation, RunEvidence run) {
     Map<String, String> rpcDescriptions = new HashMap<>();
-    for (RecordedEvent entry : LatestRun.log().map(EventLog::entries).orElse(List.of())) {
+    for (RecordedEvent entry : run.log().map(EventLog::entries).orElse(List.of())) {
       if (entry.event() instanceof Event.Sent sent) {
         rpcDescriptions.put(
             "RPC " + sent.rpc(),
@@ -307,14 +306,13 @@ record SimulatedReruns(
         new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, cappedLimit)
             .with(setup.script(task.test()));
     long begin = cpuNanos();
-    Simulation.Outcome run =
-        executor.rerun(task.test(), settings, options().with(allowed, recording));
+    Attempt attempt = attempt(settings, options().with(allowed, recording));
+    Simulation.Outcome run = attempt.outcome;
     long switches = effectiveSwitches(run.switches(), cpuNanos() - begin);
     // The key omits the details after a semicolon, which differ between similar failures.
     Optional<String> key =
-        failureExtractor
-            .apply(run)
-            .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
+        attempt.thrown.map(
+            thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
     return new FailureMinimizer.Result(
         key, run.virtualTime(), switches, run.injections(), run.untimedWork());
   }

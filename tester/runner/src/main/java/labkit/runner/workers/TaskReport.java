@@ -13,11 +13,11 @@ import java.util.concurrent.TimeoutException;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.Screen;
-import labkit.events.TestOutput;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.RunEvidence;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.execution.ThreadDump;
 import labkit.runner.workers.TaskResult.Details;
@@ -58,7 +58,10 @@ final class TaskReport {
   private Optional<SimilarRun> similarRun = Optional.empty();
   private volatile @Nullable SavedFailure saved;
 
-  private record SavedFailure(Failure failure, LatestRun run) {}
+  /** Of the one run that the report describes, which may be a rerun. */
+  private RunEvidence evidence = RunEvidence.NONE;
+
+  private record SavedFailure(Failure failure, RunEvidence evidence) {}
 
   TaskReport(WorkerSetup setup, Task task) {
     this.setup = setup;
@@ -67,7 +70,8 @@ final class TaskReport {
   }
 
   /** Call when the test has run, before any rerun. */
-  void onRunEnded() {
+  void onRunEnded(RunEvidence run) {
+    evidence = run;
     runCpuTime = Duration.ofNanos(SimulatedReruns.cpuNanos() - startCpuNanos);
   }
 
@@ -76,9 +80,23 @@ final class TaskReport {
     return runCpuTime;
   }
 
-  /** Copies the latest run's warnings, and its counts of RPCs and operations. */
+  RunEvidence evidence() {
+    return evidence;
+  }
+
+  /** Makes the report describe a rerun instead. */
+  void describe(RunEvidence rerun) {
+    evidence = rerun;
+  }
+
+  void addNote(String note) {
+    evidence = evidence.withNote(note);
+  }
+
+  /** Copies the described run's warnings, and its counts of RPCs and operations. */
   void collectStatistics() {
-    LatestRun.log()
+    evidence
+        .log()
         .ifPresent(log -> {
           warnings.addAll(log.warnings());
           work = log.work();
@@ -99,9 +117,9 @@ final class TaskReport {
     failure = cause;
   }
 
-  /** Keeps the latest run's failure, in case the user interrupts the reruns that analyze it. */
+  /** Keeps the described run's failure, in case the user interrupts the reruns that analyze it. */
   void saveFailure(Failure cause) {
-    saved = new SavedFailure(cause, LatestRun.save());
+    saved = new SavedFailure(cause, evidence);
   }
 
   /** Records which injected faults the failure needs, and a similar passing run if any. */
@@ -118,10 +136,10 @@ final class TaskReport {
       details = details(failure);
     } else if (outcome.skipReason() == null) {
       kind = Kind.PASSED;
-      details = Details.ofFiles(writeArtifacts(Result.PASSED, "", List.of()));
-    } else if (LatestRun.log().flatMap(EventLog::skipReason).isPresent()) {
+      details = Details.ofFiles(writeArtifacts(evidence, Result.PASSED, "", List.of()));
+    } else if (evidence.log().flatMap(EventLog::skipReason).isPresent()) {
       String reason = "does not apply: " + outcome.skipReason();
-      details = Details.ofFiles(writeArtifacts(Result.SKIPPED, reason, List.of()));
+      details = Details.ofFiles(writeArtifacts(evidence, Result.SKIPPED, reason, List.of()));
     }
     return new TaskResult(
         task.number(),
@@ -142,19 +160,20 @@ final class TaskReport {
       lines.addAll(minimized.lines());
       replay = task.replay().forSeed(minimized.seed(), minimized.only());
     }
-    List<String> notes = TestOutput.explanation();
+    List<String> notes = evidence.notes();
     lines.addAll(notes);
     if (!replay.equals(replay())) {
       lines.add("original run: " + replay());
     }
-    List<String> files = write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
-    boolean wasCpuBound = overload != null && overload.explains(cause);
+    List<String> files =
+        write(evidence, summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
+    boolean wasCpuBound = overload != null && overload.explains(cause, evidence);
     boolean mayBeCausedByLoad =
-        overload != null && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
+        overload != null && CpuOverload.mayBeCausedByLoad(cause, evidence.log().orElse(null));
     return new Details(
         notes,
         minimized,
-        serverStateLines(printedLines(cause, notes, replay, files)),
+        serverStateLines(evidence, printedLines(cause, notes, replay, files)),
         files,
         wasCpuBound,
         mayBeCausedByLoad,
@@ -207,7 +226,7 @@ final class TaskReport {
   private static List<Violation> violationsWithinTimeout() {
     try {
       return CompletableFuture.supplyAsync(
-              LatestRun::explainingViolations, Thread.ofPlatform().daemon()::start)
+              RunEvidence.collect()::explainingViolations, Thread.ofPlatform().daemon()::start)
           .get(MONITOR_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -221,12 +240,13 @@ final class TaskReport {
   TaskResult abort(Worker.Stop stop) {
     SavedFailure known = saved;
     if (known != null) {
-      known.run.restore();
-      return abortedResult(stop.reason(), Result.FAILED, known.failure, known.run.notes());
+      return abortedResult(stop.reason(), Result.FAILED, known.failure, known.evidence);
     }
     Failure cause = describeStop(stop, toString());
     Result result = cause.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
-    return abortedResult(cause, result, cause, List.of());
+    // The notes of a run that is still in progress explain nothing yet.
+    RunEvidence soFar = new RunEvidence(RunEvidence.collect().recording(), List.of());
+    return abortedResult(cause, result, cause, soFar);
   }
 
   /** The reason for the stop, plus the running test and a thread dump if requested. */
@@ -239,29 +259,30 @@ final class TaskReport {
     return stop.reason().withLines(lines);
   }
 
-  private TaskResult abortedResult(
-      Failure cause, Result result, Failure shown, List<String> notes) {
-    List<String> files = writeArtifacts(result, shown.reason(), shown.lines());
+  private TaskResult abortedResult(Failure cause, Result result, Failure shown, RunEvidence run) {
+    List<String> files = writeArtifacts(run, result, shown.reason(), shown.lines());
     return TaskResult.workerExited(task.number(), cause)
-        .withDetails(new Details(notes, null, serverStateLines(shown.lines()), files, false));
+        .withDetails(
+            new Details(run.notes(), null, serverStateLines(run, shown.lines()), files, false));
   }
 
-  // ---- Artifacts of the latest run
+  // ---- Artifacts
 
-  private List<String> serverStateLines(List<String> failureLines) {
+  private List<String> serverStateLines(RunEvidence run, List<String> failureLines) {
     return setup.traces() == TraceLevel.FULL
-        ? setup.artifacts().serverStateLines(failureLines)
+        ? setup.artifacts().serverStateLines(run, failureLines)
         : List.of();
   }
 
   /** Writes the timeline, if this result gets one, and returns lines that say where it is. */
-  private List<String> writeArtifacts(Result result, String reason, List<String> lines) {
-    return write(summary(result, reason, lines, replay()), Optional.empty());
+  private List<String> writeArtifacts(
+      RunEvidence run, Result result, String reason, List<String> lines) {
+    return write(run, summary(result, reason, lines, replay()), Optional.empty());
   }
 
-  private List<String> write(RunSummary summary, Optional<SimilarRun> similar) {
-    List<String> lines = new ArrayList<>(FieldReport.ofLatestRun(setup, summary));
-    lines.addAll(setup.artifacts().write(summary, similar));
+  private List<String> write(RunEvidence run, RunSummary summary, Optional<SimilarRun> similar) {
+    List<String> lines = new ArrayList<>(FieldReport.linesFor(run, setup, summary));
+    lines.addAll(setup.artifacts().write(run, summary, similar));
     return lines;
   }
 

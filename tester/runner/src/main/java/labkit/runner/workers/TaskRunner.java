@@ -20,13 +20,13 @@ import labkit.report.ScriptTranscript;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.execution.FailureText;
+import labkit.runner.execution.RunEvidence;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.script.Scenario;
-import labkit.simulator.Simulation;
 import labkit.simulator.ThreadStall;
 import labkit.simulator.rewriting.StaticState;
 import org.apache.commons.lang3.ClassUtils;
@@ -136,10 +136,13 @@ final class TaskRunner {
         : List.of();
   }
 
+  /** {@code described} is the run that the result describes, which may be a rerun. */
   private Exploration.Trial trialOf(
-      TaskResult result, ThreadStall.Summary stalls, List<Violation> violations) {
-    // The line is that of the run which the report describes, and that may be a rerun.
-    int lastLine = LatestRun.log().map(EventLog::scriptLine).orElse(0);
+      TaskResult result,
+      RunEvidence described,
+      ThreadStall.Summary stalls,
+      List<Violation> violations) {
+    int lastLine = described.log().map(EventLog::scriptLine).orElse(0);
     return new Exploration.Trial(result, stalls, violations, lastLine, wasAttacked);
   }
 
@@ -147,13 +150,13 @@ final class TaskRunner {
     wasAttacked = false;
     stallsOfRerun = null;
     uncaught.set(null);
-    RecordedRun.forget(); // or LatestRun might return the previous test's events
+    RecordedRun.forget(); // in case this test records nothing
     captureOutput(); // again: an earlier test may have replaced the streams
     output.resetLimit();
     TaskReport report = new TaskReport(setup, task);
     running = report;
     TestOutcome outcome = execute(task);
-    report.onRunEnded();
+    report.onRunEnded(outcome.evidence());
     Throwable thrown = takeFailure(outcome.failure());
     Optional<SimulatedReruns> reruns =
         executor instanceof SimulatedTestExecutor simulated && simulated.canRerun()
@@ -164,12 +167,16 @@ final class TaskRunner {
       thrown = reruns.get().rerunWithTraces(outcome, thrown, report);
     }
     if (setup.topics().contains(SCRIPT_TOPIC) && setup.traces() == TraceLevel.FULL) {
-      RecordedRun.latest().map(ScriptTranscript::of).ifPresent(lines -> lines.forEach(this::print));
+      report
+          .evidence()
+          .recording()
+          .map(ScriptTranscript::of)
+          .ifPresent(lines -> lines.forEach(this::print));
     }
     report.collectStatistics();
-    List<Violation> violations = outcome.log().map(EventLog::violations).orElse(List.of());
+    List<Violation> violations = outcome.evidence().violations();
     if (thrown != null) {
-      fail(report, explain(task, outcome, thrown), outcome, reruns);
+      fail(report, explain(task, outcome, thrown, report), outcome, reruns);
     } else {
       Optional<Failure> vacuous = checkVacuous(task, outcome);
       if (vacuous.isPresent()) {
@@ -179,7 +186,7 @@ final class TaskRunner {
       }
     }
     if (setup.fields().isPresent()) {
-      reruns.ifPresent(SimulatedReruns::recordFields);
+      reruns.ifPresent(it -> it.recordFields(report.evidence()));
     }
     TaskResult result = report.result(outcome);
     running = null;
@@ -188,7 +195,7 @@ final class TaskRunner {
         Rules.OF_THIS_JVM == Rules.V1_2_0 && stallsOfRerun != null
             ? stallsOfRerun
             : outcome.stalls();
-    return trialOf(result, stalls, violations);
+    return trialOf(result, report.evidence(), stalls, violations);
   }
 
   /** Exempts a user's script, which is not graded, and may well end before the first RPC. */
@@ -208,7 +215,7 @@ final class TaskRunner {
         setup.settings(task, setup.rerunsForTraces() ? TraceLevel.EVENTS_ONLY : setup.traces());
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && isRetryable(task.test())) {
-      outcome = retryWithOtherSeeds(task.test(), settings);
+      outcome = retryWithOtherSeeds(task.test(), settings, outcome);
     }
     outcome =
         outcome.skippedIf(
@@ -241,8 +248,8 @@ final class TaskRunner {
         && executor.playsStrictScript(test);
   }
 
-  /** The first passing run. If none passes, reruns the original seed to restore its events. */
-  private TestOutcome retryWithOtherSeeds(String test, RunSettings settings) {
+  /** The first passing run. If none passes, the original one. */
+  private TestOutcome retryWithOtherSeeds(String test, RunSettings settings, TestOutcome original) {
     isRetrying = true;
     try {
       for (int i = 1; i < MAX_SCRIPT_ATTEMPTS; i++) {
@@ -254,7 +261,7 @@ final class TaskRunner {
         }
       }
       uncaught.set(null);
-      return executor.execute(test, settings);
+      return original;
     } finally {
       isRetrying = false;
     }
@@ -270,9 +277,9 @@ final class TaskRunner {
    * Describes a failure, with its first invariant violation if known. At {@link TraceLevel#NONE},
    * as in a sweep over many seeds, no monitors ran, so the simulation is rerun with them.
    */
-  private Failure explain(Task task, TestOutcome outcome, Throwable thrown) {
+  private Failure explain(Task task, TestOutcome outcome, Throwable thrown, TaskReport report) {
     if (setup.traces() != TraceLevel.NONE) {
-      return LatestRun.describeFailure(thrown);
+      return report.evidence().describeFailure(thrown);
     }
     if (outcome.hash() == null) { // real time or nondeterministic, so it cannot be repeated
       return FailureText.of(thrown);
@@ -280,9 +287,11 @@ final class TaskRunner {
     TestOutcome again =
         executor.execute(task.test(), setup.settings(task, TraceLevel.MONITORS_ONLY));
     Throwable thrownAgain = takeFailure(again.failure());
-    return outcome.hash().equals(again.hash())
-        ? LatestRun.describeFailure(thrownAgain == null ? thrown : thrownAgain)
-        : FailureText.of(thrown);
+    if (!outcome.hash().equals(again.hash())) {
+      return FailureText.of(thrown);
+    }
+    report.describe(again.evidence());
+    return again.evidence().describeFailure(thrownAgain == null ? thrown : thrownAgain);
   }
 
   /**
@@ -321,10 +330,11 @@ final class TaskRunner {
         : null;
   }
 
-  private Optional<Throwable> failureOfRerun(Simulation.Outcome run) {
-    stallsOfRerun = run.stalls();
-    Throwable thrown = takeFailure(run.failure());
-    return Optional.ofNullable(thrown == null ? strictFailure(LatestRun.violations()) : thrown);
+  private Optional<Throwable> failureOfRerun(SimulatedTestExecutor.Rerun run) {
+    stallsOfRerun = run.outcome().stalls();
+    Throwable thrown = takeFailure(run.outcome().failure());
+    return Optional.ofNullable(
+        thrown == null ? strictFailure(run.evidence().violations()) : thrown);
   }
 
   private void fail(
@@ -373,7 +383,8 @@ final class TaskRunner {
     Exploration search = exploration;
     return search == null
         ? result
-        : search.abort(trialOf(result, ThreadStall.summarySoFar(), List.of()));
+        : search.abort(
+            trialOf(result, RunEvidence.collect(), ThreadStall.summarySoFar(), List.of()));
   }
 
   /** A phrase such as " during TestBasic4A (1.20s)"; empty unless runs are fully traced. */

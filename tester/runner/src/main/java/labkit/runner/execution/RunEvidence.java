@@ -1,0 +1,54 @@
+package labkit.runner.execution;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.events.EventLog;
+import labkit.events.RecordedRun;
+import labkit.events.TestOutput;
+import labkit.events.Violation;
+
+/**
+ * What one run of a test leaves for its report. Later runs do not affect it.
+ *
+ * @param recording its events and violations; empty if the test recorded none
+ * @param notes the kit's notes about its failure
+ */
+public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
+
+  public static final RunEvidence NONE = new RunEvidence(Optional.empty(), List.of());
+
+  public RunEvidence {
+    notes = List.copyOf(notes);
+  }
+
+  /**
+   * Collects the evidence of the test that is running or has just ended. A test method returns
+   * nothing, so this is how its evidence reaches whoever started it.
+   */
+  public static RunEvidence collect() {
+    return new RunEvidence(RecordedRun.latest(), TestOutput.explanation());
+  }
+
+  public Optional<EventLog> log() {
+    return recording.map(RecordedRun::log);
+  }
+
+  public List<Violation> violations() {
+    return log().map(EventLog::violations).orElse(List.of());
+  }
+
+  /** The invariant violations that may explain a failure, most relevant first. */
+  public List<Violation> explainingViolations() {
+    return log().map(EventLog::explanation).orElse(List.of());
+  }
+
+  /** Describes what the run threw, together with the violation that best explains it. */
+  public Failure describeFailure(Throwable thrown) {
+    return FailureText.of(thrown, explainingViolations());
+  }
+
+  public RunEvidence withNote(String note) {
+    return new RunEvidence(recording, Stream.concat(notes.stream(), Stream.of(note)).toList());
+  }
+}
