@@ -223,7 +223,7 @@ final class LastEvents {
     boolean isPending =
         entry.event() instanceof Event.Called called
             && timeline.operation(called.operation()).flatMap(ClientCall::end).isEmpty();
-    String what = log.describe(entry) + (isPending ? " (no reply)" : "");
+    String what = log.describe(entry) + (isPending ? " (has not returned)" : "");
     return Optional.of(line(kind, label, entry, what));
   }
 
