@@ -9,9 +9,10 @@ $(BENCHMARKS): bench-classes
 bench-classes: target/kit.jar
 	@$(MAVEN) -Pbench $(WITH_SOLUTION) test-compile
 
-BENCH := MORE_CLASSES=$$(cat target/bench.classpath) $(JAVA)
+BENCH_CLASSES := target/modules/labkit-bench/test-classes:$$(cat target/modules/labkit-bench/class-path)
+BENCH := MORE_CLASSES=$(BENCH_CLASSES) $(JAVA)
 # Runs a benchmark with the class path that ./lab compiles for these arguments: $(call IN_LAB,raft1)
-IN_LAB = classes=$$(sh lab class-path $(1)) && MORE_CLASSES=$$classes:$$(cat target/bench.classpath) $(JAVA)
+IN_LAB = classes=$$(sh lab class-path $(1)) && MORE_CLASSES=$$classes:$(BENCH_CLASSES) $(JAVA)
 # Prints the lines of command $(1) that grep selects with $(2). A pipe would hide the command's failure.
 GREP_OUTPUT = output=$$($(1)) || { printf '%s\n' "$$output"; exit 1; }; printf '%s\n' "$$output" | grep $(2)
 # The course's labs, without their torture tests.

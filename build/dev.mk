@@ -27,7 +27,8 @@ MODULE :=
 SUITE = $(if $(TEST),-Dtest='$(TEST)',$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
 kit-tests long-kit-tests soak-kit-tests all-kit-tests:
 	@rm -rf target/surefire-reports target/handouts
-	@$(MAVEN) $(SUITE) $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
+	@echo "Building and testing the kit..."
+	@sh build/kit test -T2 $(SUITE) $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
 	  sh build/test-results && exit $$built
 
 # These suites start hundreds of JVMs, so the JVM caches pay off.

@@ -53,5 +53,5 @@ quick-designs:
 
 show-designs: tools
 	@classes=$$(sh lab SOLUTION=$(DRAWN) class-path shardkv kvraft1 | paste -s -d : -) && \
-	  MORE_CLASSES=$$classes:target/modules/labkit-it/test-classes exec $(JAVA) correct.DesignPrinter $(DESIGN_SEEDS) \
+	  MORE_CLASSES=$$classes:target/modules/labkit-mutation/classes exec $(JAVA) correct.DesignPrinter $(DESIGN_SEEDS) \
 	  $(notdir $(patsubst %/Design.java,%,$(wildcard $(DRAWN)/*/Design.java)))

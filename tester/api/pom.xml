@@ -10,7 +10,7 @@
   <artifactId>labkit-api</artifactId>
   <description>
     What students program against: labrpc, the Persister and each lab's interfaces. These are the files of
-    src/main/java that build/kit-files lists; the reference solutions beside them belong to labkit-labs.
+    src/main/java that the root pom lists; the reference solutions beside them belong to labkit-labs.
   </description>
 
   <dependencies>
@@ -24,39 +24,26 @@
     <sourceDirectory>../../src/main/java</sourceDirectory>
     <plugins>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <id>contracts</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
-                <exec executable="sh" dir="${root}" outputproperty="contracts" failonerror="true">
-                  <arg line="build/kit contracts" />
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
+            <id>contracts</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <includes>${contracts}</includes>
+            </configuration>
+          </execution>
+          <execution>
+            <!--
+              Editors give a folder to only one module, so they must find the solutions here too. They follow the last
+              execution, which has no filter, and which Maven skips.
+            -->
             <id>default-compile</id>
             <configuration>
-              <!-- An editor skips the step above, and so sees the solutions in this module too. -->
-              <includes>${contracts}</includes>
-              <compilerArgs>
-                <!-- Otherwise javac would pull in any solution class that a contract refers to. -->
-                <arg>-sourcepath</arg>
-                <arg>${project.build.directory}</arg>
-              </compilerArgs>
+              <skipMain>true</skipMain>
             </configuration>
           </execution>
         </executions>

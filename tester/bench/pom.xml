@@ -61,6 +61,12 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
+      <artifactId>labkit-mutation</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
       <artifactId>labkit-it</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
@@ -76,6 +82,24 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The compiler plugin warns about a module that has only tests, unless this folder exists. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <phase>initialize</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>mkdir</executable>
+              <commandlineArgs>-p "${project.build.outputDirectory}"</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <proc>full</proc>
@@ -88,19 +112,17 @@
         </configuration>
       </plugin>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
             <?m2e ignore?>
             <id>class-path</id>
             <phase>test-compile</phase>
             <goals>
-              <goal>run</goal>
+              <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <target>
-                <echo file="${root}/target/bench.classpath" message="${toString:maven.test.classpath}" />
-              </target>
+              <outputFile>${project.build.directory}/class-path</outputFile>
             </configuration>
           </execution>
         </executions>

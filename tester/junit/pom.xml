@@ -54,7 +54,6 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <version>1.0.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -63,36 +62,22 @@
     <!-- The build's scripts find each module's output by the name of its folder. -->
     <directory>${output}/labkit-junit</directory>
     <finalName>labkit-junit-${project.version}</finalName>
+    <resources>
+      <resource>
+        <directory>../../build</directory>
+        <targetPath>labkit/junit/engine/build</targetPath>
+        <includes>
+          <include>jvm.args</include>
+          <include>sim.args</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <id>engine</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <property name="engine" value="${project.build.outputDirectory}/labkit/junit/engine" />
-                <delete dir="${engine}" />
-                <copy todir="${engine}">
-                  <fileset dir="${root}" includes="build/jvm.args build/sim.args" />
-                </copy>
-                <jar destfile="${engine}/lib/hooks.jar" compress="false" modificationtime="2025-01-01T00:00:00"
-                    basedir="${output}/labkit-simulator/classes" includes="labkit/simulator/hooks/" />
-                <jar destfile="${engine}/lib/kit.jar" compress="false" modificationtime="2025-01-01T00:00:00"
-                    manifest="${root}/build/manifest">
-                  <fileset dir="${output}/labkit-core/classes" includes="labkit/" />
-                  <fileset dir="${output}/labkit-simulator/classes" includes="labkit/" />
-                  <fileset dir="${output}/labkit-runner/classes" includes="labkit/runner/execution/ labkit/runner/workers/" />
-                </jar>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${project.build.outputDirectory}/labkit/junit/engine/lib</outputDirectory>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

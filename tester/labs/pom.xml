@@ -15,7 +15,6 @@
 
   <properties>
     <solution>${root}/src/main/java</solution>
-    <editor.sources>src/main/java</editor.sources>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -23,7 +22,18 @@
   <dependencies>
     <dependency>
       <groupId>raftlab</groupId>
+      <artifactId>labkit-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
       <artifactId>labkit-dist</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <!-- After the others, so that a skeleton stands in only for a class that no solution has. -->
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-skeletons</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -33,51 +43,38 @@
   </dependencies>
 
   <build>
-    <sourceDirectory>${editor.sources}</sourceDirectory>
     <testSourceDirectory>../../src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <?m2e ignore?>
-            <id>contracts</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
+            <id>default-compile</id>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
-                <exec executable="sh" dir="${root}" outputproperty="contracts" failonerror="true">
-                  <arg line="build/kit contracts" />
-                </exec>
-                <sync todir="${project.build.directory}/skeletons">
-                  <fileset dir="${root}/src/skeleton/java">
-                    <present targetdir="${solution}" present="srconly" />
-                    <present targetdir="${root}/src/solutions">
-                      <mapper type="regexp" from="^([^/]+)/.*" to="\1" />
-                    </present>
-                  </fileset>
-                </sync>
-              </target>
+              <!-- Not the sourceDirectory, because editors give a folder to only one module: labkit-api. -->
+              <compileSourceRoots>
+                <root>${solution}</root>
+              </compileSourceRoots>
+              <excludes combine.self="override">${contracts},**/.*</excludes>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
           <execution>
             <?m2e ignore?>
             <id>simulate</id>
             <phase>integration-test</phase>
             <goals>
-              <goal>run</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
               <skip>${skipTests}</skip>
-              <target>
-                <exec executable="sh" dir="${root}" failonerror="true">
-                  <env key="AOT" value="" />
-                  <arg line="lab SEEDS=1-1 SEED= RUN= all" />
-                </exec>
-              </target>
+              <executable>env</executable>
+              <commandlineArgs>AOT= sh lab SEEDS=1-1 SEED= RUN= all</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -93,68 +90,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Editors allow a folder in only one module, and they find the solutions in labkit-api. -->
-      <id>outside-eclipse</id>
-      <activation>
-        <property>
-          <name>!m2e.version</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compileSourceRoots>
-                    <root>${solution}</root>
-                  </compileSourceRoots>
-                  <excludes combine.self="override">${contracts},**/.*</excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <!-- If a lab's solution is in src/solutions, its tests compile against its skeleton. -->
-                  <compileSourceRoots>
-                    <root>${project.build.testSourceDirectory}</root>
-                    <root>${project.build.directory}/skeletons</root>
-                  </compileSourceRoots>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Eclipse and VS Code skip the step that copies Lab 6's skeleton, so they compile it in place. -->
-      <id>in-eclipse</id>
-      <activation>
-        <property>
-          <name>m2e.version</name>
-        </property>
-      </activation>
-      <properties>
-        <editor.sources>../../src/skeleton/java</editor.sources>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>production/**</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

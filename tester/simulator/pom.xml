@@ -34,25 +34,42 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <!-- The tests run in a folder whose kit.jar only names the agent, so they need no later module. -->
+        <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${project.build.directory}/run/target</outputDirectory>
+        </configuration>
         <executions>
           <execution>
             <?m2e ignore?>
-            <id>agent</id>
+            <id>hooks</id>
             <phase>process-test-classes</phase>
+          </execution>
+          <execution>
+            <?m2e ignore?>
+            <id>kit</id>
+            <phase>process-test-classes</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>flags</id>
+            <phase>process-test-resources</phase>
             <goals>
-              <goal>run</goal>
+              <goal>copy-resources</goal>
             </goals>
             <configuration>
-              <target>
-                <!-- The tests run in a folder whose kit.jar only names the agent, so they need no later module. -->
-                <copy todir="${project.build.directory}/run">
-                  <fileset dir="${root}" includes="build/*.args" />
-                </copy>
-                <jar destfile="${project.build.directory}/run/target/kit.jar" manifest="${root}/build/manifest" />
-                <jar destfile="${project.build.directory}/run/target/hooks.jar"
-                    basedir="${project.build.outputDirectory}" includes="labkit/simulator/hooks/" />
-              </target>
+              <outputDirectory>${project.build.directory}/run/build</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${root}/build</directory>
+                  <includes>*.args</includes>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>

@@ -20,6 +20,7 @@ public final class TesterSources {
     }
     try (Stream<Path> modules = Files.list(MODULES)) {
       return modules
+          .filter(module -> !module.endsWith("mutation")) // not in kit.jar
           .sorted()
           .flatMap(module -> Stream.of("src/main/java", "src/main/resources").map(module::resolve))
           .filter(Files::isDirectory)

@@ -48,6 +48,40 @@ class MakefileTest {
         .contains("tester/dist/former-test-helpers.zip");
   }
 
+  /** The stand-in for Maven goes on only once its first lines have reached the log. */
+  @Test
+  void theKitsTestsReportProgressWhileMavenRuns() throws Exception {
+    Files.writeString(
+        folder.resolve("maven"),
+        """
+        cd "$(dirname "$0")"
+        printf '\\033[0m[INFO] Compiling 3 source files with javac to /a/labkit-core/classes\\n'
+        echo '[INFO] Running a.FirstTest'
+        echo '[INFO] Tests run: 2, Failures: 0, Time elapsed: 0.5 s -- in a.FirstTest'
+        read -r seen <resume
+        echo '[ERROR] Tests run: 1, Failures: 1, Time elapsed: 1 s <<< FAILURE! -- in a.SecondTest'
+        exit 1
+        """);
+
+    ShellCommand.Result printed =
+        ShellCommand.run(
+            """
+            export FOLDER='%s' && mkfifo "$FOLDER/resume" &&
+            { MVN="sh $FOLDER/maven" sh build/kit test; echo "status $?"; } | {
+              read -r first && read -r second && echo >"$FOLDER/resume"
+              echo "$first" && echo "$second" && cat
+            }\
+            """
+                .formatted(folder));
+
+    assertThat(printed.text().lines())
+        .containsExactly(
+            "compiling core/classes",
+            "ok  \ta.FirstTest\t0.5s",
+            "[ERROR] Tests run: 1, Failures: 1, Time elapsed: 1 s <<< FAILURE! -- in a.SecondTest",
+            "status 1");
+  }
+
   /** Runs a copy of the Makefiles, in which the kit's scripts only print their arguments. */
   private List<String> argumentsOf(String command) throws Exception {
     ShellCommand.run(

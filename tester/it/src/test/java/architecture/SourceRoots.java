@@ -28,7 +28,8 @@ final class SourceRoots {
   static final List<Path> TESTER = testerRoots();
   static final List<Path> TESTS = List.of(ProjectLayout.CURRENT.testSources());
 
-  private static final List<Path> INTEGRATION_TESTS = List.of(Path.of("tester/it/src/test/java"));
+  private static final List<Path> INTEGRATION_TESTS =
+      List.of(Path.of("tester/it/src/test/java"), Path.of("tester/mutation/src/main/java"));
 
   /** Each root's files. The rules ask about every dependency of every class. */
   private static final Map<Path, Set<Path>> FILES = new HashMap<>();
@@ -55,6 +56,8 @@ final class SourceRoots {
         .importUrls(
             KitJar.classPath().stream()
                 .filter(SourceRoots::isModule)
+                // The skeletons have the same names as the reference solutions.
+                .filter(entry -> !entry.toString().contains("labkit-skeletons"))
                 .map(SourceRoots::url)
                 .toList());
   }

@@ -65,10 +65,17 @@ class EditorsTest {
     Path checkout = KitCopy.create(folder.toRealPath()).folder();
     Files.writeString(
         checkout.resolve("tester/it/src/test/java/Planted.java"), "class Planted { Missing it; }");
+    // The editor must compile the solutions too, although the module that owns them does not.
+    Files.writeString(
+        checkout.resolve("src/main/java/raft/Unsolved.java"),
+        "package raft; class Unsolved { Absent it; }");
 
     try (var server =
         new LanguageServerProcess(LANGUAGE_SERVER, checkout, settingsIn(Path.of("")))) {
-      assertThat(server.errors()).singleElement().asString().contains("Planted.java");
+      assertThat(server.errors())
+          .satisfiesExactlyInAnyOrder(
+              error -> assertThat(error).contains("Planted.java"),
+              error -> assertThat(error).contains("Unsolved.java"));
       assertThat(String.valueOf(server.execute("java.project.getAll")))
           .contains("tester/api", "tester/labs", "tester/it");
     }

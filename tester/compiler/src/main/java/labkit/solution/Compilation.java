@@ -44,7 +44,7 @@ public record Compilation(
    */
   private static final int RELEASE = classFileMajorVersion() - 44;
 
-  static final List<String> FLAGS = flags("-g");
+  public static final List<String> FLAGS = flags("-g");
 
   /** Omits local variable names, which would give away a package that students get precompiled. */
   static final List<String> FLAGS_FOR_HANDOUT = flags("-g:source,lines");

@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import org.junit.jupiter.api.Test;
 
 /** Child processes behave the same regardless of the variables that the tests were started with. */
 class ChildProcessTest {
 
-  private static final Path TESTS = Path.of("tester/it/src/test/java");
+  private static final List<Path> ROOTS =
+      List.of(Path.of("tester/it/src/test/java"), Path.of("tester/mutation/src/main/java"));
 
   @Test
   void removesTheVariablesThatTheRunnerAndMakefilesRead() {
@@ -33,19 +35,21 @@ class ChildProcessTest {
 
   @Test
   void testsStartProcessesOnlyThroughChildProcess() throws IOException {
-    try (Stream<Path> files = Files.walk(TESTS)) {
-      assertThat(
-              files
-                  .filter(file -> file.toString().endsWith(".java"))
-                  .filter(ChildProcessTest::startsProcesses)
-                  .map(file -> TESTS.relativize(file).toString()))
-          .containsExactlyInAnyOrder(
-              "labkit/runner/ChildProcess.java",
-              "fixtures/UnusualFailures.java",
-              "labkit/grader/hostile/HostileArchives.java",
-              "labkit/grader/hostile/HostileSources.java",
-              "labkit/grader/SubmissionRunnerTest.java");
+    List<String> starters = new ArrayList<>();
+    for (Path root : ROOTS) {
+      FileTree.files(root).stream()
+          .filter(file -> file.toString().endsWith(".java"))
+          .filter(ChildProcessTest::startsProcesses)
+          .forEach(file -> starters.add(root.relativize(file).toString()));
     }
+
+    assertThat(starters)
+        .containsExactlyInAnyOrder(
+            "labkit/runner/ChildProcess.java",
+            "fixtures/UnusualFailures.java",
+            "labkit/grader/hostile/HostileArchives.java",
+            "labkit/grader/hostile/HostileSources.java",
+            "labkit/grader/SubmissionRunnerTest.java");
   }
 
   private static boolean startsProcesses(Path file) {

@@ -19,7 +19,8 @@ class CatalogFoldersTest {
       strings = {
         "src/test/java/mistakes",
         "tester/it/src/test/resources/mistakes",
-        "tester/it/src/test/resources/mutants"
+        "tester/it/src/test/resources/mutants",
+        "tester/mutation/catalog/mutants"
       })
   void findsMutants(String folder, @TempDir Path project) throws IOException {
     Path file = FileTree.withParents(project.resolve(folder).resolve("mine.txt"));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import mutants.Detector.Symptom;
 
-/** The mutants and correct variants, as defined in the resource folders mutants and correct. */
+/** The mutants and correct variants, as defined in tester/mutation/catalog. */
 public final class Catalog {
 
   private static final Path PROJECT = Path.of("");
@@ -18,11 +18,15 @@ public final class Catalog {
   // Each list ends with the folders that earlier releases told instructors to use.
   private static final List<String> MUTANTS =
       List.of(
+          "tester/mutation/catalog/mutants",
           "tester/it/src/test/resources/mutants",
           "tester/it/src/test/resources/mistakes",
           "src/test/java/mistakes");
   private static final List<String> VARIANTS =
-      List.of("tester/it/src/test/resources/correct", "src/test/java/correct");
+      List.of(
+          "tester/mutation/catalog/correct",
+          "tester/it/src/test/resources/correct",
+          "src/test/java/correct");
   private static final Path UNFINISHED = Path.of(MUTANTS.getFirst(), "unfinished.txt");
 
   private Catalog() {}

@@ -14,6 +14,9 @@ import labkit.KitJar;
  * caches do not apply to the class folders on Maven's class path.
  */
 public final class BuiltKit {
+  private static final String TEST_ENTRY =
+      ".*(/labkit-(labs|skeletons|mutation)/.*|/test-classes|-tests\\.jar)";
+
   /** The kit's libraries and then kit.jar. */
   public static final String CLASS_PATH = join(Stream.of(read("kit.classpath"), "target/kit.jar"));
 
@@ -31,9 +34,7 @@ public final class BuiltKit {
   /** They are folders under {@code mvn test}, and jars under {@code mvn verify}. */
   private static String testEntries() {
     return join(
-        KitJar.classPath().stream()
-            .map(Path::toString)
-            .filter(entry -> entry.matches(".*(/labkit-labs/.*|/test-classes|-tests\\.jar)")));
+        KitJar.classPath().stream().map(Path::toString).filter(entry -> entry.matches(TEST_ENTRY)));
   }
 
   private static String join(Stream<String> entries) {

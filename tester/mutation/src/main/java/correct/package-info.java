@@ -3,7 +3,7 @@
  *
  * <p>They are defined in the same format as the mutants in {@code mutants}. Start with {@link
  * correct.CorrectVariants}, which lists them. {@link correct.VariantTable} runs them on all tests,
- * and {@link correct.CorrectVariantsTest} on a few.
+ * and {@code CorrectVariantsTest} on a few.
  */
 @NullMarked
 package correct;

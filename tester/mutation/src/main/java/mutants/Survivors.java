@@ -20,7 +20,7 @@ import org.apache.commons.lang3.EnumUtils;
  */
 record Survivors(Map<String, Category> categories) {
 
-  static final Path FILE = Path.of("tester/it/src/test/resources/mechanical-survivors.txt");
+  static final Path FILE = Path.of("tester/mutation/catalog/mechanical-survivors.txt");
 
   enum Category {
     EQUIVALENT,
