@@ -24,7 +24,8 @@ include src/handout/Makefile
 
 include build/kit.mk
 
-.PHONY: test handout grade javadoc
+INSTRUCTOR_TARGETS := test handout grade javadoc
+.PHONY: $(INSTRUCTOR_TARGETS)
 
 # The kit's quick tests, every lab in simulation, and a few lab tests in real time.
 test: kit-tests simulated smoke
@@ -54,6 +55,7 @@ help::
 	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'
 
-# ---- For contributors. `make help-dev` lists these targets.
+# ---- For contributors. `make help-dev` lists these targets. Only those in src/test/fixtures/released-make.txt are
+# promised to stay, and `make freeze` adds no more of them.
 
 include build/dev.mk build/mutants.mk build/bench.mk

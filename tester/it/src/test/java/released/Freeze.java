@@ -70,7 +70,7 @@ final class Freeze {
     listContracts();
     listSkeletons();
     Files.write(ApiJar.RELEASED, ApiJar.current().toBytes());
-    Files.write(MakeNames.RELEASED, MakeNames.current()); // make has checked that none is missing
+    Files.write(MakeNames.RELEASED, MakeNames.promised());
     GradedFiles.of(Path.of(""), KitVersion.number()).write(GradedFiles.RELEASED);
     System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
   }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import labkit.runner.ChildProcess;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Make still has the targets and variables of every release. */
 class MakeNamesTest {
@@ -19,6 +20,23 @@ class MakeNamesTest {
 
     assertThat(released).contains("rsm1", "scripts-of-mistakes", "SEED=", "MISTAKE=");
     assertThat(MakeNames.current()).containsAll(released);
+  }
+
+  @Test
+  void aReleasePromisesNewNamesExceptThoseForContributors(@TempDir Path folder) throws Exception {
+    Path addition = folder.resolve("new.mk");
+    Files.writeString(
+        addition,
+        """
+        INSTRUCTOR_TARGETS += new-report
+        INSTRUCTOR_VARIABLES += NEW_PLAN
+        CONTRIBUTOR_VARIABLES += NEW_SHARD
+        new-report new-soak: tools
+        """);
+
+    assertThat(MakeNames.promised(addition))
+        .contains("new-report", "NEW_PLAN=", "rsm1", "smoke-while-compiling", "MISTAKE=")
+        .doesNotContain("new-soak", "NEW_SHARD=");
   }
 
   /** If a phony target has lost its rule, make does nothing and succeeds. */
