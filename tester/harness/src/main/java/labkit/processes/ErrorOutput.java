@@ -1,6 +1,5 @@
 package labkit.processes;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ final class ErrorOutput {
 
   private static final int MAX_KEPT_LINES = 3;
   private static final int MAX_LINE_BYTES = 2_000;
+  private static final int CHUNK_BYTES = 1 << 16;
   private static final int END_WAIT_MS = 200;
 
   private final Consumer<String> receiver;
@@ -28,17 +28,25 @@ final class ErrorOutput {
             .daemon()
             .inheritInheritableThreadLocals(false)
             .name("error output of a node")
-            .start(() -> read(new BufferedInputStream(output)));
+            .start(() -> read(output));
   }
 
+  /** Reads whole chunks, because a server that prints faster than this can read has to wait. */
   private void read(InputStream output) {
     try {
       ByteArrayOutputStream line = new ByteArrayOutputStream();
-      for (int read = output.read(); read >= 0; read = output.read()) {
-        if (read == '\n') {
-          emitLine(line);
-        } else if (line.size() < MAX_LINE_BYTES) {
-          line.write(read);
+      byte[] chunk = new byte[CHUNK_BYTES];
+      for (int length = output.read(chunk); length >= 0; length = output.read(chunk)) {
+        for (int start = 0; start < length; ) {
+          int end = start;
+          while (end < length && chunk[end] != '\n') {
+            end++;
+          }
+          line.write(chunk, start, Math.min(end - start, MAX_LINE_BYTES - line.size()));
+          if (end < length) {
+            emitLine(line);
+          }
+          start = end + 1;
         }
       }
       if (line.size() > 0) {
