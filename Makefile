@@ -38,7 +38,7 @@ handout: target/kit.jar
 	@sh lab check-targets
 	@$(JAVA) labkit.handout.HandoutCommand "$(HANDOUT_FOLDER)" "$${PARTS-3 4}" $(HANDOUT_PLAN)
 
-# Grades a class; see docs/grading.md. The variables reach the grader exactly as they were typed.
+# Grades a class; see docs/instructors/grading.md. The variables reach the grader exactly as they were typed.
 grade: export GRADE_TYPED := $(GRADE_TYPED)
 grade:
 	@exec env GRADE_BY=make sh build/grade run
@@ -50,7 +50,7 @@ javadoc: target/kit.jar
 help::
 	@echo
 	@echo '  handout           build the student folder and zip: PARTS="3 4" PLAN=FILE'
-	@echo '  grade             grade a class; see docs/grading.md'
+	@echo '  grade             grade a class; see docs/instructors/grading.md'
 	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'
 

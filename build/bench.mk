@@ -1,4 +1,4 @@
-# The benchmarks behind the figures in docs/performance.md. Their code is in tester/bench.
+# The benchmarks behind the figures in docs/contributors/performance.md. Their code is in tester/bench.
 
 BENCHMARKS := targets-bench start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
   checker-bench model-bench words-bench parallel-bench serve-bench

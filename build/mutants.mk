@@ -1,4 +1,4 @@
-# The targets that measure the quality of the labs' tests; see docs/internals/mutants.md.
+# The targets that measure the quality of the labs' tests; see docs/contributors/mutants.md.
 
 # ---- Programs that run the labs' tests on many solutions or seeds and print a table.
 

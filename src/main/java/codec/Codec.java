@@ -11,7 +11,7 @@ import labrpc.json.Json;
  *
  * <p>Only the elements of a collection are serialized, and the field's declared type determines the
  * class of the copy. Encoding warns if that drops a comparator, an access order or the like; see
- * docs/rpc.md.
+ * docs/students/rpc.md.
  *
  * <p>If a field's declared type does not determine the value's class ({@code Object}, an interface,
  * an abstract class or a type variable), the value is tagged with its class: {@code

@@ -123,7 +123,7 @@ class ScriptTest {
     TestScript();
   }
 
-  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+  // make explore runs these, with the scenarios in choices.txt; see docs/students/simulation.md.
 
   @Test
   void TestExploreRequests4B() throws InterruptedException {

@@ -37,7 +37,7 @@ import raft.RaftState;
 
 /**
  * Runs scripts against the Node under test: the scenarios of {@code make explore production}, or
- * your own with {@code make SCRIPT=FILE production}. See docs/scripts.md.
+ * your own with {@code make SCRIPT=FILE production}. See docs/students/scripts.md.
  */
 @LabTest(assumes = Assumption.RAFT)
 @RunsScripts({
@@ -81,7 +81,7 @@ class ScriptTest {
     calls.end();
   }
 
-  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+  // make explore runs these, with the scenarios in choices.txt; see docs/students/simulation.md.
 
   @Test
   void TestExploreReads6A() throws InterruptedException {

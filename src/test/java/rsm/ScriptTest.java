@@ -32,7 +32,7 @@ import rsm.SubmitResult.Done;
 
 /**
  * Runs scripts against the Rsm under test: the built-in ones, which expose common bugs, or your own
- * with {@code make SCRIPT=FILE rsm1}. See docs/scripts.md.
+ * with {@code make SCRIPT=FILE rsm1}. See docs/students/scripts.md.
  */
 @LabTest
 @RunsScripts({
@@ -113,7 +113,7 @@ class ScriptTest {
     TestScript();
   }
 
-  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+  // make explore runs these, with the scenarios in choices.txt; see docs/students/simulation.md.
 
   @Test
   void TestExploreSubmits4A() throws InterruptedException {

@@ -126,7 +126,7 @@ class ScriptTest extends AbstractShardTest {
     TestScript();
   }
 
-  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+  // make explore runs these, with the scenarios in choices.txt; see docs/students/simulation.md.
 
   @Test
   void TestExploreMoves5A() throws InterruptedException {

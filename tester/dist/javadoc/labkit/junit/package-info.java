@@ -1,2 +1,2 @@
-/** Runs simulated tests in any JUnit project; see docs/simulated-test.md. */
+/** Runs simulated tests in any JUnit project; see docs/authors/simulated-test.md. */
 package labkit.junit;

@@ -9,7 +9,10 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** {@code make kit-bench}: measures RPCs, the codec and Put latency for docs/performance.md. */
+/**
+ * {@code make kit-bench}: measures RPCs, the codec and Put latency for
+ * docs/contributors/performance.md.
+ */
 public final class Main {
 
   private static final int NO_SNAPSHOTS = -1;

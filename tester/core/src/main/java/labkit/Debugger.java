@@ -1,6 +1,6 @@
 package labkit;
 
-/** The place for the breakpoint that {@code STOP=} triggers; see docs/debugging.md. */
+/** The place for the breakpoint that {@code STOP=} triggers; see docs/students/debugging.md. */
 public final class Debugger {
 
   private Debugger() {}

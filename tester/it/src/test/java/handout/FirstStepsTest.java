@@ -58,7 +58,7 @@ class FirstStepsTest {
 
     assertThat(String.join("\n", handout.run(command).out()))
         .containsSubsequence(failure, "--- FAIL: " + test);
-    assertThat(Files.readAllLines(handout.folder().resolve("docs/getting-started.md")))
+    assertThat(Files.readAllLines(handout.folder().resolve("docs/students/getting-started.md")))
         .filteredOn(line -> line.startsWith("| [Lab "))
         .hasSameSizeAs(parts.split(" ", -1));
   }

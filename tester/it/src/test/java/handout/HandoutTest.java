@@ -8,13 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.jar.JarFile;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
@@ -33,8 +28,6 @@ class HandoutTest {
 
   /** The number of path elements in src/main/java. */
   private static final int SOURCE_ROOT_DEPTH = 3;
-
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)]+)\\)");
 
   /** A zone in which no machine that builds the shared handouts is likely to be. */
   private static final String OTHER_TIME_ZONE = "TZ=Pacific/Chatham";
@@ -159,11 +152,7 @@ class HandoutTest {
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
         build/plan.json build/sim.args build/usage
-        docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md
-        docs/lab3.md docs/lab4.md
-        docs/common-bugs.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
-        docs/models.md docs/serve.md docs/simulated-test.md docs/threads.md
-        docs/script-reference.md docs/timeline.md docs/fields.md docs/explore.md
+        docs/lab3.md docs/lab4.md docs/authors/models.md docs/authors/simulated-test.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar lib/tests.zip
         lib/commons-compress.jar lib/commons-io.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
@@ -174,7 +163,7 @@ class HandoutTest {
         """;
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("src") && !file.startsWith("scripts"))
-        .filteredOn(file -> !file.startsWith("docs/pictures"))
+        .filteredOn(file -> !file.startsWith("docs/pictures") && !file.startsWith("docs/students"))
         .map(file -> file.toString().replaceFirst("-[0-9.]+jar$", ".jar"))
         .containsExactlyInAnyOrder(expected.split("\\s+"));
   }
@@ -273,19 +262,20 @@ class HandoutTest {
 
   private static void assertLinksResolve(HandoutCopy handout) throws IOException {
     for (Path file : handout.files()) {
-      if (!file.toString().endsWith(".md")) {
-        continue;
+      if (file.toString().endsWith(".md")) {
+        assertThat(DocLinks.brokenLinks(handout.folder().resolve(file))).isEmpty();
       }
-      for (String link : links(Files.readString(handout.folder().resolve(file)))) {
-        Path from = handout.folder().resolve(file);
-        String path = link.replaceFirst("#.*", "");
-        Path target = path.isEmpty() ? from : from.resolveSibling(path);
-        assertThat(target).as(file + " links to " + link).exists();
-        if (link.contains("#")) {
-          assertThat(anchors(Files.readString(target)))
-              .as(file + " links to " + link)
-              .contains(link.replaceFirst(".*#", ""));
-        }
+    }
+  }
+
+  @Test
+  void hasEveryPageThatItsFilesName() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared();
+    assertThat(handout.files()).containsAll(FileTree.files(Path.of("docs", "students")));
+    for (Path file : handout.files()) {
+      if (!file.startsWith("lib")) {
+        assertThat(DocLinks.missingPages(handout.folder(), file))
+            .allMatch(line -> line.contains("in the kit's repository"));
       }
     }
   }
@@ -297,7 +287,8 @@ class HandoutTest {
     Path bundled = Path.of("scripts", "raft", "figure-8.play");
     Files.writeString(old.folder().resolve(bundled), "# an outdated version");
     Files.writeString(old.folder().resolve("scripts/mine.play"), "elect S0");
-    for (String line : Files.readAllLines(newer.folder().resolve("docs/getting-started.md"))) {
+    for (String line :
+        Files.readAllLines(newer.folder().resolve("docs/students/getting-started.md"))) {
       if (line.startsWith("cp ")) {
         // Some versions of cp -n report a skipped file in their exit status.
         newer.run(
@@ -389,30 +380,5 @@ class HandoutTest {
     return FileTree.files(CURRENT.mainSources()).stream()
         .filter(file -> KitFiles.isContract(CURRENT.mainSources().relativize(file)))
         .toList();
-  }
-
-  private static List<String> links(String markdown) {
-    return LINK.matcher(markdown)
-        .results()
-        .map((MatchResult link) -> link.group(1))
-        .filter(link -> !link.contains("://"))
-        .toList();
-  }
-
-  /** The anchors that GitHub generates for a page's headings. */
-  private static Set<String> anchors(String markdown) {
-    Set<String> anchors = new HashSet<>();
-    markdown
-        .lines()
-        .filter(line -> line.startsWith("#"))
-        .map(line -> line.replaceFirst("^#+ *", "").toLowerCase(Locale.ROOT))
-        .map(line -> line.replaceAll("[^\\w -]", "").replace(' ', '-'))
-        .forEach(anchor -> {
-          int duplicates = 0; // a repeated heading gets a numeric suffix
-          while (!anchors.add(duplicates == 0 ? anchor : anchor + "-" + duplicates)) {
-            duplicates++;
-          }
-        });
-    return anchors;
   }
 }

@@ -14,7 +14,7 @@ import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
 import mutants.Detector.Symptom;
 
-/** Parses one file of the {@link Catalog}. docs/internals/mutants.md describes the format. */
+/** Parses one file of the {@link Catalog}. docs/contributors/mutants.md describes the format. */
 final class CatalogFile {
 
   private static final Pattern TITLE = Pattern.compile("\\[([a-zA-Z0-9-]+)]");

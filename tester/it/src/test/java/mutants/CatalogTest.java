@@ -43,12 +43,12 @@ class CatalogTest {
   @Test
   void docsNameExistingMutantsAndTheCorrectCount() throws IOException {
     List<PatchedSolution> all = Catalog.mutants();
-    String document = Files.readString(Path.of("docs", "common-bugs.md"));
+    String document = Files.readString(Path.of("docs", "students", "faq.md"));
     assertThat(MUTANT_IN_TABLE.matcher(document).results().map(MatchResult::group))
         .hasSizeGreaterThan(10)
         .allSatisfy(name -> assertThat(PatchedSolution.named(name, all)).isNotNull());
     String number = all.size() + " mutants";
-    assertThat(Path.of("docs", "internals", "mutants.md")).content().contains(number);
+    assertThat(Path.of("docs", "contributors", "mutants.md")).content().contains(number);
     assertThat(Path.of("README.md")).content().contains(number);
   }
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plants every {@link MechanicalMutant} of a source file at once, each behind a call to {@link
- * MutantSwitch}. docs/internals/mechanical-mutants.md lists the operators.
+ * MutantSwitch}. docs/contributors/mutants.md lists the operators.
  */
 final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
 

@@ -11,12 +11,12 @@ import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tables in docs/internals/requirements.md agree with the assignments and the catalog. */
+/** The rows of requirements.txt agree with the assignments and the catalog. */
 class RequirementsTest {
 
-  private static final Path TABLES = Path.of("docs", "internals", "requirements.md");
+  private static final Path TABLES = Path.of("tester/it/src/test/resources/requirements.txt");
 
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+) \\| (.+) \\|$");
+  private static final Pattern ROW = Pattern.compile("(?m)^(.+) \\| (.+)$");
   private static final Pattern MUTANT = Pattern.compile("`([^`]+)`");
   private static final Pattern LIST_ITEM = Pattern.compile("(?m)^(?:\\*|\\d+\\.) (.+(?:\n +.+)*)");
 
@@ -64,11 +64,10 @@ class RequirementsTest {
   }
 
   private static List<Row> rowsFor(String lab) throws IOException {
-    String rest = StringUtils.substringAfter(Files.readString(TABLES), "(../" + lab + ")\n");
+    String rest = StringUtils.substringAfter(Files.readString(TABLES), "[" + lab + "]\n");
     List<Row> rows =
-        ROW.matcher(StringUtils.substringBefore(rest, "\n#"))
+        ROW.matcher(StringUtils.substringBefore(rest, "\n["))
             .results()
-            .skip(2) // the header
             .map(row -> new Row(List.of(row.group(1).split(" … ", -1)), row.group(2)))
             .toList();
     assertThat(rows).isNotEmpty();

@@ -14,7 +14,7 @@ import org.apache.commons.lang3.EnumUtils;
 
 /**
  * The checked-in explanations of why the graded tests pass some mechanical mutants.
- * docs/internals/mechanical-mutants.md describes the format and the categories.
+ * docs/contributors/mutants.md describes the format and the categories.
  *
  * @param categories by {@link MechanicalMutant#name}
  */

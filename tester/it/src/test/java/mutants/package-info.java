@@ -1,6 +1,6 @@
 /**
  * Mutation testing for the lab tests. A mutant is a correct solution with one typical student bug
- * planted in it. The tests must catch it and say what is wrong. See docs/internals/mutants.md.
+ * planted in it. The tests must catch it and say what is wrong. See docs/contributors/mutants.md.
  *
  * <p>Start with {@link mutants.PatchedSolution}, which combines a list of {@link mutants.Patch}es
  * with the {@link mutants.Detector} that catches them. {@link mutants.Catalog} lists them all.

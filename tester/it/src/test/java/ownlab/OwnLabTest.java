@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the steps in docs/own-lab.md, and checks that the lab works as that page shows. */
+/**
+ * Follows the steps in docs/authors/own-lab.md, and checks that the lab works as that page shows.
+ */
 class OwnLabTest {
 
-  private static final Path PAGE = Path.of("docs", "own-lab.md");
+  private static final Path PAGE = Path.of("docs", "authors", "own-lab.md");
   private static final Path SOLUTION = Path.of("src/main/java/backup/RegisterServer.java");
   private static final Path SKELETON = Path.of("src/skeleton/java/backup/RegisterServer.java");
 

@@ -9,8 +9,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * What the reader does with one code block in docs/own-lab.md. The paragraph before the block names
- * the file that it applies to.
+ * What the reader does with one code block in docs/authors/own-lab.md. The paragraph before the
+ * block names the file that it applies to.
  */
 public sealed interface PageStep {
 

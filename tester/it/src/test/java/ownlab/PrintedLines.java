@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Compares a command's output with the output that docs/own-lab.md shows for it. */
+/** Compares a command's output with the output that docs/authors/own-lab.md shows for it. */
 final class PrintedLines {
 
   /** Matches any number of lines. */

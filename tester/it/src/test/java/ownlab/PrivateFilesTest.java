@@ -54,6 +54,8 @@ class PrivateFilesTest {
     append(
         "src/main/java/kvraft/rpc/SecretArgs.java", "package kvraft.rpc; record SecretArgs() {}");
 
+    append("src/handout/docs/echo.md", "# Echo\n\nRead about [calls](rpc.md#calls).");
+
     ShellCommand.Result refused = kit.run("make handout PARTS=echo");
     append("build/kit-files", "!kvraft/rpc/SecretArgs.java");
     ShellCommand.Result made = kit.run("make handout PARTS=echo");
@@ -63,6 +65,9 @@ class PrivateFilesTest {
     assertThat(made.status()).as(made.text()).isZero();
     assertThat(made.text())
         .contains("SecretTest.java is left out", "echo/Echo.java is identical to");
+    assertThat(folder.resolve("target/handout/raft-labs/docs/echo.md"))
+        .content()
+        .contains("(students/rpc.md#calls)");
     assertThat(namesInHandout())
         .contains("src/test/java/echo/TestHelper.java", "echo/EchoService.class")
         .noneMatch(name -> name.contains("Secret"));

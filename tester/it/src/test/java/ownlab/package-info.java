@@ -1,5 +1,5 @@
 /**
- * Tests custom labs. Start with {@link ownlab.OwnLabTest}, which follows docs/own-lab.md as an
- * instructor would, so that the page stays accurate.
+ * Tests custom labs. Start with {@link ownlab.OwnLabTest}, which follows docs/authors/own-lab.md as
+ * an instructor would, so that the page stays accurate.
  */
 package ownlab;

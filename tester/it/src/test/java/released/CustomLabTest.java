@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import ownlab.KitCopy;
 
-/** A lab that an instructor wrote by following a released docs/own-lab.md works with this kit. */
+/** A lab that an instructor wrote by following a released tutorial works with this kit. */
 class CustomLabTest {
 
   @TempDir private Path folder;

@@ -115,7 +115,7 @@ final class Freeze {
   private static List<String> commands() throws IOException {
     Set<String> labs = Lab.all(CURRENT).stream().map(Lab::name).collect(Collectors.toSet());
     List<String> commands = new ArrayList<>();
-    for (Path document : Release.sortedEntries(Path.of("docs"))) {
+    for (Path document : FileTree.files(Path.of("docs"))) {
       if (document.toString().endsWith(".md")) {
         TRANSCRIPT
             .matcher(Files.readString(document))
@@ -130,10 +130,13 @@ final class Freeze {
     return commands.stream().distinct().toList();
   }
 
-  /** The files that docs/own-lab.md has an instructor create, and the lines it has them append. */
+  /**
+   * The files that docs/authors/own-lab.md has an instructor create, and the lines it has them
+   * append.
+   */
   private void freezeCustomLab() throws IOException {
     Path lab = release.file("own-lab");
-    for (PageStep step : PageStep.readAll(Path.of("docs", "own-lab.md"))) {
+    for (PageStep step : PageStep.readAll(Path.of("docs", "authors", "own-lab.md"))) {
       if (step instanceof PageStep.Create(Path file, String text)) {
         Files.writeString(FileTree.withParents(lab.resolve(file)), text);
       } else if (step instanceof PageStep.Append(Path file, String lines)) {

@@ -11,8 +11,8 @@ import labkit.cluster.TestRun;
 import labkit.cluster.environment.CrashPoints.Moment;
 
 /**
- * The calls that docs/own-lab.md listed, outside its tutorial, before the API was declared. This
- * class is compiled and inspected, but never run.
+ * The calls that the guide for lab authors listed, outside its tutorial, before the API was
+ * declared. This class is compiled and inspected, but never run.
  */
 @LabTest(limitSeconds = 600)
 final class GuideCalls {

@@ -22,7 +22,8 @@ import labkit.FileTree;
  *   <li>history: histories that tests wrote, each with the output of {@code make check}
  *   <li>marks: a results folder that the grader wrote
  *   <li>scripts: the bundled scripts, which users may have copied and edited
- *   <li>own-lab: the custom lab of docs/own-lab.md; its build/labs has only the lines to append
+ *   <li>own-lab: the custom lab of docs/authors/own-lab.md; its build/labs has only the lines to
+ *       append
  *   <li>plans: the default plans
  * </ul>
  *

@@ -8,7 +8,7 @@ import labkit.checker.VersionFacts.Version;
 /**
  * Decides whether the versions of a key can be given creation times t(1) <= t(2) <= ... that are
  * consistent with every reply. This is equivalent to linearizability: see
- * docs/internals/checker.md.
+ * docs/contributors/checker.md.
  *
  * <p>A reply constrains at most two adjacent times, t(v) and t(v+1), so one pass over the versions
  * can compute the interval in which each t(v) must lie.

@@ -14,7 +14,7 @@ import labkit.events.OperationText;
  *
  * <p>The general problem is NP-complete, but here exactly one Put creates each version of a key.
  * The order of the writes is therefore known and only their times are not, and each reply puts a
- * simple constraint on those times. docs/internals/checker.md has the proof.
+ * simple constraint on those times. docs/contributors/checker.md has the proof.
  *
  * <p>ErrMaybe means that a retry of the Put was rejected, so at some point during the call the
  * key's version differed from the Put's. An earlier attempt may have been executed, or may still be

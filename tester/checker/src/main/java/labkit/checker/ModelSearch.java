@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches depth first for a legal order of one partition's operations, and remembers the
- * situations that it has explored. docs/internals/checker.md explains why its shortcuts are sound.
+ * situations that it has explored. docs/contributors/checker.md explains why its shortcuts are
+ * sound.
  */
 final class ModelSearch<S, I, O> {
 

@@ -6,7 +6,7 @@
  * <p>Start with {@link labkit.checker.History}, which records operations, and {@link
  * labkit.checker.KvChecker}, which returns a {@link labkit.checker.CheckResult}. {@link
  * labkit.checker.VersionFacts} and {@link labkit.checker.CreationTimes} reach the verdict, and
- * {@link labkit.checker.KeyExplainer} explains it. docs/internals/checker.md has the proof.
+ * {@link labkit.checker.KeyExplainer} explains it. docs/contributors/checker.md has the proof.
  *
  * <p>Other services are specified by a {@link labkit.checker.Model}. {@link
  * labkit.checker.ModelChecker} runs a {@link labkit.checker.ModelSearch} on each partition of the

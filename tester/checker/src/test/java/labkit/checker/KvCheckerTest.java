@@ -102,7 +102,7 @@ class KvCheckerTest {
                     + " 3 1330-1333 get b 2")
             .explanation();
 
-    assertThat(Path.of("docs/internals/checker.md"))
+    assertThat(Path.of("docs/students/debugging.md"))
         .content()
         .contains("```\n" + String.join("\n", explanation) + "\n```\n");
   }

@@ -22,7 +22,7 @@ import org.apache.commons.lang3.Validate;
 
 /**
  * A script with alternatives, from which {@code make explore} builds one {@link Scenario} for each
- * combination. docs/explore.md describes the format.
+ * combination. docs/students/script-reference.md describes the format.
  *
  * @param name a lowercase word, such as {@code submits}
  * @param part the earliest part of the lab that its scenarios need, such as 4A

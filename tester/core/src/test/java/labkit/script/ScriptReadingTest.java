@@ -234,10 +234,28 @@ class ScriptReadingTest {
 
   @Test
   void manualShowsEveryExample() throws IOException {
-    String manual = Files.readString(Path.of("docs", "script-reference.md")).replace("\\|", "|");
+    String manual =
+        Files.readString(Path.of("docs", "students", "script-reference.md")).replace("\\|", "|");
     for (Syntax syntax : Syntax.ALL) {
       assertThat(manual).contains("`" + syntax.example() + "`");
     }
+  }
+
+  @Test
+  void everyLineInTheManualsTablesParses() throws IOException {
+    String manual = Files.readString(Path.of("docs", "students", "script-reference.md"));
+    List<String> examples =
+        manual
+            .substring(0, manual.indexOf("## Format and limits"))
+            .lines()
+            .filter(row -> row.startsWith("| `"))
+            .map(row -> row.substring("| `".length(), row.indexOf("` | ")).replace("\\|", "|"))
+            .flatMap(cell -> Stream.of(cell.split("`, `", -1)))
+            .toList();
+
+    assertThat(examples)
+        .hasSizeGreaterThan(50)
+        .allSatisfy(line -> parse(line.startsWith("servers") ? line : "servers 5\n" + line));
   }
 
   @Test

@@ -11,12 +11,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes the results back to the instructor's gradebook; see docs/gradebook.md. */
+/** Takes the results back to the instructor's gradebook; see docs/instructors/lms.md. */
 @Command(
     name = "gradebook",
     description = {
       "Fills in a copy of your gradebook, and zips the feedback for upload.",
-      "Both are written beside FILE. See docs/gradebook.md."
+      "Both are written beside FILE. See docs/instructors/lms.md."
     },
     footer = "  build/grade gradebook grading/marks canvas.csv --column \"Lab 4\"",
     exitCodeList = {

@@ -29,11 +29,14 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The entry point for {@code build/grade}; see docs/grading.md. Exits with 130 after Ctrl-C. */
+/**
+ * The entry point for {@code build/grade}; see docs/instructors/grading.md. Exits with 130 after
+ * Ctrl-C.
+ */
 @Command(
     name = "build/grade",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Grades a class's submissions according to a plan. See docs/grading.md.",
+    description = "Grades a class according to a plan. See docs/instructors/grading.md.",
     commandListHeading = "%nCommands:%n",
     footer = {
       "  build/grade run --submissions FOLDER",

@@ -1,7 +1,8 @@
 /**
- * The autograder behind {@code make grade} and {@code build/grade}; see docs/grading.md. This
- * process holds the secret seeds and the key that they derive from, the journals of finished runs,
- * and the grades, and never loads a submission's classes, so no submission can reach them.
+ * The autograder behind {@code make grade} and {@code build/grade}; see
+ * docs/instructors/grading.md. This process holds the secret seeds and the key that they derive
+ * from, the journals of finished runs, and the grades, and never loads a submission's classes, so
+ * no submission can reach them.
  *
  * <p>Start with {@link labkit.grader.GraderCommand}, which lists the commands. {@link
  * labkit.grader.Grading} schedules a {@link labkit.grader.SubmissionGrader} per submission on a

@@ -15,14 +15,15 @@ import labkit.SourceText;
  */
 record FirstTest(String command, Optional<String> failure) {
 
-  private static final Path PAGE = Path.of("docs", "getting-started.md");
+  private static final Path PAGE = Path.of("docs", "students", "getting-started.md");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| \\[[^]]*]\\((\\S+)\\) \\| `(make [^`]*)` \\| (.*) \\|$");
 
   static FirstTest of(Lab lab) throws IOException {
     return ROW.matcher(SourceText.of(lab.project().root().resolve(PAGE)).text())
         .results()
-        .filter(row -> PAGE.resolveSibling(row.group(1)).equals(LabPages.pageOf(lab.part())))
+        .filter(row ->
+            PAGE.resolveSibling(row.group(1)).normalize().equals(LabPages.pageOf(lab.part())))
         .map(row -> new FirstTest(row.group(2), Optional.of(row.group(3))))
         .findFirst()
         .orElseGet(() -> new FirstTest("make SIM=1 " + lab.name(), Optional.empty()));

@@ -29,7 +29,8 @@ import labkit.solution.SolutionRejectedException;
 final class HandoutWriter {
 
   private static final Path DOCS = Path.of("docs");
-  private static final Path RULES = DOCS.resolve("submission-rules.md");
+  private static final Path STUDENTS_PAGES = DOCS.resolve("students");
+  private static final Path RULES = STUDENTS_PAGES.resolve("submission-rules.md");
   private static final Path PICTURES = DOCS.resolve("pictures");
 
   /** Files that editors, merges and compilers leave behind. They could leak a solution. */
@@ -40,14 +41,12 @@ final class HandoutWriter {
   private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
   private static final String RAFT = "raft";
 
-  /** Files that every handout includes. */
+  /** Files that every handout includes, besides the students' pages. */
   private static final String COPIED_FILES =
       """
       LICENSE lab
       build/allowed build/jdk build/jvm.args build/kit-files build/lab
-      docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md docs/common-bugs.md
-      docs/models.md docs/rpc.md docs/scripts.md docs/serve.md docs/simulated-test.md docs/simulation.md docs/threads.md
-      docs/script-reference.md docs/timeline.md docs/fields.md docs/explore.md
+      docs/authors/models.md docs/authors/simulated-test.md
       """;
 
   /** The kit's repository. Its paths are relative, so they also locate files in the handout. */
@@ -112,7 +111,7 @@ final class HandoutWriter {
     for (Path file : templateFiles()) {
       fillPlaceholders(file, replacements);
     }
-    removeLinksToOtherLabs();
+    adaptLinks();
     copyLinkedPictures();
   }
 
@@ -124,11 +123,13 @@ final class HandoutWriter {
         .toList();
   }
 
-  private void removeLinksToOtherLabs() throws IOException {
+  private void adaptLinks() throws IOException {
     for (Path file : markdownFilesIn(folder)) {
       // ISO-8859-1 preserves every byte, whatever encoding the instructor wrote the page in.
       String page = Files.readString(file, ISO_8859_1);
-      Files.writeString(file, pages.adapt(folder.relativize(file), page), ISO_8859_1);
+      Path path = folder.relativize(file);
+      page = pages.adapt(path, MovedPages.redirect(folder, path, page));
+      Files.writeString(file, page, ISO_8859_1);
     }
   }
 
@@ -138,7 +139,8 @@ final class HandoutWriter {
     }
     for (Path file : filesIn(DOCS)) {
       boolean isReplaced = Files.exists(TEMPLATES.resolve(file));
-      if (LabPages.isNumbered(file) && !pages.isOmitted(file) && !isReplaced) {
+      boolean isAssignment = LabPages.isNumbered(file) && !pages.isOmitted(file);
+      if ((isAssignment || file.startsWith(STUDENTS_PAGES)) && !isReplaced) {
         copy(file, file);
       }
     }
@@ -180,7 +182,7 @@ final class HandoutWriter {
   /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
   private void writeLabSpecificFiles() throws IOException {
     writeText(project.labList(), filteredLabList());
-    writeText(RULES, LabTexts.replacePackageTable(Files.readString(RULES), labs));
+    writeText(RULES, LabTexts.replacePackageTable(Files.readString(folder.resolve(RULES)), labs));
     Stream<String> tests =
         KitFiles.labTestSources(project).stream()
             .map(file -> project.testSources().relativize(file) + "\n");

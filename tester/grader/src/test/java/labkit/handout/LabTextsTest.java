@@ -26,7 +26,7 @@ class LabTextsTest {
 
   @Test
   void theRulesNameThePackagesOfAllLabs() throws IOException {
-    String rules = Files.readString(Path.of("docs", "submission-rules.md"));
+    String rules = Files.readString(Path.of("docs", "students", "submission-rules.md"));
     List<Lab> courseLabs =
         Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[1-6]")).toList();
     assertThat(LabTexts.replacePackageTable(rules, courseLabs)).isEqualTo(rules);

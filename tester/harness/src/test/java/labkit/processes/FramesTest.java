@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The frames, byte by byte, as docs/internals/processes.md describes them. */
+/** The frames, byte by byte, as docs/contributors/processes.md describes them. */
 @Tag("golden")
 class FramesTest {
 

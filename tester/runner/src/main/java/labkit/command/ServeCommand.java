@@ -15,7 +15,10 @@ import labkit.serve.ServeException;
 import labkit.solution.SolutionRejectedException;
 import org.apache.commons.lang3.math.NumberUtils;
 
-/** {@code make serve}: compiles the Lab 4 solution and runs it as a service. See docs/serve.md. */
+/**
+ * {@code make serve}: compiles the Lab 4 solution and runs it as a service. See
+ * docs/students/serve.md.
+ */
 record ServeCommand(List<Lab> labs, Variables variables, UserShell shell) {
 
   static final String NAME = "serve";

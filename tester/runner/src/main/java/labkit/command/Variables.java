@@ -162,7 +162,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
               .map(other -> "; did you mean " + other + "?")
               .orElse("");
       throw new UsageException(
-          "Unknown variable " + name + " (see docs/command-line.md)" + similar);
+          "Unknown variable " + name + " (see docs/students/command-line.md)" + similar);
     }
   }
 

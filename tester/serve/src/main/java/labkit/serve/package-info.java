@@ -1,5 +1,6 @@
 /**
- * {@code make serve}: runs a Lab 4 solution, unchanged, as a real service. See docs/serve.md.
+ * {@code make serve}: runs a Lab 4 solution, unchanged, as a real service. See
+ * docs/students/serve.md.
  *
  * <p>{@link labkit.serve.Launcher} starts one process per replica and takes no part in the service.
  * Start reading at {@link labkit.serve.Replica}, which connects the solution to the real world:

@@ -1,5 +1,5 @@
 /**
- * Returns grades and feedback to a learning management system (LMS); see docs/gradebook.md.
+ * Returns grades and feedback to a learning management system (LMS); see docs/instructors/lms.md.
  *
  * <p>{@code build/grade gradebook} calls {@link labkit.grader.gradebook.GradebookExport}. It reads
  * the instructor's {@link labkit.grader.gradebook.Sheet}, whose {@link

@@ -366,7 +366,7 @@ class PlanFileTest {
 
   @Test
   void theExampleInTheDocsIsValid() throws Exception {
-    String page = Files.readString(Path.of("docs", "grading.md"));
+    String page = Files.readString(Path.of("docs", "instructors", "grading.md"));
     String example = StringUtils.substringBetween(page, "```\n{", "\n}\n```");
 
     Plan plan = read("{" + example + "}");

@@ -6,7 +6,7 @@ import labkit.Lab;
 
 /**
  * How much CPU time a simulating JVM invests in just-in-time compilation. Faster code only pays off
- * if there are enough runs left to use it; docs/performance.md has the figures.
+ * if there are enough runs left to use it; docs/contributors/performance.md has the figures.
  */
 public enum Jit {
 
