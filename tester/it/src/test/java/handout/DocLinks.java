@@ -40,6 +40,7 @@ final class DocLinks {
   /** The lines of a file of any kind that name a page which is missing below {@code root}. */
   static List<String> missingPages(Path root, Path file) throws IOException {
     return Files.readAllLines(root.resolve(file), ISO_8859_1).stream()
+        .filter(line -> line.contains("docs/")) // much faster than the pattern
         .filter(line ->
             PAGE.matcher(line).results().anyMatch(it -> Files.notExists(root.resolve(it.group()))))
         .map(line -> file + ": " + line.strip())

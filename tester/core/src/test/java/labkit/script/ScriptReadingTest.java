@@ -242,7 +242,7 @@ class ScriptReadingTest {
   }
 
   @Test
-  void everyLineInTheManualsTablesParses() throws IOException {
+  void everyLineInTheManualsTablesParses() throws IOException, ScriptException {
     String manual = Files.readString(Path.of("docs", "students", "script-reference.md"));
     List<String> examples =
         manual
@@ -253,9 +253,11 @@ class ScriptReadingTest {
             .flatMap(cell -> Stream.of(cell.split("`, `", -1)))
             .toList();
 
-    assertThat(examples)
-        .hasSizeGreaterThan(50)
-        .allSatisfy(line -> parse(line.startsWith("servers") ? line : "servers 5\n" + line));
+    assertThat(examples).hasSizeGreaterThan(50);
+    for (String line : examples) {
+      boolean isSize = line.startsWith("servers") || line.startsWith("groups");
+      assertThat(parse((isSize ? "" : "servers 5\ngroups 2\n") + line).lines()).isNotEmpty();
+    }
   }
 
   @Test

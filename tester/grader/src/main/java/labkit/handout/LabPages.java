@@ -29,7 +29,7 @@ final class LabPages {
     return labs.stream().map(lab -> pageOf(lab.part())).collect(Collectors.toSet());
   }
 
-  /** The page for {@link Lab#part}, a lab's number or name: docs/lab3.md or docs/backup.md. */
+  /** The page for {@link Lab#part}, a lab's number or name: lab3.md or backup.md, in docs. */
   static Path pageOf(String labId) {
     return Path.of("docs", (Character.isDigit(labId.charAt(0)) ? "lab" : "") + labId + ".md");
   }
