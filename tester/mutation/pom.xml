@@ -36,6 +36,7 @@
       <artifactId>labkit-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -82,6 +82,8 @@ class EffectivePomTest {
   @Test
   void everyModuleCompilesWithPlainJavac() throws IOException {
     for (PomModule module : modules) {
+      // Eclipse hides every module's tests from main code, even those of a compile dependency.
+      assertThat(module.classPath("compile")).doesNotContain("test-classes");
       compile(module.sources, module.classPath("compile"), module.folder.resolve("classes"));
       compile(module.testSources, module.classPath("test"), module.folder.resolve("test-classes"));
     }

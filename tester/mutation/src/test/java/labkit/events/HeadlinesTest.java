@@ -1,0 +1,32 @@
+package labkit.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A printed headline identifies its kind, which the mutant catalog relies on. */
+class HeadlinesTest {
+
+  @ParameterizedTest
+  @EnumSource(names = "CUSTOM", mode = EnumSource.Mode.EXCLUDE)
+  void noTwoKindsReadAlike(ViolationKind kind) {
+    String headline = kind.headline(1, 2, 3, 4, 5, 6);
+
+    assertThat(Headlines.kindIn("first wrong: " + headline)).contains(kind.current());
+    assertThat(Headlines.kindIn("suspicious: 1.5 s " + headline + ": evidence"))
+        .contains(kind.current());
+  }
+
+  @Test
+  void aRetiredNameStandsForItsSuccessor() {
+    assertThat(Headlines.kindsNamed("VOTED_AFTER_TRUNCATION"))
+        .containsExactly(ViolationKind.VOTED_WITHOUT_ENTRY);
+  }
+
+  @Test
+  void otherFailuresHaveNoKind() {
+    assertThat(Headlines.kindIn("Fatal: expected one leader, got none")).isEmpty();
+  }
+}
