@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Event;
+import labkit.events.Harm;
 import labkit.events.OneLine;
 import labkit.events.ThreadSentence;
 import labkit.events.Violation;
@@ -61,7 +62,7 @@ record ClusterProblem(
         switch (cause) {
           case Cause.Deadlock _ -> "Deadlock";
           case Cause.Thrown _ -> "Exception";
-          default -> violation == null ? "First violation" : violation.certainty().heading;
+          default -> violation == null ? "First violation" : labelOf(violation);
         },
         OneLine.of(headline, MAX_TEXT_LENGTH),
         evidence.stream()
@@ -73,6 +74,14 @@ record ClusterProblem(
         violation == null ? Violation.NO_SHARD : violation.shard(),
         violation != null && EARLY_COMMITS.contains(violation.kind()),
         /* isFailure= */ violation == null && !(cause instanceof Cause.Conflict));
+  }
+
+  /** A label also stands alone in the list of steps, so it has to say what was observed. */
+  private static String labelOf(Violation violation) {
+    String heading = violation.certainty().heading;
+    return violation.certainty() == Violation.Certainty.OBSERVED
+        ? heading + (violation.harm() == Harm.TIME ? " slowness" : " stall")
+        : heading;
   }
 
   private static ClusterProblem fromViolation(Violation it) {

@@ -10,12 +10,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.MessageJson;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.Evidence;
+import labkit.report.Cause;
 import labkit.report.FailureSummary;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.LogSegment;
@@ -59,6 +62,18 @@ class FailureCauseTest {
     assertThat(errors(page))
         .extracting(PageData.Mark::server, PageData.Mark::shard)
         .containsExactly(tuple(100, 5));
+  }
+
+  @Test
+  void labelsAnObservationAsAStallOrAsSlowness() {
+    Evidence evidence = Evidence.of(ViolationKind.NO_ELECTION);
+    assertThat(labelOf(evidence)).isEqualTo("Observed stall");
+    assertThat(labelOf(evidence.harms(Harm.TIME))).isEqualTo("Observed slowness");
+  }
+
+  private String labelOf(Evidence observed) {
+    Cause cause = new Cause.Violated(observed.observedAt(0), Optional.empty());
+    return ClusterProblem.of(run.timeline(), cause, 0).orElseThrow().label();
   }
 
   private SyntheticRun twoVotes() {
