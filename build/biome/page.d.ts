@@ -187,7 +187,6 @@ type Restore = {
   atMicros: number;
   server: number;
   index: number;
-  appliedBefore: number;
   sender: number;
 };
 

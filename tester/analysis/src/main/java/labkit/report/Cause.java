@@ -39,9 +39,7 @@ public sealed interface Cause {
             .or(() -> CommandConflict.of(timeline).map(Conflict::new));
     Violation top = timeline.topViolation().orElse(null);
     if (top != null && (top.isSure() || damage.isEmpty())) {
-      return new Violated(
-          top,
-          timeline.entries().stream().filter(it -> it.number() == top.eventNumber()).findFirst());
+      return new Violated(top, timeline.entry(top.eventNumber()));
     }
     if (timeline.deadlock().isPresent()) {
       return new Deadlock(timeline.deadlock().get());

@@ -155,6 +155,20 @@ public record Timeline(
     return Optional.ofNullable(operations.get(number));
   }
 
+  /** The event with this number; empty if there is none, or the event log has evicted it. */
+  public Optional<RecordedEvent> entry(long number) {
+    return entries.stream().filter(it -> it.number() == number).findFirst();
+  }
+
+  /** The operation that this event returns from, or for which it is a server's reply. */
+  public Optional<ClientCall> callAnsweredBy(RecordedEvent entry) {
+    return switch (entry.event()) {
+      case Event.Returned returned -> operation(returned.operation());
+      case Event.Answered answered -> rpcs.of(answered).flatMap(RecordedRpc::call);
+      default -> Optional.empty();
+    };
+  }
+
   public List<Integer> serversIn(int group) {
     return servers.stream().filter(server -> ServerId.groupOf(server) == group).toList();
   }

@@ -3,12 +3,10 @@ package labkit.viewer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
 import labkit.report.Cause;
 import labkit.timeline.ClientCall;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 import labkit.timeline.service.Finding;
 
@@ -44,18 +42,10 @@ record GuiltyOperation(Timeline timeline, List<Finding> findings) {
   }
 
   private Optional<ClientCall> blamedBy(Cause.Violated cause) {
-    return cause.event().flatMap(this::callEndedBy).filter(GuiltyOperation::hasStory);
+    return cause.event().flatMap(timeline::callAnsweredBy).filter(GuiltyOperation::hasStory);
   }
 
-  private Optional<ClientCall> callEndedBy(RecordedEvent entry) {
-    return switch (entry.event()) {
-      case Event.Returned returned -> timeline.operation(returned.operation());
-      case Event.Answered answered -> timeline.rpcs().of(answered).flatMap(RecordedRpc::call);
-      default -> Optional.empty();
-    };
-  }
-
-  /** The first operation whose result disagrees with the log. */
+  /** The first operation whose result the monitors blame. */
   private Optional<ClientCall> firstWrong() {
     return findings.stream()
         .map(it -> timeline.calls().get(it.operation()))

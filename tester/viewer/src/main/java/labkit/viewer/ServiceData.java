@@ -57,7 +57,7 @@ public record ServiceData(
    * @param message an index into {@link PageData#messages}; -1 if it is not among them
    * @param entries indexes into {@link ServiceData#entries}: its entry if {@code isMatched}, and
    *     otherwise the few that it may be; empty if there are too many to list
-   * @param isWrong whether its reply disagrees with the log
+   * @param isWrong whether a finding blames its reply
    */
   public record Attempt(
       int operation,

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.Response.Found;
+import labkit.events.Violation.Certainty;
 import labkit.script.Action;
+import labkit.timeline.SyntheticRun;
 import labkit.timeline.service.Finding;
 import labkit.timeline.service.Restore;
 import labkit.viewer.ServiceData.Attempt;
@@ -70,7 +73,7 @@ class ServiceDataTest {
   }
 
   @Test
-  void acceptsARememberedReplyToARetriedGet() {
+  void showsASuspicionOnlyIfTheRunFailsAndMarksItAsOne() {
     service.callGet(1);
     long first = service.deliver(1, 0, get());
     service.append(0, 1, 1, 1, get());
@@ -81,9 +84,11 @@ class ServiceDataTest {
     service.append(0, 1, 1, 3, get());
     service.apply(3, get(), 0);
     service.reply(retry, 1, 0, "{'err':'ErrNoKey'}");
-    ServiceData data = service.page().service();
-    assertThat(data.knownThrough()).isEqualTo(3);
-    assertThat(data.findings()).isEmpty();
+    ServiceData passed = PageBuilder.build(service.run.timeline(), SyntheticRun.PASSED).service();
+    assertThat(passed.knownThrough()).isEqualTo(3);
+    assertThat(passed.findings()).isEmpty(); // a server may remember its reply to a retried Get
+    assertThat(onlyFinding(service.page().service()).sentences().getFirst())
+        .startsWith(Certainty.SUSPECTED.prefix);
   }
 
   @Test
@@ -101,13 +106,16 @@ class ServiceDataTest {
   void acceptsAGetThatBypassesTheLogUnlessItIsStale() {
     service.commitPut(1, "a", 0, put("a", 0));
     service.commitPut(2, "b", 1, put("b", 1));
-    for (String reply : List.of("'b','version':2", "'a','version':1")) {
+    for (Found read : List.of(new Found("b", 2), new Found("a", 1))) {
+      String reply =
+          "{'err':'OK','value':'%s','version':%d}".formatted(read.value(), read.version());
       service.callGet(1);
-      service.reply(service.deliver(1, 2, get()), 1, 2, "{'err':'OK','value':" + reply + "}");
-      service.run.done("a value");
+      service.reply(service.deliver(1, 2, get()), 1, 2, reply);
+      service.run.done(OperationText.value(read.value(), read.version()));
     }
     Finding finding = onlyFinding(service.page().service());
     assertThat(finding.operation()).isEqualTo(3);
+    assertThat(finding.server()).isEqualTo(2);
     assertThat(finding.indexes()).containsExactly(2);
   }
 

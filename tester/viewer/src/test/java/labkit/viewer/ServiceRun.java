@@ -1,6 +1,8 @@
 package labkit.viewer;
 
+import com.google.gson.Gson;
 import java.util.List;
+import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OperationText;
@@ -22,7 +24,11 @@ final class ServiceRun {
   /** A request as the applied object, and as JSON in single quotes. */
   record Command(Object object, String json) {}
 
-  final SyntheticRun run = new SyntheticRun().start(3);
+  final SyntheticRun run = SyntheticRun.watched().start(3);
+
+  ServiceRun() {
+    run.recording().log().waive(Assumption.RAFT); // these runs omit most of Raft's messages
+  }
 
   static Command put(String value, long version) {
     String json = "{'PutArgs':{'key':'k','value':'%s','version':%d}}".formatted(value, version);
@@ -43,9 +49,13 @@ final class ServiceRun {
 
   /** A client's request reaches a server. Returns the RPC's number. */
   long deliver(int client, int server, Command command) {
-    return run.send(Caller.client(client), server, "Kv.handle", command.json)
-        .deliver(server)
-        .lastRpc();
+    Caller from = Caller.client(client);
+    switch (command.object) {
+      case PutArgs it -> run.send(from, server, "Kv.put", new Gson().toJson(it));
+      case GetArgs it -> run.send(from, server, "Kv.get", new Gson().toJson(it));
+      default -> run.send(from, server, "Kv.handle", command.json);
+    }
+    return run.deliver(server).lastRpc();
   }
 
   void reply(long rpc, int client, int server, String json) {

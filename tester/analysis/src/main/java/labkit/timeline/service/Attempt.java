@@ -32,7 +32,7 @@ public final class Attempt {
   /** Whether the server replied with a result, rather than turning the request down. */
   boolean hasResult;
 
-  /** That result; null if it is unreadable. */
+  /** That result, for an RPC whose reply is readable. */
   @Nullable Response result;
 
   /** The entries that it may have become. */

@@ -59,7 +59,6 @@ final class Attempts {
       Attempt submit = new Attempt(call, 1, request, call.start, Optional.empty());
       submit.ended = call.end().orElse(null);
       submit.hasResult = call.hasAnswer(Event.Answer.DONE);
-      submit.result = submit.hasResult ? call.result().orElseThrow().response() : null;
       attempts.add(submit);
     }
   }

@@ -81,11 +81,6 @@ public final class Entry {
     return equals(position.committed);
   }
 
-  /** The different entry that was committed at this index, if any. */
-  Optional<Entry> replacement() {
-    return Optional.ofNullable(position.committed).filter(it -> !equals(it));
-  }
-
   boolean holds(List<Request> others) {
     return requests.stream().map(LoggedRequest::request).toList().equals(others);
   }

@@ -4,10 +4,9 @@ package labkit.timeline.service;
  * A service replaces its state with a snapshot.
  *
  * @param index the last index that the snapshot covers
- * @param appliedBefore the last index that the service had applied until then
  * @param sender the server whose InstallSnapshot carried it, {@link #DISK} or {@link #UNKNOWN}
  */
-public record Restore(long atMicros, int server, int index, int appliedBefore, int sender) {
+public record Restore(long atMicros, int server, int index, int sender) {
 
   /** The server restarted from its own snapshot. */
   public static final int DISK = -1;

@@ -92,7 +92,7 @@ public record ServiceHistory(
       int before = lastApplied.getOrDefault(server, 0);
       // Some Rafts deliver their own snapshot again after a restart.
       if (index > 0 && (sender != Restore.UNKNOWN || index != before)) {
-        restores.add(new Restore(entry.micros(), server, index, before, sender));
+        restores.add(new Restore(entry.micros(), server, index, sender));
         lastApplied.put(server, index);
       }
     }
@@ -126,12 +126,7 @@ public record ServiceHistory(
         return new ServiceHistory(log, 0, attempts, restores, List.of(), names);
       }
       int knownThrough = logs.getFirst().replay();
-      long knownUntil = logs.getFirst().firstAppliedAfter(knownThrough);
-      List<Finding> findings =
-          knownThrough == 0 && knownUntil != Long.MAX_VALUE
-              ? List.of()
-              : new Diagnosis(log, knownUntil, restores, names, timeline.recording().log())
-                  .findings(attempts);
+      List<Finding> findings = new Findings(timeline, log, attempts, restores).all();
       return new ServiceHistory(log, knownThrough, attempts, restores, findings, names);
     }
   }

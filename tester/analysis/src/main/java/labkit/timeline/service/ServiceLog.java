@@ -142,12 +142,4 @@ final class ServiceLog {
       }
     }
   }
-
-  /** The number of the first event that applied anything beyond an index; MAX_VALUE if none did. */
-  long firstAppliedAfter(int index) {
-    return positions.tailMap(index, false).values().stream()
-        .mapToLong(it -> it.firstApplied == null ? Long.MAX_VALUE : it.firstApplied.number())
-        .min()
-        .orElse(Long.MAX_VALUE);
-  }
 }

@@ -61,10 +61,9 @@ function fillVerdict() {
     : '';
   element('sentence').textContent = oneLine(headline);
   element('evidence').textContent = (problem?.evidence ?? []).map(oneLine).join('\n');
-  // The story and the proof give the same evidence, with the log entries that it rests on.
-  element('evidence').hidden = finding?.server >= 0 || (problem?.isFailure && isStoryOfProof());
-  // A script's failure message numbers the operations that the finding calls by name.
-  element('symptom').hidden = isRepeated || (finding !== undefined && !problem && isScript());
+  // The proof gives the same evidence, with the operations that it rests on.
+  element('evidence').hidden = Boolean(problem?.isFailure && isStoryOfProof());
+  element('symptom').hidden = isRepeated;
   element('symptom').textContent =
     (problem || finding ? 'Afterward, the test reports: ' : '') + oneLine(symptom);
 }

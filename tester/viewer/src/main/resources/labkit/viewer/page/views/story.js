@@ -67,16 +67,18 @@ function storyNote(rowCount, micros) {
 /** @param {Finding} finding */
 function findingBox({ sentences, restore }) {
   const [first, ...rest] = sentences.map(oneLine);
+  const isInHeader = (sentence) =>
+    mainRun.cluster.problem?.evidence.some((line) => oneLine(line).endsWith(sentence));
   return html(
     'div',
     { class: 'finding' },
     html('p', {}, html('strong', {}, first)),
-    rest.map((sentence) => html('p', {}, sentence)),
+    rest.filter((sentence) => !isInHeader(sentence)).map((sentence) => html('p', {}, sentence)),
     restore &&
       html(
         'button',
         { 'data-micros': restore.atMicros + 1 },
-        `Go to S${restore.server}'s restore at ${at(restore.atMicros, 1000)}`,
+        `Go to ${at(restore.atMicros, 1000)}, when S${restore.server} got that snapshot`,
       ),
   );
 }
