@@ -1,6 +1,7 @@
 package labkit.runner;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -13,12 +14,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 import labkit.AtomicFile;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.text.StringEscapeUtils;
 
 /**
  * Writes the results as JUnit XML. The file is replaced atomically whenever a test starts or ends,
@@ -108,24 +111,51 @@ final class XmlReport {
   }
 
   private String toXml() {
-    StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-    xml.append(
-        "<testsuite name=\"%s\" tests=\"%d\" skipped=\"%d\" failures=\"%d\" errors=\"%d\""
-            .formatted(SUITE, results.size(), count("skipped"), count("failure"), count("error")));
-    xml.append(
-        " time=\"%s\" hostname=\"%s\" timestamp=\"%s\">\n<properties>"
-            .formatted(
-                seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()),
-                escaped(hostName),
-                DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime)));
-    PROPERTIES.forEach(name -> xml.append(property(name, System.getProperty(name, ""))));
-    xml.append(property("lab.seed", Long.toString(seed))).append("</properties>");
-    results.forEach((test, result) -> xml.append('\n').append(testCase(test, result)));
-    return xml.append("\n</testsuite>").toString();
+    StringWriter text = new StringWriter();
+    try {
+      XMLStreamWriter out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
+      out.writeStartDocument("UTF-8", "1.0");
+      out.writeCharacters("\n");
+      writeSuite(out);
+      out.writeEndDocument();
+      out.close();
+    } catch (XMLStreamException e) {
+      throw new IllegalStateException("cannot write XML to a string", e);
+    }
+    return text.toString();
   }
 
-  private static String property(String name, String value) {
-    return "<property name=\"%s\" value=\"%s\"/>".formatted(name, escaped(value));
+  private void writeSuite(XMLStreamWriter out) throws XMLStreamException {
+    out.writeStartElement("testsuite");
+    writeAttribute(out, "name", SUITE);
+    writeAttribute(out, "tests", results.size());
+    writeAttribute(out, "skipped", count("skipped"));
+    writeAttribute(out, "failures", count("failure"));
+    writeAttribute(out, "errors", count("error"));
+    writeAttribute(
+        out, "time", seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()));
+    writeAttribute(out, "hostname", hostName);
+    writeAttribute(out, "timestamp", DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime));
+    out.writeCharacters("\n");
+    out.writeStartElement("properties");
+    for (String name : PROPERTIES) {
+      writeProperty(out, name, System.getProperty(name, ""));
+    }
+    writeProperty(out, "lab.seed", seed);
+    out.writeEndElement();
+    out.writeCharacters("\n");
+    for (Map.Entry<String, TaskResult> test : results.entrySet()) {
+      writeTestCase(out, test.getKey(), test.getValue());
+      out.writeCharacters("\n");
+    }
+    out.writeEndElement();
+  }
+
+  private static void writeProperty(XMLStreamWriter out, String name, Object value)
+      throws XMLStreamException {
+    out.writeEmptyElement("property");
+    writeAttribute(out, "name", name);
+    writeAttribute(out, "value", value);
   }
 
   private long count(String element) {
@@ -136,24 +166,27 @@ final class XmlReport {
     return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
   }
 
-  private String testCase(String name, TaskResult result) {
-    String element = element(result);
-    String problem = "";
-    if (result.isFailure()) {
-      Failure failure = result.requireFailure();
-      problem =
-          "<%s message=\"%s\" type=\"%s\">%s</%1$s>"
-              .formatted(
-                  element,
-                  escaped(failure.summary()),
-                  failure.kind().name().toLowerCase(Locale.ROOT),
-                  escaped(String.join("\n", failure.lines())));
-    } else if (!element.isEmpty()) {
-      String reason = escaped(StringUtils.defaultString(result.skipReason()));
-      problem = "<%s message=\"%s\">%2$s</%1$s>".formatted(element, reason);
+  private void writeTestCase(XMLStreamWriter out, String name, TaskResult result)
+      throws XMLStreamException {
+    out.writeStartElement("testcase");
+    writeAttribute(out, "name", name + "()");
+    writeAttribute(out, "classname", suite.testClass());
+    writeAttribute(out, "time", seconds(result.nanos()));
+    if (result.kind() != TaskResult.Kind.PASSED) {
+      out.writeStartElement(element(result));
+      if (result.isFailure()) {
+        Failure failure = result.requireFailure();
+        writeAttribute(out, "message", failure.summary());
+        writeAttribute(out, "type", failure.kind().name().toLowerCase(Locale.ROOT));
+        out.writeCharacters(sanitize(String.join("\n", failure.lines())));
+      } else {
+        String reason = StringUtils.defaultString(result.skipReason());
+        writeAttribute(out, "message", reason);
+        out.writeCharacters(sanitize(reason));
+      }
+      out.writeEndElement();
     }
-    return "<testcase name=\"%s()\" classname=\"%s\" time=\"%s\">%s</testcase>"
-        .formatted(name, suite.testClass(), seconds(result.nanos()), problem);
+    out.writeEndElement();
   }
 
   /** The JUnit XML element for a result; empty for a test that has passed. */
@@ -167,9 +200,13 @@ final class XmlReport {
     };
   }
 
+  private static void writeAttribute(XMLStreamWriter out, String name, Object value)
+      throws XMLStreamException {
+    out.writeAttribute(name, sanitize(value.toString()));
+  }
+
   // Replaces most control characters, because XML 1.0 cannot represent them even when escaped.
-  private static String escaped(String text) {
-    return StringEscapeUtils.escapeXml10(
-        text.replaceAll("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]", "\uFFFD"));
+  private static String sanitize(String text) {
+    return text.replaceAll("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]", "\uFFFD");
   }
 }

@@ -73,6 +73,16 @@ class XmlReportTest {
   }
 
   @Test
+  void keepsMarkupAsTextAndReplacesWhatXmlCannotHold() throws Exception {
+    String text = "<a b=\"&\">]]> \uD83D\uDE00 ";
+    Failure failure = Failure.of(Failure.Kind.ASSERTION, text + "\u0000\u001b\uD83D");
+    begin("TestA").setResult("TestA", result(TaskResult.Kind.FAILED, null, failure));
+
+    assertThat(problem(0)).startsWith("failure assertion: " + text).doesNotContain("\u001b");
+    assertThat(((Element) test(0).getFirstChild()).getAttribute("message")).startsWith(text);
+  }
+
+  @Test
   void usesDefaultFilePermissions() throws Exception {
     begin("TestBasic4A");
 
