@@ -1,6 +1,7 @@
 package mutants;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
@@ -35,7 +36,9 @@ enum BaseSolution {
 
   /** Whether this solution has code for a lab. Lab 6 has a solution of its own. */
   boolean solves(Lab lab) {
-    return this == SKELETON || (this == PRODUCTION) == lab.isSolvedSeparately();
+    return this == SKELETON
+        || ((this == PRODUCTION) == lab.isSolvedSeparately()
+            && Files.isDirectory(root.resolve(lab.testPackage())));
   }
 
   /** The files that a student would have written, relative to the root. */
