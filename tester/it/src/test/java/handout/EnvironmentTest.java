@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Sampled;
-import labkit.runner.Flags;
+import labkit.runner.FlagParser;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class EnvironmentTest {
   @Test
   void acceptsEveryKnownVariable() throws Exception {
     Stream<String> others = Stream.of("TZ", "V", "RACES_IN", "PARTS", "MISTAKE", "MVN", "SOLUTION");
-    List<String> names = Stream.concat(Flags.variableNames().stream(), others).toList();
+    List<String> names = Stream.concat(FlagParser.variableNames().stream(), others).toList();
     assertThat(names).contains("SIM", "DEBUG_SERVER");
     String assignments = String.join("= ", names) + "=";
     assertThat(ShellCommand.run("make " + assignments + " help").text()).startsWith("Usage: make");

@@ -18,7 +18,7 @@ class ChildProcessTest {
   @Test
   void removesTheVariablesThatTheRunnerAndMakefilesRead() {
     assertThat(ChildProcess.removedVariables())
-        .containsAll(Flags.variableNames())
+        .containsAll(FlagParser.variableNames())
         .contains("RUN", "SOLUTION", "RAFT", "PARTS", "OUT", "AOT", "HISTORY", "MISTAKE")
         .contains("LIBS", "LIBS_OF_POM", "LAB_TYPED", "MAKEFLAGS", "N")
         .doesNotContain("PATH", "HOME", "JAVA_HOME", "MVN", "LABS", "MAVEN", "KIT");

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import labkit.runner.Flags;
+import labkit.runner.FlagParser;
 import labkit.runner.Variable;
 
 /**
@@ -34,7 +34,7 @@ record CommandLineArgs(Map<String, String> variables, List<String> targets, List
         args.variables.put(Variable.WATCH.name(), "1");
       } else if (word.startsWith("-")) {
         args.flags.add(word);
-        if (Flags.needsValue(word) && i + 1 < words.size()) {
+        if (FlagParser.needsValue(word) && i + 1 < words.size()) {
           i++;
           args.flags.add(words.get(i));
         }

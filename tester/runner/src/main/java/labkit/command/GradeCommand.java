@@ -11,7 +11,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import labkit.KitJar;
 import labkit.ProjectLayout;
-import labkit.runner.Flags;
+import labkit.runner.FlagParser;
 import labkit.runner.UsageException;
 import labkit.runner.Variable;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -66,7 +66,7 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
 
   private Pattern selection(List<String> flags) {
     List<String> words =
-        flags.isEmpty() ? List.of(Flags.flagsFromRunVariable(variables.values())) : flags;
+        flags.isEmpty() ? List.of(FlagParser.flagsFromRunVariable(variables.values())) : flags;
     if (words.isEmpty()) {
       return Pattern.compile("");
     }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.LabList;
-import labkit.runner.Flags;
+import labkit.runner.FlagParser;
 import labkit.runner.TestNames;
 import labkit.runner.Typos;
 import labkit.runner.UsageException;
@@ -75,7 +75,7 @@ record TargetCheck(
   /** For {@code SIM raft1}, {@code SEED = 3} or {@code raft1 run 3A}. */
   private Optional<String> settingHint(String word) {
     Optional<Variable> variable = Variable.named(word.toUpperCase(Locale.ROOT));
-    boolean isFlag = Flags.visibleFlagNames().contains("-" + word);
+    boolean isFlag = FlagParser.visibleFlagNames().contains("-" + word);
     if (isFlag && (variable.isEmpty() || variable.get() == Variable.RUN)) {
       return Optional.of("did you mean " + asFlags("-" + word) + "?");
     }

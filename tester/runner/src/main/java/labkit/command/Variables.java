@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.HomeFolder;
 import labkit.ProjectLayout;
-import labkit.runner.Flags;
+import labkit.runner.FlagParser;
 import labkit.runner.Typos;
 import labkit.runner.UsageException;
 import labkit.runner.Variable;
@@ -42,7 +42,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
           "(JAVA|JDK|MAVEN|MVN|MAKE|LC|XDG)(_.*)?|CDPATH|CI|HOME|LANG|LANGUAGE|NO_COLOR|PATH|SHELL"
               + "|TERM|TMPDIR|TZ|V");
 
-  private static final Set<String> FLAG_VARIABLES = Flags.variableNames();
+  private static final Set<String> FLAG_VARIABLES = FlagParser.variableNames();
 
   private static final Pattern WATCH_IN_RUN =
       Pattern.compile("(?<!\\S)" + CommandLineArgs.WATCH_FLAG + "(?!\\S)");
@@ -137,7 +137,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
         && (value.isBlank()
             || (variable == Variable.LIBS
                 ? JARS.matcher(value.strip()).matches()
-                : Flags.isValidValue(variable, value.strip())));
+                : FlagParser.isValidValue(variable, value.strip())));
   }
 
   private static boolean warnsIfIgnored(Variable variable) {

@@ -80,9 +80,9 @@ public final class Main {
             flags.json ? Console.Format.JSON : Console.Format.TEXT);
     Reporter reporter = Reporter.of(flags, console);
     TestPool pool =
-        reporter instanceof PerRunReport perRun && flags.isParallel()
+        reporter instanceof PerRunReport perRun && flags.workers().isParallel()
             ? new ParallelPool(flags, perRun)
-            : new WorkerPool(flags, flags.workerCommand(), reporter);
+            : new WorkerPool(flags, flags.workers().command(), reporter);
     WorkerSlot firstWorker = pool.firstSlot();
     RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
@@ -110,7 +110,7 @@ public final class Main {
       return EXIT_SKIPPED;
     }
     reporter.commandStarted(suite);
-    flags.whyNotParallel().ifPresent(reporter::println);
+    flags.workers().whyNotParallel().ifPresent(reporter::println);
     shutdown.startTimeout(flags.timeout);
     pool.runAll(suite);
     return shutdown.finishNormally();

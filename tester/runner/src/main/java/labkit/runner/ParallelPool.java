@@ -47,9 +47,9 @@ final class ParallelPool implements TestPool {
     this.flags = flags;
     this.reporter = reporter;
     simulator = new FailureSimulator(reporter);
-    workerCommand = flags.workerCommand();
+    workerCommand = flags.workers().command();
     output = new OrderedOutput(reporter);
-    load = new MachineLoad(flags.maxWorkers(), flags.realTimeCapacity());
+    load = new MachineLoad(flags.workers().maxCount(), flags.workers().realTimeCapacity());
     Path timesFile = flags.launch.project().target().resolve("test-times.properties");
     times = new TestTimes(timesFile, flags.packageName());
     idle.add(new PoolWorker());

@@ -40,7 +40,7 @@ final class SimulationFlags {
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",
-      converter = FlagRules.InjectionsConverter.class)
+      converter = FlagConverters.InjectionsConverter.class)
   String allowedInjections = "";
 
   /**

@@ -55,7 +55,7 @@ final class WorkerPool implements TestPool {
   /** The more work each worker has, the more JIT optimization pays off. */
   private Jit jitFor(long runs) {
     return flags.isSweep()
-        ? Jit.forCost(Jit.cost(runs, flags.testClass) / flags.maxWorkers())
+        ? Jit.forCost(Jit.cost(runs, flags.testClass) / flags.workers().maxCount())
         : Jit.QUICK;
   }
 
@@ -80,7 +80,7 @@ final class WorkerPool implements TestPool {
     }
     List<String> tunedCommand = WorkerCommand.withJit(jit, workerCommand);
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < Math.clamp(runs.size(), 1, flags.maxWorkers()); i++) {
+    for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers().maxCount()); i++) {
       WorkerSlot slot =
           i == 0 && isFirstReused
               ? firstSlot

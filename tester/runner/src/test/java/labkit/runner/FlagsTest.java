@@ -158,12 +158,12 @@ class FlagsTest {
   @Test
   void startsNoMoreWorkersThanTheMemoryHolds() {
     assertThat(WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")).contains("-Xmx1024m");
-    assertThat(parse("-seeds=1-9 -j=1000000").maxWorkers()).isBetween(1, 100_000);
+    assertThat(parse("-seeds=1-9 -j=1000000").workers().maxCount()).isBetween(1, 100_000);
   }
 
   @Test
   void capsTheHeapOfParallelWorkers() {
-    assertThat(parse("-j 2").workerCommand()).anyMatch(option -> option.startsWith("-Xmx"));
+    assertThat(parse("-j 2").workers().command()).anyMatch(option -> option.startsWith("-Xmx"));
   }
 
   @ParameterizedTest
@@ -210,22 +210,23 @@ class FlagsTest {
 
   @Test
   void realTimeTestsRunInParallelOnlyOnRequest() {
-    assertThat(parse("-v").maxWorkers()).isEqualTo(1);
-    assertThat(parse("-parallel 1").isParallel()).isFalse();
-    assertThat(parse("-parallel 4 -sim").isParallel()).isFalse();
-    assertThat(parse("-parallel 4").isParallel()).isTrue();
-    assertThat(parse("-j 1000000").maxWorkers()).isBetween(1, parse("-v").realTimeCapacity());
+    assertThat(parse("-v").workers().maxCount()).isEqualTo(1);
+    assertThat(parse("-parallel 1").workers().isParallel()).isFalse();
+    assertThat(parse("-parallel 4 -sim").workers().isParallel()).isFalse();
+    assertThat(parse("-parallel 4").workers().isParallel()).isTrue();
+    assertThat(parse("-j 1000000").workers().maxCount())
+        .isBetween(1, parse("-v").workers().realTimeCapacity());
   }
 
   @Test
   void saysWhyTestsCannotRunInParallel() {
     Flags debugged =
         parse(new Launch(ProjectLayout.CURRENT, "make", "", false, false, 5005, List.of()), "-j=4");
-    assertThat(debugged.isParallel()).isFalse();
-    assertThat(debugged.whyNotParallel().orElseThrow()).contains("DEBUG");
-    assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow())
+    assertThat(debugged.workers().isParallel()).isFalse();
+    assertThat(debugged.workers().whyNotParallel().orElseThrow()).contains("DEBUG");
+    assertThat(parse("-j 4 -vis-file run.html").workers().whyNotParallel().orElseThrow())
         .contains("VIS_FILE");
-    assertThat(parse("-vis-file run.html").whyNotParallel()).isEmpty();
+    assertThat(parse("-vis-file run.html").workers().whyNotParallel()).isEmpty();
   }
 
   @Test

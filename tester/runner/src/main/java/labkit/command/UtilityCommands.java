@@ -1,0 +1,77 @@
+package labkit.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.CleanCommand;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.runner.CheckHistoryCommand;
+import labkit.solution.SolutionCommand;
+import labkit.solution.SolutionRejectedException;
+import labkit.solution.VerifierCommand;
+
+/** The targets that run no lab's tests, such as {@code help} and {@code clean}. */
+record UtilityCommands(
+    ProjectLayout project, List<Lab> labs, CommandLineArgs args, Variables variables) {
+
+  private static final int EXIT_REJECTED = 1;
+
+  /** Leaves any other target to the Makefile. Returns the exit status. */
+  int run(String target) throws IOException, InterruptedException, SolutionRejectedException {
+    switch (target) {
+      case "help" -> printHelp();
+      case "check-submission" -> {
+        return checkSubmission() ? 0 : EXIT_REJECTED;
+      }
+      case "check" -> {
+        return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
+      }
+      case "clean" -> {
+        return CleanCommand.run(project, System.err);
+      }
+      case "record-caches" -> new JvmCaches(project).recordAll();
+      case "train" -> { // the workload that record-caches runs in a child JVM
+        return new JvmCaches(project).runTrainingWorkload();
+      }
+      default -> {
+        return new MultiTargetRun(project, args, variables).runMake(target);
+      }
+    }
+    return 0;
+  }
+
+  /** Prints build/usage, which the {@code lab} shell script also prints when there is no JDK. */
+  private void printHelp() throws IOException {
+    for (String line : Files.readAllLines(project.buildFile("usage"))) {
+      if (line.equals("@labs")) {
+        labs.stream()
+            .filter(lab -> !isAlias(lab))
+            .map(lab -> "  %-18s%s".formatted(lab.name(), lab.description()))
+            .forEach(System.out::println);
+      } else {
+        System.out.println(line);
+      }
+    }
+  }
+
+  /** Whether an earlier line of {@code build/labs} runs the same tests on the same packages. */
+  private boolean isAlias(Lab lab) {
+    return labs.subList(0, labs.indexOf(lab)).stream()
+        .anyMatch(earlier ->
+            earlier.testClass().equals(lab.testClass())
+                && earlier.packages().equals(lab.packages()));
+  }
+
+  private boolean checkSubmission() throws IOException, SolutionRejectedException {
+    Path folder = Files.createTempDirectory(project.target().toAbsolutePath(), "check-");
+    try {
+      SolutionCommand.compileAll(project, variables.values(), folder);
+      return VerifierCommand.verify(project, folder, List.of());
+    } finally {
+      FileTree.delete(folder);
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package labkit.runner;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.text.StringTokenizer;
+import org.apache.commons.text.matcher.StringMatcherFactory;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The syntax of {@link Flags}: how arguments and variables set them, and which ones exist. */
+public final class FlagParser {
+
+  private FlagParser() {}
+
+  /** Holds the flags' specifications, so that they are built on first use. */
+  private static final class OptionSpecs {
+
+    static final Map<String, OptionSpec> BY_NAME =
+        parser(new Flags(Map.of(), Launch.DIRECT)).getCommandSpec().optionsMap();
+  }
+
+  private static CommandLine parser(Flags flags) {
+    return FlagConverters.register(new CommandLine(flags))
+        .setPosixClusteredShortOptionsAllowed(false)
+        .setOverwrittenOptionsAllowed(true);
+  }
+
+  /** Sets the options from the arguments, then from RUN, with the other variables as defaults. */
+  static ParseResult parseInto(Flags flags, List<String> arguments) {
+    CommandLine commandLine =
+        parser(flags).setDefaultValueProvider(it -> defaultFromVariable(it, flags.variables));
+    try {
+      return commandLine.parseArgs(
+          Stream.concat(arguments.stream(), Stream.of(flagsFromRunVariable(flags.variables)))
+              .map(argument -> withOneDash(argument, commandLine.getCommandSpec().optionsMap()))
+              .toArray(String[]::new));
+    } catch (CommandLine.UnmatchedArgumentException e) {
+      throw unknownFlag(e.getUnmatched().getFirst());
+    } catch (CommandLine.ParameterException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Whether this flag takes the next argument as its value. Throws if the flag is unknown. */
+  public static boolean needsValue(String flag) {
+    OptionSpec option = OptionSpecs.BY_NAME.get(nameOf(flag));
+    if (option == null) {
+      throw unknownFlag(flag);
+    }
+    return !flag.contains("=") && option.arity().min() > 0;
+  }
+
+  private static String nameOf(String flag) {
+    return StringUtils.substringBefore(flag, "=").replaceFirst("^--", "-");
+  }
+
+  private static UsageException unknownFlag(String word) {
+    String hint =
+        Typos.pastedCharacterHint(word)
+            .or(() ->
+                Optional.of(word)
+                    .filter(_ -> word.matches("\\w+") && !visibleFlagNames().contains("-" + word))
+                    .map("to select tests by name, use -run %s"::formatted))
+            .or(() ->
+                Typos.closest(nameOf(word), visibleFlagNames()).map("did you mean %s?"::formatted))
+            .orElseGet(() ->
+                "valid flags are %s (see docs/command-line.md)"
+                    .formatted(String.join(" ", visibleFlagNames())));
+    return new UsageException("unknown flag " + word + "; " + hint);
+  }
+
+  public static Set<String> variableNames() {
+    return Stream.of(Variable.values())
+        .filter(variable -> variable.flag != null || variable == Variable.RUN)
+        .map(Variable::name)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether the kit accepts this value. If not, another program may have set an environment
+   * variable of the same name.
+   */
+  public static boolean isValidValue(Variable variable, String value) {
+    OptionSpec option = variable.flag == null ? null : OptionSpecs.BY_NAME.get(variable.flag);
+    if (option == null) {
+      return variable != Variable.RUN || value.startsWith("-");
+    }
+    if (isSwitch(option)) {
+      return Variable.isOn(value) || Variable.isOff(value);
+    }
+    try {
+      // The parser requires a test class, but any name will do.
+      parser(new Flags(Map.of(), Launch.DIRECT)).parseArgs(option.longestName(), value, "a.Test");
+      return true;
+    } catch (CommandLine.ParameterException _) {
+      return false;
+    }
+  }
+
+  private static boolean isSwitch(ArgSpec option) {
+    return option.type() == boolean.class;
+  }
+
+  private static String withOneDash(String argument, Map<String, OptionSpec> options) {
+    return options.containsKey(nameOf(argument)) ? argument.replaceFirst("^--", "-") : argument;
+  }
+
+  /** RUN holds extra flags, as in RUN="-run 3A". Splits at spaces, except inside quotes. */
+  public static String[] flagsFromRunVariable(Map<String, String> variables) {
+    return new StringTokenizer(
+            variables.getOrDefault(Variable.RUN.name(), ""),
+            StringMatcherFactory.INSTANCE.spaceMatcher())
+        .setQuoteMatcher(StringMatcherFactory.INSTANCE.quoteMatcher())
+        .getTokenArray();
+  }
+
+  public static List<String> visibleFlagNames() {
+    return OptionSpecs.BY_NAME.values().stream()
+        .filter(option -> !option.hidden())
+        .map(OptionSpec::longestName)
+        .toList();
+  }
+
+  private static @Nullable String defaultFromVariable(
+      ArgSpec argument, Map<String, String> variables) {
+    if (!(argument instanceof OptionSpec option)) {
+      return null;
+    }
+    String value =
+        Variable.forFlag(option.longestName()).map(it -> value(variables, it)).orElse(null);
+    return value != null && isSwitch(option) ? String.valueOf(!Variable.isOff(value)) : value;
+  }
+
+  static @Nullable String value(Map<String, String> variables, Variable variable) {
+    return StringUtils.trimToNull(variables.get(variable.name()));
+  }
+}
