@@ -77,7 +77,7 @@ public final class Cluster {
   private final NetworkRecorder recorder =
       new NetworkRecorder(
           run.events(),
-          run.parts().driver().inFlightRpcs,
+          run.parts().mode().inFlightRpcs,
           run.crashPoints(),
           run.parts().livelocks(),
           this::onFlood);

@@ -3,7 +3,6 @@ package labkit.cluster.internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import labkit.cluster.TestRun;
 import labkit.cluster.environment.RealTimeDeadlock;
 import labkit.cluster.environment.RealTimeDeadlock.Kind;
 
@@ -28,10 +27,10 @@ final class DeadlockWatch implements AutoCloseable {
   private static final int SAMPLES_TO_CONFIRM_CYCLE = 10;
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
-  private final TestRun run;
+  private final RunParts run;
   private final Thread thread;
 
-  DeadlockWatch(TestRun run) {
+  DeadlockWatch(RunParts run) {
     this.run = run;
     thread = Thread.ofPlatform().daemon().name("deadlock-watch").start(this::watch);
   }
@@ -47,15 +46,17 @@ final class DeadlockWatch implements AutoCloseable {
     int quietPeriods = 0;
     List<RealTimeDeadlock> previouslyFound = List.of();
     try {
-      while (!run.isDecided()) {
+      while (!run.verdict().isDecided()) {
         Thread.sleep(PERIOD);
         quietPeriods = run.events().progressCount() == progress ? quietPeriods + 1 : 0;
         progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
         RealTimeDeadlock persistent =
             RealTimeDeadlock.firstPersistent(previouslyFound, found).orElse(null);
-        if (persistent != null && isConfirmed(persistent, quietPeriods) && !run.isDecided()) {
-          run.fail(new DeadlockError(message(persistent)));
+        if (persistent != null
+            && isConfirmed(persistent, quietPeriods)
+            && !run.verdict().isDecided()) {
+          run.verdict().fail(new DeadlockError(message(persistent)));
         }
         previouslyFound = found;
       }
@@ -85,13 +86,12 @@ final class DeadlockWatch implements AutoCloseable {
             .formatted(PERIOD.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.summary());
   }
 
-  static List<RealTimeDeadlock> find(TestRun run) {
-    return RealTimeDeadlock.find(
-        ServerThreads.liveThreadsOf(run), run.parts().driver().inFlightRpcs);
+  static List<RealTimeDeadlock> find(RunParts run) {
+    return RealTimeDeadlock.find(ServerThreads.liveThreadsOf(run.owner()), run.mode().inFlightRpcs);
   }
 
   /** Returns a deadlock that two consecutive samples show, if any. */
-  static Optional<RealTimeDeadlock> findAfterFailure(TestRun run) throws InterruptedException {
+  static Optional<RealTimeDeadlock> findAfterFailure(RunParts run) throws InterruptedException {
     List<RealTimeDeadlock> first = find(run);
     if (first.isEmpty()) {
       return Optional.empty();

@@ -1,7 +1,6 @@
 package labkit.cluster.internal;
 
 import java.util.function.Supplier;
-import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,7 @@ public final class Ownership {
   static final InheritableThreadLocal<@Nullable ThreadOwner> OWNER = new InheritableThreadLocal<>();
 
   /** The most recently started test, which is held responsible for threads with no owner. */
-  static volatile @Nullable TestRun latestTest;
+  static volatile @Nullable ThreadOwner latestTest;
 
   private Ownership() {}
 

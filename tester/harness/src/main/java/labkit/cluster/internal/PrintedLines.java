@@ -34,7 +34,7 @@ public final class PrintedLines {
     }
     EventLog events = owner.testRun().events();
     long nanos = events.nowNanos();
-    int count = owner.testRun().parts().driver().printedLines.count(nanos);
+    int count = owner.testRun().parts().printedLines().count(nanos);
     if (!owner.isGone() && count <= MAX_RECORDED_PER_SECOND) {
       String text =
           count < MAX_RECORDED_PER_SECOND

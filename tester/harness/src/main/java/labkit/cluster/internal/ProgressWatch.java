@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.UserCode;
 import labkit.cluster.ProcessMode;
-import labkit.cluster.TestRun;
 import labkit.cluster.environment.AllThreads;
 import labkit.cluster.environment.RealTimeDeadlock;
 import labkit.events.Caller;
@@ -36,13 +35,13 @@ final class ProgressWatch implements AutoCloseable {
   /** A period that ends this late does not count, because the machine was stalled. */
   private static final Duration MAX_LATENESS = Duration.ofMillis(250);
 
-  private final TestRun run;
+  private final RunParts run;
   private final Thread body;
   private final Duration period;
   private final Thread thread =
       Thread.ofPlatform().daemon().name("progress-watch").unstarted(this::watch);
 
-  ProgressWatch(TestRun run, Thread body, Duration period) {
+  ProgressWatch(RunParts run, Thread body, Duration period) {
     this.run = run;
     this.body = body;
     this.period = period;
@@ -78,7 +77,7 @@ final class ProgressWatch implements AutoCloseable {
         }
         if (quietPeriods == QUIET_PERIODS) {
           List<RecordedEvent> events = run.events().entries(); // too slow for every period
-          if (isStuck(events, quietSinceNanos) && !run.isDecided()) {
+          if (isStuck(events, quietSinceNanos) && !run.verdict().isDecided()) {
             describe(events, Duration.ofNanos(now - quietSinceNanos)).forEach(TestOutput::print);
             return;
           }
@@ -92,7 +91,7 @@ final class ProgressWatch implements AutoCloseable {
   }
 
   private boolean isWaitingForSolution() {
-    return run.parts().threads().areAllWaitingExcept(this::isInSolution);
+    return run.threads().areAllWaitingExcept(this::isInSolution);
   }
 
   private boolean isInSolution(Thread testThread) {
@@ -124,7 +123,7 @@ final class ProgressWatch implements AutoCloseable {
                 AllThreads.userCodeLocationOf(body),
                 run.settings().limit().toSeconds()));
     // The account's first thread is the lock holder, if there is one.
-    Optional<Violation> account = run.events().account(ServerThreads.positions(run));
+    Optional<Violation> account = run.events().account(ServerThreads.positions(run.owner()));
     Stream<String> details =
         account
             .map(it -> Stream.concat(Stream.of(it.headline()), it.moreEvidence().stream().limit(1)))

@@ -1,14 +1,74 @@
 package labkit.cluster.internal;
 
-import labkit.cluster.TestRun;
+import labkit.Rules;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.RunSettings;
+import labkit.cluster.ThreadOwner;
+import labkit.cluster.environment.ClusterControl;
 import labkit.cluster.environment.LivelockDetector;
+import labkit.cluster.environment.OtherProcesses;
+import labkit.events.EventLog;
+import labkit.events.Notice;
+import labkit.events.TestOutput;
 
 /**
- * The parts of a {@link TestRun}, through which they and the rest of the harness find each other.
+ * The state of one test run, for which {@code TestRun} is the lab authors' facade. Each part is
+ * given the earlier ones that it needs, and none calls back into the facade.
+ *
+ * @param owner owns the test's threads
+ * @param testClass the class that declares the test; empty if there is none
  */
 public record RunParts(
-    TestDriver driver,
+    ThreadOwner owner,
+    String testClass,
+    String name,
+    RunSettings settings,
+    RunMode mode,
+    EventLog events,
+    ClusterControl control,
     TestThreads threads,
     TestVerdict verdict,
+    LivelockDetector livelocks,
     HiddenExceptions hiddenExceptions,
-    LivelockDetector livelocks) {}
+    PrintedLines printedLines,
+    OtherProcesses otherProcesses) {
+
+  public static RunParts create(
+      ThreadOwner owner, String testClass, String name, RunSettings settings) {
+    RunMode mode = new RunMode();
+    EventLog events = new EventLog(mode::nanosSinceStart, settings.traces());
+    ClusterControl control = new ClusterControl();
+    TestThreads threads = new TestThreads(owner, events);
+    TestVerdict verdict = new TestVerdict(owner, events, mode, control, threads);
+    LivelockDetector livelocks =
+        new LivelockDetector(
+            // Under earlier rules, a livelocked run goes on until its time limit.
+            mode.isSimulated && Rules.OF_THIS_JVM != Rules.V1_2_0,
+            events,
+            callers ->
+                threads.areAllWaitingExcept(
+                    it -> it == Thread.currentThread() || callers.contains(it)),
+            message ->
+                verdict.fail(CheckFailedError.outOfTime(message, new Throwable().getStackTrace())));
+    return new RunParts(
+        owner,
+        testClass,
+        name,
+        settings,
+        mode,
+        events,
+        control,
+        threads,
+        verdict,
+        livelocks,
+        new HiddenExceptions(),
+        new PrintedLines(),
+        new OtherProcesses());
+  }
+
+  /** Prints a warning or a note, and records it so that multi-seed runs can count it. */
+  public void tell(Notice notice) {
+    events.warn(notice);
+    TestOutput.print(notice.line());
+  }
+}

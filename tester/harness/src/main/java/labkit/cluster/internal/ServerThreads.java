@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.AllThreads;
 import labkit.cluster.environment.OwnedThread;
@@ -24,8 +23,8 @@ import labkit.simulator.ThreadPositions;
 
 /**
  * Finds a server's threads, however they were started, in order to interrupt them on a crash,
- * report where they are waiting, and warn about leaks. A thread's owner is a test or a server
- * instance (a server from start to crash).
+ * report where they are waiting, and find leaks. A thread's owner is a test or a server instance (a
+ * server from start to crash).
  *
  * <p>Without the JVM flags that {@link AllThreads} needs, it simply finds no threads.
  */
@@ -67,8 +66,8 @@ public final class ServerThreads {
         .forEach(Thread::interrupt);
   }
 
-  /** Waits briefly for killed servers' threads to end, then warns about any that remain. */
-  static void warnOfLeakedThreads(TestRun run) throws InterruptedException {
+  /** Waits briefly for killed servers' threads to end, then describes any that remain. */
+  static List<String> describeLeaked(ThreadOwner run) throws InterruptedException {
     Predicate<ThreadOwner> isServerExpectedToEnd =
         owner ->
             owner instanceof ServerInstance instance
@@ -80,16 +79,14 @@ public final class ServerThreads {
       Thread.sleep(POLL_INTERVAL);
       survivors = find(isServerExpectedToEnd);
     }
-    byOwner(survivors)
-        .limit(MAX_LINES)
-        .forEach(server -> run.warn("threads are still running after kill(): " + server.line(0)));
+    return byOwner(survivors).limit(MAX_LINES).map(server -> server.line(0)).toList();
   }
 
   /**
    * Describes where the test's and the servers' threads are. Servers that look the same share a
    * line. If there are too many, those that are handling requests come first.
    */
-  static List<String> describeWaiting(TestRun run) {
+  static List<String> describeWaiting(ThreadOwner run) {
     // The kit's thread that polls Raft's state matters only while it is in the student's code.
     List<OwnedThread> all =
         liveThreadsOf(run).stream()
@@ -123,7 +120,7 @@ public final class ServerThreads {
   }
 
   /** Where the threads of a test and of its running servers are in the solution's code. */
-  static List<ThreadPosition> positions(TestRun run) {
+  static List<ThreadPosition> positions(ThreadOwner run) {
     List<OwnedThread> threads = liveThreadsOf(run);
     List<ThreadPosition> positions =
         new ArrayList<>(
@@ -167,11 +164,10 @@ public final class ServerThreads {
         .map(entry -> new OwnerThreads(entry.getKey(), entry.getValue()));
   }
 
-  /** See {@link TestRun#testThreadLocations}. */
-  public static String testThreadLocations(TestRun run) {
+  /** Where the test's own threads are, as in {@code " at A.java:1, at B.java:2"}, or empty. */
+  public static String testThreadLocations(ThreadOwner run, TestThreads threads) {
     return find(owner -> owner.testRun() == run).stream()
-        .filter(
-            found -> run.parts().threads().contains(found.thread())) // even inside a server's code
+        .filter(found -> threads.contains(found.thread())) // even inside a server's code
         .map(OwnedThread::locationSuffix)
         .filter(location -> !location.isEmpty())
         .distinct()
@@ -181,7 +177,7 @@ public final class ServerThreads {
   }
 
   /** The threads that belong to a test or to one of its running servers. */
-  static List<OwnedThread> liveThreadsOf(TestRun run) {
+  static List<OwnedThread> liveThreadsOf(ThreadOwner run) {
     return find(owner -> owner.testRun() == run && !owner.isGone());
   }
 

@@ -10,12 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
-import labkit.cluster.CheckFailedError;
-import labkit.cluster.TestRun;
-import labkit.cluster.TestRun.Body;
-import labkit.cluster.environment.ClusterControl;
-import labkit.cluster.environment.DataRaces;
-import labrpc.NetworkClosedException;
+import labkit.cluster.ThreadOwner;
+import labkit.events.EventLog;
 import org.apache.commons.lang3.ArrayUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +21,8 @@ public final class TestThreads {
   /** How long the body may take to end after the test has failed. */
   private static final Duration BODY_EXIT_TIMEOUT = Duration.ofMillis(500);
 
-  private final TestRun run;
-  private final ClusterControl control;
+  private final ThreadOwner test;
+  private final EventLog events;
   private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
   private final Deque<Runnable> endActions = new ConcurrentLinkedDeque<>();
   private volatile boolean isOver;
@@ -34,9 +30,9 @@ public final class TestThreads {
   /** By thread ID, where the thread was started. The cause is where its parent was started. */
   private final Map<Long, Throwable> origins = new ConcurrentHashMap<>();
 
-  public TestThreads(TestRun run, ClusterControl control) {
-    this.run = run;
-    this.control = control;
+  TestThreads(ThreadOwner test, EventLog events) {
+    this.test = test;
+    this.events = events;
   }
 
   boolean contains(Thread thread) {
@@ -44,7 +40,7 @@ public final class TestThreads {
   }
 
   /** Whether each of the test's threads has ended, is waiting without a timeout, or is exempt. */
-  public boolean areAllWaitingExcept(Predicate<Thread> isExempt) {
+  boolean areAllWaitingExcept(Predicate<Thread> isExempt) {
     return threads.stream()
         .allMatch(
             it -> !it.isAlive() || it.getState() == Thread.State.WAITING || isExempt.test(it));
@@ -58,22 +54,10 @@ public final class TestThreads {
     return isOver;
   }
 
-  Thread startBody(Thread.Builder builder, Body body) {
-    return start(
-        builder,
-        run.name(),
-        () -> {
-          body.run();
-          control.checkHeld(); // throws if targeted fault injection has taken over
-          DataRaces.found().ifPresentOrElse(run::fail, run.parts().verdict()::pass);
-        });
-  }
-
-  /** Starts a thread whose failure fails the test. */
-  public Thread start(Thread.Builder builder, String threadName, Body body) {
-    Thread thread = Ownership.newThread(run, builder, threadName, () -> runOrFail(body));
+  Thread start(Thread.Builder builder, String threadName, Runnable body) {
+    Thread thread = Ownership.newThread(test, builder, threadName, body);
     // Targeted fault injection forks from a server's thread, whose stack is unrelated to any check.
-    if (run.events().retainsEvents() && contains(Thread.currentThread())) {
+    if (events.retainsEvents() && contains(Thread.currentThread())) {
       origins.put(thread.threadId(), new Throwable(null, currentOrigin()));
     }
     threads.add(thread);
@@ -105,18 +89,6 @@ public final class TestThreads {
     return origins.get(Thread.currentThread().threadId());
   }
 
-  private void runOrFail(Body body) {
-    try {
-      body.run();
-    } catch (NetworkClosedException | ClusterControl.LostError _) {
-      // The test is over, or targeted fault injection has taken over.
-    } catch (InterruptedException e) {
-      run.fail(CheckFailedError.interrupted(e)); // ignored if the test is over
-    } catch (Throwable failure) {
-      run.fail(failure);
-    }
-  }
-
   void markOver() {
     isOver = true;
   }
@@ -127,7 +99,7 @@ public final class TestThreads {
     threads.forEach(Thread::interrupt);
     bodyThread.join(BODY_EXIT_TIMEOUT);
     Ownership.callAs(
-        run,
+        test,
         () -> {
           endActions.forEach(Runnable::run);
           return this;

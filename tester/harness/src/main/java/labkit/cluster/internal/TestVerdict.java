@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import labkit.RemoteThrowable;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
+import labkit.cluster.environment.ClusterControl;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
@@ -28,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestVerdict {
 
+  private final ThreadOwner test;
   private final EventLog events;
-  private final TestDriver driver;
+  private final RunMode mode;
+  private final ClusterControl control;
+  private final TestThreads threads;
   private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
   private final Queue<UnaryOperator<String>> diagnoses = new ConcurrentLinkedQueue<>();
@@ -38,9 +42,17 @@ public final class TestVerdict {
   private volatile String messagePrefix = "";
   private volatile @Nullable CommonCause commonCause;
 
-  public TestVerdict(EventLog events, TestDriver driver) {
+  TestVerdict(
+      ThreadOwner test,
+      EventLog events,
+      RunMode mode,
+      ClusterControl control,
+      TestThreads threads) {
+    this.test = test;
     this.events = events;
-    this.driver = driver;
+    this.mode = mode;
+    this.control = control;
+    this.threads = threads;
   }
 
   public boolean isDecided() {
@@ -76,8 +88,15 @@ public final class TestVerdict {
     }
   }
 
+  /** Once targeted fault injection has taken over, only a safety violation fails the test. */
   public void fail(Throwable failure) {
-    decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
+    if (!control.isTakenOver()
+        || (failure instanceof CheckFailedError check && check.isSafetyViolation())) {
+      decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
+    } else if (control.isHeldByCurrentThread() || Ownership.currentOwner() != test) {
+      // A fault-injecting thread or a server failed, so injection is over and the test is moot.
+      pass();
+    }
   }
 
   /** Waits for the verdict, and returns the failure, or null for a pass. */
@@ -86,7 +105,7 @@ public final class TestVerdict {
       outcome.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return null;
     } catch (ExecutionException e) {
-      Optional<String> deadlock = driver.blameDeadlockIfAny();
+      Optional<String> deadlock = mode.blameDeadlockIfAny(events);
       return e.getCause() instanceof CheckFailedError check && deadlock.isPresent()
           ? check.withMessage(check.getMessage() + "; " + deadlock.get())
           : e.getCause();
@@ -113,9 +132,8 @@ public final class TestVerdict {
       return Optional.empty();
     }
     Throwable printable = RemoteThrowable.safeToPrint(failure);
-    ThreadOwner owner = Ownership.currentOwner();
-    if (owner != null) {
-      owner.testRun().parts().threads().addOrigin(printable);
+    if (Ownership.currentOwner() != null) {
+      threads.addOrigin(printable);
     }
     firstFailure = printable;
     Throwable explained = withExplanation(printable);
@@ -179,9 +197,9 @@ public final class TestVerdict {
       events.markBlockedThreadsKnown();
     }
     if (events.hasListener()) {
-      events.setThreadsAtFailure(driver.threadPositions());
+      events.setThreadsAtFailure(ServerThreads.positions(test));
     }
-    driver.warnings().forEach(events::add);
+    mode.warnings().forEach(events::add);
     String why =
         failure instanceof AssertionError
             ? String.valueOf(failure.getMessage())

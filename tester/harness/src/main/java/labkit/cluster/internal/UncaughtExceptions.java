@@ -41,7 +41,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     } else if (!owner.isGone() && !(error instanceof NetworkClosedException)) {
       TestRun run = owner.testRun();
       if (!run.isDecided()) { // it has neither passed nor failed yet
-        run.parts().driver().beginFailureOutput();
+        run.parts().mode().beginFailureOutput();
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {

@@ -3,9 +3,9 @@
  * one layer and depend on each other.
  *
  * <p>Start with {@link labkit.cluster.internal.TestDriver}, which runs a test up to its {@link
- * labkit.cluster.internal.TestVerdict}, and {@link labkit.cluster.internal.ServerInstance}, a
- * real-time or simulated server from its start to its crash. {@link
- * labkit.cluster.internal.ServerProcesses} runs servers in separate processes.
+ * labkit.cluster.internal.TestVerdict}, {@link labkit.cluster.internal.RunParts}, and {@link
+ * labkit.cluster.internal.ServerInstance}, a real-time or simulated server from its start to its
+ * crash. {@link labkit.cluster.internal.ServerProcesses} runs servers in separate processes.
  */
 @NullMarked
 package labkit.cluster.internal;

@@ -107,7 +107,7 @@ class DeadlockWatchTest {
         Outcome.of(() -> {
           startOne(server);
           Thread.sleep(SETTLE_TIME);
-          found.complete(DeadlockWatch.find(TestRun.current()).stream().findFirst());
+          found.complete(DeadlockWatch.find(TestRun.current().parts()).stream().findFirst());
         });
     assertThat(found).as("the detector's result, in a run with %s", outcome).isCompleted();
     return found.resultNow();

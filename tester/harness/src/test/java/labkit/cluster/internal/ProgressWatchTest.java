@@ -48,7 +48,7 @@ class ProgressWatchTest {
   void namesThePendingCallAndTheLockHolder() {
     Outcome.passes(() -> {
       Cluster cluster = startOne(StandingStill::blockBehindWaitingHolder);
-      while (DeadlockWatch.find(cluster.run()).isEmpty()) {
+      while (DeadlockWatch.find(cluster.run().parts()).isEmpty()) {
         Thread.sleep(PERIOD);
       }
       watchPendingCall(cluster, threeLines::await);
@@ -77,7 +77,8 @@ class ProgressWatchTest {
 
   private static void watchPendingCall(Cluster cluster, TestRun.Body wait) throws Throwable {
     cluster.operations().call("Get");
-    try (ProgressWatch _ = new ProgressWatch(cluster.run(), Thread.currentThread(), PERIOD)) {
+    try (ProgressWatch _ =
+        new ProgressWatch(cluster.run().parts(), Thread.currentThread(), PERIOD)) {
       wait.run();
     }
   }
