@@ -21,6 +21,7 @@ import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
 import labkit.cluster.raft.Guarantees;
+import labkit.labs.rsm.LedgerSubmits.Waiting;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Service;
@@ -29,6 +30,7 @@ import raft.RaftPeer;
 import raft.RaftState;
 import rsm.RsmPeer;
 import rsm.SubmitResult;
+import rsm.SubmitResult.Done;
 
 /**
  * Replicas of a {@link Ledger}, three by default. {@link LedgerSubmits} checks the result of every
@@ -223,7 +225,9 @@ public final class LedgerCluster implements AttackTarget {
   /** Keeps submitting until an operation is executed. */
   public void submitUntilDone() throws InterruptedException {
     for (long limit = System.nanoTime() + ELECTION.toNanos(); System.nanoTime() < limit; ) {
-      if (submits.awaitDone(submit(awaitLeader()), ELECTION)) {
+      Waiting submit = submits.last(submit(awaitLeader()));
+      if (submits.returns(submit, ELECTION)
+          && submit.result().join().orElse(null) instanceof Done) {
         return;
       }
     }

@@ -28,14 +28,14 @@ final class LedgerSubmits {
   private static final long ROLE_CHANGE_NANOS = 100_000_000;
 
   /** A submit() call that has not returned. */
-  private record Waiting(
+  record Waiting(
       int number,
       int server,
       CompletableFuture<Optional<SubmitResult>> result,
       Aftermath aftermath) {}
 
   /** What is known about a call once it has returned. It is set before the call's result. */
-  private static final class Aftermath {
+  static final class Aftermath {
     Duration duration = Duration.ZERO;
 
     /** Runs once the return is recorded, so that a failure's report shows it. */
@@ -192,17 +192,11 @@ final class LedgerSubmits {
     return answer;
   }
 
-  /** Whether a call returns {@link Done} in time. */
-  boolean awaitDone(int number, Duration time) throws InterruptedException {
-    Waiting submit = last(number);
-    return returns(submit, time) && submit.result.join().orElse(null) instanceof Done;
-  }
-
-  private Waiting last(int number) {
+  Waiting last(int number) {
     return waiting.stream().filter(submit -> submit.number == number).findFirst().orElseThrow();
   }
 
-  private boolean returns(Waiting submit, Duration time) throws InterruptedException {
+  boolean returns(Waiting submit, Duration time) throws InterruptedException {
     return Await.byDeadline(ledgers.cluster(), time, submit.result::isDone);
   }
 
