@@ -234,9 +234,29 @@ class ScriptReadingTest {
 
   @Test
   void manualShowsEveryExample() throws IOException {
-    String manual = Files.readString(Path.of("docs", "script-reference.md")).replace("\\|", "|");
+    String manual =
+        Files.readString(Path.of("docs", "students", "script-reference.md")).replace("\\|", "|");
     for (Syntax syntax : Syntax.ALL) {
       assertThat(manual).contains("`" + syntax.example() + "`");
+    }
+  }
+
+  @Test
+  void everyLineInTheManualsTablesParses() throws IOException, ScriptException {
+    String manual = Files.readString(Path.of("docs", "students", "script-reference.md"));
+    List<String> examples =
+        manual
+            .substring(0, manual.indexOf("## Format and limits"))
+            .lines()
+            .filter(row -> row.startsWith("| `"))
+            .map(row -> row.substring("| `".length(), row.indexOf("` | ")).replace("\\|", "|"))
+            .flatMap(cell -> Stream.of(cell.split("`, `", -1)))
+            .toList();
+
+    assertThat(examples).hasSizeGreaterThan(50);
+    for (String line : examples) {
+      boolean isSize = line.startsWith("servers") || line.startsWith("groups");
+      assertThat(parse((isSize ? "" : "servers 5\ngroups 2\n") + line).lines()).isNotEmpty();
     }
   }
 
