@@ -94,8 +94,8 @@ public final class ServerThreads {
                 !it.thread().getName().startsWith(StateSampler.THREAD_NAME_PREFIX)
                     || !it.locationSuffix().isEmpty())
             .toList();
-    List<OwnedThread> testThreads = all.stream().filter(it -> it.owner() == run).toList();
-    List<OwnedThread> serverThreads = all.stream().filter(it -> it.owner() != run).toList();
+    List<OwnedThread> testThreads = all.stream().filter(it -> run.equals(it.owner())).toList();
+    List<OwnedThread> serverThreads = all.stream().filter(it -> !run.equals(it.owner())).toList();
 
     Map<Set<String>, List<OwnerThreads>> byLocations =
         byOwner(serverThreads)

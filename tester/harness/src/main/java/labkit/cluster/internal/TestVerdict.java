@@ -93,7 +93,7 @@ public final class TestVerdict {
     if (!control.isTakenOver()
         || (failure instanceof CheckFailedError check && check.isSafetyViolation())) {
       decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
-    } else if (control.isHeldByCurrentThread() || Ownership.currentOwner() != test) {
+    } else if (control.isHeldByCurrentThread() || !test.equals(Ownership.currentOwner())) {
       // A fault-injecting thread or a server failed, so injection is over and the test is moot.
       pass();
     }
