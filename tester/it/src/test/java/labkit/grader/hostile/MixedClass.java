@@ -26,6 +26,18 @@ final class MixedClass {
 
   private MixedClass() {}
 
+  /** Writes the submissions whose results would be the first to vary between grading runs. */
+  static void writeThoseThatDependOnChance(Path folder) throws IOException {
+    for (HostileSubmission hostile : HostileSubmission.all()) {
+      if (List.of("other-each-time", "waits").contains(hostile.name())) {
+        hostile.writer().write(folder.resolve(hostile.name()));
+      }
+    }
+    for (String mutant : List.of("candidate-tries-once", "vote-for-shorter-log")) {
+      SolutionSources.writeMutant(mutant, folder.resolve(mutant));
+    }
+  }
+
   static void write(Path folder) throws IOException {
     for (HostileSubmission hostile : HostileSubmission.all()) {
       hostile.writer().write(folder.resolve(hostile.name()));

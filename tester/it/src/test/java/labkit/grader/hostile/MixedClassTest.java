@@ -70,8 +70,18 @@ class MixedClassTest {
           .as(hostile.name())
           .isEqualTo(hostile.expected());
     }
+  }
 
-    assertThat(grade("two").status()).isEqualTo(1);
+  /** Omits the audit, which runs in real time and earns no points. */
+  @Test
+  void gradingAgainGivesTheSameGrades() throws Exception {
+    Path submissions = Files.createDirectory(folder.resolve("class"));
+    Files.writeString(folder.resolve("plan.json"), PLAN.replace("processes", "none"));
+    MixedClass.writeThoseThatDependOnChance(submissions);
+
+    assertThat(grade("one").status()).isZero();
+    assertThat(grade("two").status()).isZero();
+
     Output differences =
         GradeCommand.run(
             folder, "diff", folder.resolve("one").toString(), folder.resolve("two").toString());
