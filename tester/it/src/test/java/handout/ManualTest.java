@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.runner.Flags;
+import labkit.runner.FlagParser;
 import labkit.runner.Variable;
 import labkit.simulator.Fault;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ class ManualTest {
 
   @Test
   void theTablesListExactlyTheFlags() throws IOException {
-    List<String> flags = new ArrayList<>(Flags.visibleFlagNames());
+    List<String> flags = new ArrayList<>(FlagParser.visibleFlagNames());
     flags.add("-watch"); // the launcher handles this one itself
 
     assertThat(inTables("command-line.md", "(?<=`)-[a-z-]+")).hasSameElementsAs(flags);
@@ -95,7 +95,7 @@ class ManualTest {
 
   @Test
   void eachVariableIsListedWithItsFlag() throws IOException {
-    for (String flag : Flags.visibleFlagNames()) {
+    for (String flag : FlagParser.visibleFlagNames()) {
       for (Variable variable : Variable.forFlag(flag).stream().toList()) {
         assertThat(inTables("command-line.md", "^\\| `" + variable + "=[^|]*\\|[^|]*"))
             .singleElement()
