@@ -2,10 +2,12 @@ package mutants;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.events.Notice;
 import labkit.monitors.GuardedMonitors;
 import labkit.runner.BuiltKit;
@@ -92,8 +94,12 @@ final class SimulationWorker implements AutoCloseable {
 
   /** The JVM command that a sweep uses, with these classes in place of the reference. */
   static List<String> command(Optional<Path> classes, RaceDetection races) {
-    return WorkerCommand.forSweep(
-        races, classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS));
+    List<String> command =
+        new ArrayList<>(
+            WorkerCommand.forSweep(
+                races, classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS)));
+    command.add(1, Rules.OF_THIS_JVM.jvmOption()); // a worker ignores JAVA_TOOL_OPTIONS
+    return command;
   }
 
   private Worker start() {
