@@ -145,6 +145,9 @@ class ContractKvTest {
     checkLongRun(kv, "Puts with a wrong version", _ -> clerk.put("k", "w", 0));
     checkLongRun(kv, "Puts to a missing key", _ -> clerk.put("missing", "w", 1));
     checkLongRun(kv, "Puts that store the same value", i -> clerk.put("k", "v", first + i));
+    kv.servers().crashAll();
+    kv.servers().startAll();
+    checkLongRun(kv, "Gets on restarted servers", _ -> clerk.get("k"));
     kv.checkHistory();
     kv.cluster().end();
   }

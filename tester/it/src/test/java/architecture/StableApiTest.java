@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import labkit.cluster.raft.Guarantees;
 import labkit.FileTree;
 import labkit.cluster.Cluster;
 import labkit.cluster.ServersFolder;
@@ -37,7 +38,8 @@ class StableApiTest {
                     importer
                         .withImportOption(file -> !file.contains("ScriptTest"))
                         .importPackages("production", "labkit.labs.production")))
-        .isEmpty();
+        // Neither are the optional checks of Raft's guarantees.
+        .allMatch(use -> use.startsWith(Guarantees.class.getName() + "."));
   }
 
   @Test

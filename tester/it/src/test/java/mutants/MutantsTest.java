@@ -2,8 +2,12 @@ package mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,5 +35,25 @@ class MutantsTest {
     MutantSearch search = MutantSearch.runFromKnownSeed(mutant);
     assertThat(search.detection()).isPresent();
     assertThat(search.label()).as(search.detection().get().firstLine()).isEqualTo("names");
+  }
+
+  /** The catalog names a graded test for this mutant, which checks the size by other means. */
+  @Test
+  @Tag("soak")
+  void theGeneralSizeRuleFailsAServiceThatStopsCompacting() {
+    PatchedSolution mutant = Catalog.mutant("no-snapshots-after-restart");
+    Lab torture =
+        Lab.all(ProjectLayout.CURRENT).stream()
+            .filter(lab -> lab.name().equals("torture4"))
+            .findFirst()
+            .orElseThrow();
+    Detector detector =
+        new Detector(Detector.Symptom.FAILURE, torture, "TestTorturePuts4C", 1, List.of());
+
+    MutantSearch search =
+        MutantSearch.runFromKnownSeed(
+            new PatchedSolution(mutant.title(), "", mutant.base(), mutant.patches(), detector));
+
+    assertThat(search.detection().orElseThrow().firstLine()).contains("without compacting its log");
   }
 }
