@@ -28,8 +28,8 @@ public final class MajorityTrials {
 
   public void promote(int learner) throws InterruptedException {
     int leader = settle();
-    voters.addFirst(
-        learner); // so it is cut off first, which may leave a majority of the old voters
+    // It is then cut off first, which may leave a majority of the old voters.
+    voters.addFirst(learner);
     change(leader, Action.PROMOTE, learner);
   }
 
@@ -42,7 +42,8 @@ public final class MajorityTrials {
   /** Returns the removed server. */
   public int removeFollower() throws InterruptedException {
     int leader = settle();
-    int follower = voters.remove(voters.getFirst() == leader ? 1 : 0);
+    int follower = voters.get(voters.getFirst() == leader ? 1 : 0);
+    voters.remove(Integer.valueOf(follower));
     change(leader, Action.REMOVE, follower);
     return follower;
   }

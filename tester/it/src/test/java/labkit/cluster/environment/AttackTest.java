@@ -17,16 +17,15 @@ class AttackTest {
 
   private static final String TORTURE_TEST = "TestTorturePersistence3C";
 
-  /** With this seed, no server happens to crash before it has persisted its entries. */
-  private static final int LUCKY_SEED = 9;
+  /** With this seed, no server happens to crash before it has persisted its vote. */
+  private static final int LUCKY_SEED = 1;
 
-  /** A follower persists its entries a few milliseconds after it has replied. */
+  /** A server persists its vote a few milliseconds after it has replied. */
   private static final Patch PERSISTS_LATE =
       new Patch(
           "raft/Raft.java",
-          "log.merge(args.prevLogIndex(), args.entries(), commitIndex);\n      persist();",
+          "persist();\n      return new RequestVoteReply(currentTerm, voteGranted);",
           """
-          log.merge(args.prevLogIndex(), args.entries(), commitIndex);
           threads.start(
               "saver",
               () -> {
@@ -42,6 +41,7 @@ class AttackTest {
                   lock.unlock();
                 }
               });
+          return new RequestVoteReply(currentTerm, voteGranted);
           """);
 
   @Test
@@ -52,8 +52,8 @@ class AttackTest {
     assertThat(String.join("\n", sweep(classes, TORTURE_TEST, LUCKY_SEED)))
         .containsPattern(
             """
-            seed %d: first wrong: S\\d .*acknowledg.*
-             +Fatal: server \\d .*index \\d+, .*server \\d .*
+            seed %d: first wrong: S\\d .*vote.*
+             +Fatal: term \\d+ has 2 leaders.*
              +replay: make SIM=1 SEED=%1$d RUN="-run '.%s.'" torture\
             """
                 .formatted(LUCKY_SEED, TORTURE_TEST));
