@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import labkit.cluster.raft.Guarantees;
 import labkit.FileTree;
 import labkit.cluster.Cluster;
 import labkit.cluster.ServersFolder;
+import labkit.cluster.raft.Guarantees;
 import org.junit.jupiter.api.Test;
 
 /** The stable API is enough for a real lab, and is set apart from the rest of the tester. */
