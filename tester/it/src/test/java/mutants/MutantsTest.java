@@ -2,6 +2,7 @@ package mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
@@ -40,7 +41,7 @@ class MutantsTest {
   /** The catalog names a graded test for this mutant, which checks the size by other means. */
   @Test
   @Tag("soak")
-  void theGeneralSizeRuleFailsAServiceThatStopsCompacting() {
+  void theGeneralSizeRuleFailsAServiceThatStopsCompacting() throws IOException {
     PatchedSolution mutant = Catalog.mutant("no-snapshots-after-restart");
     Lab torture =
         Lab.all(ProjectLayout.CURRENT).stream()
