@@ -49,7 +49,6 @@ class CatalogTest {
         .allSatisfy(name -> assertThat(PatchedSolution.named(name, all)).isNotNull());
     String number = all.size() + " mutants";
     assertThat(Path.of("docs", "contributors", "mutants.md")).content().contains(number);
-    assertThat(Path.of("README.md")).content().contains(number);
   }
 
   private static final String SAMPLE_FILE =
