@@ -28,7 +28,7 @@ INSTRUCTOR_TARGETS := test handout grade javadoc
 .PHONY: $(INSTRUCTOR_TARGETS)
 
 # The kit's quick tests, every lab in simulation, and a few lab tests in real time.
-test: kit-tests simulated smoke
+test: quick-tests
 
 # The students' folder and zip, for the labs in PARTS. What they need from other labs is included compiled, and so is
 # RAFT, if set. PLAN is the grading plan for the students' `make grade`. The shell reads these variables from its

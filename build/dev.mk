@@ -1,6 +1,6 @@
 # The targets for testing, formatting and releasing the kit; see CONTRIBUTING.md.
 
-.PHONY: help-dev test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke jvm-caches realtime \
+.PHONY: help-dev quick-tests quick-labs test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke jvm-caches realtime \
   checker-soak format lint pictures golden scenarios freeze
 
 help-dev:
@@ -11,9 +11,22 @@ help-dev:
 TEST_SEEDS := 1-1
 ALL_SEEDS := 1-5
 
-# `make test` uses the JVM caches but does not record them: it would be over before they paid off.
-test: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
-test: STYLES :=
+# Maven tests most modules one after another, so the labs run beside it. Unlike a background job, a pipeline stops on
+# Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
+LABS_LOG := target/quick-labs.log
+quick-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
+quick-tests:
+	@sh build/kit verbose
+	@rm -f $(LABS_LOG).failed; \
+	  { $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) kit-tests; status=$$?; \
+	  if [ -e $(LABS_LOG).failed ]; then cat $(LABS_LOG); exit 1; fi; \
+	  grep -E '^(ok |warning:)' $(LABS_LOG); exit $$status
+
+# Starting javac or a second simulator takes longer than most labs' tests. So one JVM compiles all the labs ahead of
+# their runs, which report any errors.
+quick-labs:
+	@sh lab class-path $(filter-out torture%,$(LABS)) >/dev/null 2>&1 || true
+	@$(AGAIN) -k J=1 STYLES= smoke simulated
 
 test-all: all-kit-tests
 	@$(AGAIN) TEST_SEEDS=$(ALL_SEEDS) simulated smoke

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import labkit.CodeOrigin;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks {@link CodeOrigin} against an independent list. A kit class that it mistook for user code
  * would be simulated and reported as if a student had written it.
  */
+@Tag("long")
 class CodeOriginTest {
 
   private static final JavaClasses CLASSES = SourceRoots.classes();

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Variables and files that other programs leave behind do not disturb the kit's commands. */
+@Tag("long")
 class EnvironmentTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run ^TestInitialElection3A$' raft1";
@@ -58,7 +59,6 @@ class EnvironmentTest {
   }
 
   // Git for Windows converts line endings to CRLF, and macOS adds ._FILE on foreign file systems.
-  @Tag("long")
   @Test
   @Tag("soak")
   void worksWithCrlfEndingsAndMacosMetadataFiles(@TempDir Path folder) throws Exception {

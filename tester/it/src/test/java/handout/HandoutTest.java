@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handout has what students need, and nothing that they must not see. */
+@Tag("long")
 class HandoutTest {
 
   /** The number of path elements in src/main/java. */
@@ -34,7 +35,6 @@ class HandoutTest {
 
   // ---- Contents
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void zipIsReproducible() throws IOException {
@@ -44,7 +44,6 @@ class HandoutTest {
   }
 
   // This handout includes a compiled Raft.
-  @Tag("long")
   @Test
   @Tag("soak")
   void zipIsReproducibleWithoutLab3() throws IOException {
@@ -170,7 +169,6 @@ class HandoutTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3 4", "2", "5"})
-  @Tag("long")
   void leaksNoLineOfTheReference(String parts) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts);
     ReferenceLines reference = referenceLines();
@@ -180,7 +178,6 @@ class HandoutTest {
   }
 
   @Test
-  @Tag("long")
   void lab6ComesWithSkeletonsAndNoPartOfItsSolution() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("6");
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "production/Node.java")) {
@@ -241,7 +238,6 @@ class HandoutTest {
   }
 
   @Test
-  @Tag("long")
   void aHandoutWithAGivenRaftHasOnlyItsOwnLabPage() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("4");
     assertThat(handout.files())
@@ -304,7 +300,6 @@ class HandoutTest {
 
   // ---- Instructor's options
 
-  @Tag("long")
   @Test
   void shipsACompiledRaftWithoutLab3() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("4");
@@ -314,7 +309,6 @@ class HandoutTest {
     }
   }
 
-  @Tag("long")
   @Tag("soak")
   @Test
   void aStudentsOwnRaftOverridesTheCompiledOne() throws IOException {
@@ -330,7 +324,6 @@ class HandoutTest {
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void omitsLab4TargetsWithoutLab4() throws IOException {
@@ -341,7 +334,6 @@ class HandoutTest {
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void shipsTheInstructorsOwnRaft() throws IOException {
@@ -350,7 +342,6 @@ class HandoutTest {
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
-  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "PARTS=9, PARTS: unknown lab 9;",

@@ -41,6 +41,7 @@ class ExploreTest {
   }
 
   @Test
+  @Tag("long")
   void everyScenarioIsAValidScriptThatTheDefaultPlanRunsOnce() throws Exception {
     Set<String> tests = new TreeSet<>();
     for (Lab lab : Lab.explorable(Lab.all(CURRENT))) {

@@ -26,6 +26,7 @@ class OwnLabTest {
 
   // Quick enough for every `make test`, so that an incompatible API change is noticed early.
   @Test
+  @Tag("long")
   void theCodeCompiles() throws IOException, InterruptedException {
     List<Path> created = new ArrayList<>();
     for (PageStep step : PageStep.readAll(PAGE)) {

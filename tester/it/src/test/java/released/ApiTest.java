@@ -18,9 +18,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import labkit.FileTree;
 import org.apache.commons.lang3.ClassUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The API for solutions and for lab authors is compatible with the last release's. */
+@Tag("long")
 class ApiTest {
 
   /** Group 1 is the imported type, which may be nested, and group 2 is its top-level type. */

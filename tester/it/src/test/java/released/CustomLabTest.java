@@ -16,6 +16,7 @@ import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.runner.ShellCommand;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class CustomLabTest {
 
   @ParameterizedTest
   @MethodSource("labs")
+  @Tag("long")
   void stillCompiles(Path lab) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
     arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import mutants.Detector.Symptom;
+import org.jspecify.annotations.Nullable;
 
 /** The mutants and correct variants, as defined in tester/mutation/catalog. */
 public final class Catalog {
@@ -29,6 +30,8 @@ public final class Catalog {
           "src/test/java/correct");
   private static final Path UNFINISHED = Path.of(MUTANTS.getFirst(), "unfinished.txt");
 
+  private static @Nullable List<PatchedSolution> mutants;
+
   private Catalog() {}
 
   /** The unpatched solutions, including the skeleton. */
@@ -47,8 +50,11 @@ public final class Catalog {
   }
 
   /** Solutions that each have one planted bug, and name the test that catches it. */
-  static List<PatchedSolution> mutants() {
-    return mutantsIn(PROJECT);
+  static synchronized List<PatchedSolution> mutants() {
+    if (mutants == null) {
+      mutants = List.copyOf(mutantsIn(PROJECT));
+    }
+    return mutants;
   }
 
   static List<PatchedSolution> mutantsIn(Path project) {

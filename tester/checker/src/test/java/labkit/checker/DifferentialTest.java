@@ -3,6 +3,8 @@ package labkit.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,18 +12,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DifferentialTest {
 
   @ParameterizedTest
-  @CsvSource({"1, 9, 12, 10000", "3, 100, 3, 300"})
+  @CsvSource({"1, 9, 12, 1000", "3, 100, 3, 10"})
   void kvCheckerAgreesWithTheGeneralSearch(
       long seed, int maxOperations, int maxDelay, int histories) {
+    compare(seed, maxOperations, maxDelay, histories);
+  }
+
+  @Test
+  @Tag("long")
+  void theyAgreeOnEveryKindOfViolation() {
+    assertThat(compare(1, 9, 12, 10_000).labels)
+        .containsAll(
+            Arrays.stream(KeyViolationKind.values()).map(KeyViolationKind::label).toList());
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("soak")
+  void theyAgreeOnManyLongHistories() {
+    compare(3, 100, 3, 300);
+  }
+
+  private static CheckerSoak compare(long seed, int maxOperations, int maxDelay, int histories) {
     CheckerSoak soak = new CheckerSoak(seed, maxOperations, maxDelay);
-
     soak.run(histories);
-
     assertThat(soak.illegal).isGreaterThan(histories / 4);
-    if (histories > 1000) {
-      assertThat(soak.labels)
-          .containsAll(
-              Arrays.stream(KeyViolationKind.values()).map(KeyViolationKind::label).toList());
-    }
+    return soak;
   }
 }

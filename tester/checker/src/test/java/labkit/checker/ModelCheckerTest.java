@@ -168,6 +168,7 @@ class ModelCheckerTest {
   }
 
   @Test
+  @Tag("long")
   void isUndecidedIfAnyPartitionExceedsTheBudget() {
     assertThat(check(LOG, "0-1 b:x ok; " + HARD))
         .isInstanceOfSatisfying(
@@ -190,6 +191,7 @@ class ModelCheckerTest {
   }
 
   @Test
+  @Tag("long")
   void hashCollisionsNeitherMergeStatesNorEscapeTheBudget() {
     // "Aa" and "BB" have the same hash, and so do all their concatenations of one length.
     var model =

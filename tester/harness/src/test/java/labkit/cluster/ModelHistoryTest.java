@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import labkit.checker.Model;
 import labkit.events.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ModelHistoryTest {
@@ -87,6 +88,7 @@ class ModelHistoryTest {
   }
 
   @Test
+  @Tag("long")
   void anUndecidedHistoryFailsWithoutBlamingTheService() {
     Outcome outcome =
         Outcome.of(() -> {

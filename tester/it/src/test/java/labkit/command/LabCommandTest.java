@@ -31,6 +31,7 @@ class LabCommandTest {
 
   /** The script prints the help itself, unless there are other arguments. */
   @Test
+  @Tag("long")
   void scriptAndProgramPrintTheSameHelpWithoutAliases() throws Exception {
     String help = ShellCommand.run("./lab help").text();
 
@@ -40,6 +41,7 @@ class LabCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"./lab raft1 3A", "make help raft1 3A"})
+  @Tag("long")
   void refusesAnUnknownWordBeforeAnythingRuns(String command) throws Exception {
     ShellCommand.Result printed = ShellCommand.run(command);
 

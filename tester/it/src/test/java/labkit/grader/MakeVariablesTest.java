@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The grader must ignore unrelated environment variables that have the same names as make's. */
 @Tag("golden")
+@Tag("long")
 class MakeVariablesTest {
 
   private static final GoldenEntries GOLDEN_ENTRIES = new GoldenEntries("grader-variables");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers that die, are killed, or behave differently each time. */
+@Tag("long")
 class SubmissionRunnerTest {
 
   /** Replaces the tests of Lab 3. Each test does something that a submission might do. */
@@ -123,7 +124,6 @@ class SubmissionRunnerTest {
   }
 
   @Test
-  @Tag("long")
   void retriesACrashOnceBeforeRecordingIt() throws Exception {
     CompletedRun run = run("haltsAlways", 1);
 
@@ -132,7 +132,6 @@ class SubmissionRunnerTest {
     assertThat(Files.readString(folder.resolve("always"))).hasSize(2);
   }
 
-  @Tag("long")
   @Test
   void aCrashThatDoesNotRecurIsNondeterministic() throws Exception {
     CompletedRun run = run("haltsOnce", 1);
@@ -141,7 +140,6 @@ class SubmissionRunnerTest {
     assertThat(run.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
   }
 
-  @Tag("long")
   @Test
   void restartsAWorkerKilledFromOutside() throws Exception {
     CompletedRun run = run("isKilledOnce", 1);
@@ -150,7 +148,6 @@ class SubmissionRunnerTest {
     assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
   }
 
-  @Tag("long")
   @Test
   void restartsAWorkerKilledDuringStartup() throws Exception {
     AtomicInteger killed = new AtomicInteger();
@@ -186,7 +183,6 @@ class SubmissionRunnerTest {
     assertThat(run("isLeftOut", 1).kind()).isEqualTo("SKIPPED");
   }
 
-  @Tag("long")
   @Test
   void aPassWithoutRpcsCountsAsAFailure() throws Exception {
     CompletedRun run = run("doesNothing", 1);
@@ -196,7 +192,6 @@ class SubmissionRunnerTest {
     assertThat(run.reason()).contains("0 RPCs", "0 operations");
   }
 
-  @Tag("long")
   @Test
   void checksOneRunInTwentyInASecondProcess() throws Exception {
     assertThat(runAfterChecked("differsByProcess").kind()).isEqualTo("NOTHING_HAPPENED");
@@ -205,7 +200,6 @@ class SubmissionRunnerTest {
   }
 
   @Test
-  @Tag("long")
   @Tag("soak")
   void keepsOnlyOneWorkerWhenMemoryIsLow() throws Exception {
     assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");

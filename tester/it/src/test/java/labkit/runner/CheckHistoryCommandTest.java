@@ -22,6 +22,7 @@ import labkit.checker.KvOutput.Found;
 import labkit.checker.KvOutput.NoKey;
 import labkit.checker.KvOutput.Stored;
 import org.assertj.core.api.AbstractStringAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class CheckHistoryCommandTest {
   }
 
   @Test
+  @Tag("long")
   void mainExplainsANonLinearizableHistory() throws IOException {
     history.call(1, new Put("k", "a", 0)).returned(new Stored());
     history.call(2, new Get("k")).returned(new NoKey());

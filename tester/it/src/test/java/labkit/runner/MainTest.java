@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests of the runner in real time: its flags, output and exit code. */
+@Tag("long")
 class MainTest {
 
   /** A single run of {@link Verdicts}, shared by the tests that check only part of its output. */
@@ -27,7 +28,6 @@ class MainTest {
 
   // ---- Verdicts
 
-  @Tag("long")
   @Test
   void printsTestOutputAsWholeLinesBeforeTheVerdict() {
     Child child = Child.start(Verdicts.class, "-run", "^TestPasses$");
@@ -47,7 +47,6 @@ class MainTest {
     assertThat(child.err()).isEmpty();
   }
 
-  @Tag("long")
   @Test
   void printsFileLineAndMessageOfAFailedAssertion() {
     Child.start(Verdicts.class, "-run", "^TestFails$")
@@ -91,7 +90,6 @@ class MainTest {
   }
 
   @Test
-  @Tag("long")
   void printsOtherThrowablesAsPanicsWithCausesAndUserFrames() {
     assertThat(Child.start(Verdicts.class, "-run", "Panics").out())
         .contains(
@@ -105,7 +103,6 @@ class MainTest {
             """);
   }
 
-  @Tag("long")
   @Test
   void failsATestWhoseThreadThrows() {
     Child.start(Threads.class, "-run", "ThrowsInAnotherThread")
@@ -114,7 +111,6 @@ class MainTest {
         .contains("--- FAIL: TestThrowsInAnotherThread");
   }
 
-  @Tag("long")
   @Test
   void continuesAfterStackOverflowAndOutOfMemory() {
     Child child = Child.start(Extremes.class, "-run", "Overflows|Memory|ClosesStandardOutput|Seed");
@@ -142,7 +138,6 @@ class MainTest {
     assertThat(ALL_VERDICTS.get().status()).isEqualTo(1);
   }
 
-  @Tag("long")
   @Test
   void omitsTestsThatMatchSkip() {
     assertThat(Child.start(Verdicts.class, "-run=Passes", "--skip=^Another").out())
@@ -162,7 +157,6 @@ class MainTest {
             """);
   }
 
-  @Tag("long")
   @Test
   void suggestsASimilarTestName() {
     assertThat(Child.start(Verdicts.class, "-run", "^TestPases$").out())
@@ -170,7 +164,6 @@ class MainTest {
         .contains("TestPasses?\nFAIL\n");
   }
 
-  @Tag("long")
   @Test
   void givesEachRepetitionTheNextSeed() {
     assertThat(
@@ -181,7 +174,6 @@ class MainTest {
         .containsExactly("seed 41", "seed 42", "seed 43");
   }
 
-  @Tag("long")
   @Test
   void takesTheSeedFromTheEnvironmentUnlessAFlagGivesIt() {
     Map<String, String> environment = Map.of("SEED", "7");
@@ -193,7 +185,6 @@ class MainTest {
     assertThat(with.out()).contains("seed 8\n");
   }
 
-  @Tag("long")
   @Test
   void parsesQuotedFlagsInTheRunVariable() {
     assertThat(
@@ -202,7 +193,6 @@ class MainTest {
         .containsExactly("--- PASS: TestPasses (#s)", "--- PASS: TestPasses (#s)");
   }
 
-  @Tag("long")
   @Test
   void stopsAfterTheFirstFailureIfAsked() throws IOException {
     assertThat(Child.start(Verdicts.class, "-failfast", "-count", "2", "-xml", xml()).verdicts())
@@ -212,7 +202,6 @@ class MainTest {
 
   // ---- Output formats
 
-  @Tag("long")
   @Test
   void printsFailuresOnlyIfNotVerbose() { // that is, nothing but failures
     assertThat(Child.start(Verdicts.class, "-v=false", "-skip", "AssertJ|Fatally|Panics").out())
@@ -228,7 +217,6 @@ class MainTest {
             """);
   }
 
-  @Tag("long")
   @Test
   void printsTheEventsOfTest2json() {
     List<JsonObject> events =
@@ -246,7 +234,6 @@ class MainTest {
         .allSatisfy(event -> assertThat(event.get("Package").getAsString()).contains("fixtures"));
   }
 
-  @Tag("long")
   @Test
   void writesAJUnitReportForEachRepetition() throws IOException {
     Child.start(Verdicts.class, "-xml", xml(), "-run", "Fails$|Skipped|Another", "-count", "2")
@@ -259,7 +246,6 @@ class MainTest {
     }
   }
 
-  @Tag("long")
   @Test
   void truncatesHugeOutputButPrintsTheFailure() {
     Child.start(Extremes.class, "-run", "ManyLines")
@@ -271,7 +257,6 @@ class MainTest {
         .endsWith("FAIL\tfixtures\t#s\n");
   }
 
-  @Tag("long")
   @Test
   void keepsOnlyTheTailOfHugeOutputIfNotVerbose() {
     Child child = Child.start(Extremes.class, "-run", "ManyLines", "-v=false");
@@ -280,7 +265,6 @@ class MainTest {
     assertThat(child.status()).isEqualTo(1);
   }
 
-  @Tag("long")
   @Test
   void truncatesAnEndlessLine() {
     Child.start(Extremes.class, "-run", "EndlessLine")

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** End-to-end tests of runs that end abnormally: exits, signals and timeouts. */
+@Tag("long")
 class RunEndTest {
 
   private static final String ONE_ERROR_AND_THE_REST_NOT_RUN =
@@ -30,7 +31,6 @@ class RunEndTest {
     "TestExitsDirectly, System.exit(0), Exits.java:15",
     "TestExitsInAnotherThread, System.exit(3), Exits.java:50",
   })
-  @Tag("long")
   void failsIfTheCodeUnderTestEndsTheProcess(String test, String call, String location)
       throws IOException {
     Child.start(Exits.class, "-run", "^" + test + "$|NeverRuns", "-xml", xml())
@@ -42,7 +42,6 @@ class RunEndTest {
     assertThat(report()).contains(ONE_ERROR_AND_THE_REST_NOT_RUN);
   }
 
-  @Tag("long")
   @Test
   void doesNotPassEvenIfTheExitGoesUnnoticed() {
     Child child = Child.start(Exits.class, "-run", "Loggers");
@@ -52,7 +51,6 @@ class RunEndTest {
   }
 
   @Test
-  @Tag("long")
   void doesNotPassIfTheProcessIsHalted() throws IOException {
     Child.start(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml())
         .assertFails()
@@ -75,7 +73,6 @@ class RunEndTest {
     assertEndsWithTwoFailures(Child.start(fixture, "-run", test, "-timeout", "5s", "-json").out());
   }
 
-  @Tag("long")
   @Test
   void jsonEndsWithAFailureAfterASignal() {
     Child child = Child.start(Threads.class, "-run", "Hangs", "-json");
@@ -89,7 +86,6 @@ class RunEndTest {
   }
 
   @Test
-  @Tag("long")
   void ignoresAForgedResult() {
     Child.start(Exits.class, "-run", "Forges")
         .assertFails()
@@ -97,7 +93,6 @@ class RunEndTest {
   }
 
   @Test
-  @Tag("long")
   void treatsAnAbortAsAFailure() {
     Child child = Child.start(Aborts.class);
 
@@ -113,7 +108,6 @@ class RunEndTest {
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
   }
 
-  @Tag("long")
   @Test
   void xmlReportMarksTheRunningTestAfterSigkill() throws Exception {
     Child.start(Threads.class, "-run", "Hangs|LeavesAThread", "-xml", xml())
@@ -126,7 +120,6 @@ class RunEndTest {
         .endsWith("</testsuite>");
   }
 
-  @Tag("long")
   @Test
   void reportsTheRunningTestOnSigterm() throws IOException {
     Child child = Child.start(Threads.class, "-run", "Hangs|Leaves", "-xml", xml());
@@ -140,7 +133,6 @@ class RunEndTest {
   }
 
   @Test
-  @Tag("long")
   void printsAThreadDumpOnCtrlC() throws Exception {
     Child child = Child.start(Threads.class, "-run", "Hangs").awaitOutput("about to hang");
     child.interrupt();
@@ -165,7 +157,6 @@ class RunEndTest {
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
   }
 
-  @Tag("long")
   @Test
   void printsAThreadDumpOnTimeout() throws IOException {
     Child child =
@@ -181,7 +172,6 @@ class RunEndTest {
     assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
   }
 
-  @Tag("long")
   @Test
   void exitsDespiteLeftoverThreads() {
     Child.start(Threads.class, "-run", "Leaves")

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests of the runner simulating one seed at a time. */
+@Tag("long")
 class SimulatedRunTest {
 
   private static final Supplier<Child> HIDDEN_ERRORS =
@@ -52,7 +53,6 @@ class SimulatedRunTest {
     assertThat(child.err()).isEmpty();
   }
 
-  @Tag("long")
   @Test
   void printsTheFailingSeedAndReplayCommand() {
     Child child = run("-run", "Some|Assertion", "-seed", "7", "-faults", "pause,one-way");
@@ -73,7 +73,6 @@ class SimulatedRunTest {
 
   // Minimization may reproduce the failure with fewer faults. The whole report must then describe
   // the minimized run.
-  @Tag("long")
   @Test
   void failureReportMatchesItsReplay() {
     Child first = run("-run", "FailsInSome", "-seed", "7");
@@ -87,7 +86,6 @@ class SimulatedRunTest {
     return child.out().lines().takeWhile(line -> !line.matches(" +(why|replay): .*")).toList();
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void givesEachRepetitionTheNextSeedAndStopsAtTheFirstFailureIfAsked() {
@@ -97,7 +95,6 @@ class SimulatedRunTest {
     assertThat(child.out()).contains("seed 7: Fatal:");
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void writesXmlAndJsonWithVirtualDurationsAndRealTimestamps(@TempDir Path folder) {
@@ -115,7 +112,6 @@ class SimulatedRunTest {
     assertThat(Files.exists(xml)).isTrue();
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void failsIfTheCodeUnderTestEndsTheProcess() {
@@ -125,7 +121,6 @@ class SimulatedRunTest {
         .contains("(Seeded.java:37)\n", "replay: make SIM=1 SEED=", "--- FAIL: TestExits");
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void failsIfAThreadNeverYields() {
@@ -135,7 +130,6 @@ class SimulatedRunTest {
         .contains("(Seeded.java:51)\n", "--- FAIL: TestHangsInSomeSeeds");
   }
 
-  @Tag("long")
   @Test
   void comparesTwoRunsOfASeedAndShowsOne() {
     Child child = run("-run", "Minute|LeaksState", "-twice");
@@ -148,7 +142,6 @@ class SimulatedRunTest {
         .contains("--- FAIL: TestLeaksStateIntoTheNextRun");
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void comparesWithARunInAnotherProcess() {
@@ -157,7 +150,6 @@ class SimulatedRunTest {
         .contains("--- FAIL: TestDependsOnItsPid");
   }
 
-  @Tag("long")
   @Test
   void comparesSnapshotsToo() {
     assertThat(Child.startSimulated(UnstableSnapshots.class, "-twice").out())
@@ -166,7 +158,6 @@ class SimulatedRunTest {
   }
 
   /** The runner reruns a failure to collect details, and the rerun may pass. */
-  @Tag("long")
   @Test
   void irreproducibleFailureStillFails() {
     assertThat(HIDDEN_ERRORS.get().outOf("TestFailsOnlyTheFirstTime"))
@@ -177,7 +168,6 @@ class SimulatedRunTest {
 
   /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
   @Test
-  @Tag("long")
   void whyFlagCountsSeedsThatFailWithoutInjectedFaults() {
     run("-run", "FailsInSome", "-seed", "7", "-why")
         .assertFails()
@@ -185,7 +175,6 @@ class SimulatedRunTest {
   }
 
   @Test
-  @Tag("long")
   @Tag("soak")
   void notesThatAScriptTestIgnoresAnEditedScript(@TempDir Path project) throws IOException {
     for (String shared : List.of("build", "target")) {
@@ -208,7 +197,6 @@ class SimulatedRunTest {
 
   // ---- Errors that the code under test could hide
 
-  @Tag("long")
   @Test
   void reportsExceptionsDespiteADefaultHandler() {
     assertThat(HIDDEN_ERRORS.get().outOf("TestInstallsADefaultHandler"))
@@ -216,14 +204,12 @@ class SimulatedRunTest {
         .contains("--- FAIL: TestInstallsADefaultHandler");
   }
 
-  @Tag("long")
   @Test
   void reportsAnExceptionSwallowedByAFuture() {
     assertThat(HIDDEN_ERRORS.get().outOf("TestIgnoresAFailedFuture"))
         .containsPattern("note: java.lang.IllegalStateException: oops at HiddenErrors.java:\\d+ ");
   }
 
-  @Tag("long")
   @Test
   void treatsAnAbortAsAFailure() {
     assertThat(Child.startSimulated(Aborts.class).verdicts())
@@ -231,7 +217,6 @@ class SimulatedRunTest {
         .allMatch(line -> line.startsWith("--- FAIL: "));
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void runsInheritedTestsAsRealTimeDoes() {
@@ -247,7 +232,6 @@ class SimulatedRunTest {
     assertThat(Child.start(Inheriting.Derived.class).verdicts()).isEqualTo(simulated);
   }
 
-  @Tag("long")
   @Test
   void reportsWhatAStaticInitializerThrew() {
     Child.startSimulated(BrokenInitializer.class)
@@ -258,7 +242,6 @@ class SimulatedRunTest {
 
   // ---- Classes that cannot be simulated
 
-  @Tag("long")
   @Test
   void refusesAClassThatNeedsJUnit() {
     Child child = Child.startSimulated(HasLifecycleMethod.class);
@@ -271,7 +254,6 @@ class SimulatedRunTest {
 
   // ---- Simulation in the runner's own JVM
 
-  @Tag("long")
   @Test
   void simulatesInProcessIfTheJvmSupportsIt() {
     Child child = Child.startInSimulatorJvm(Seeded.class, "-run", "SleepsForAMinute", "-seed", "4");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class VerifierTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"main/java", "skeleton/java", "test/fixtures/monitors", "test/fixtures/executors"})
+  @Tag("long")
   void acceptsTheKitsSolutions(String solution) throws Exception {
     Path classes = TestCompiler.compileSolution(folder, Path.of("src", solution));
     assertThat(classes.resolve("raft/Raft.class")).exists();

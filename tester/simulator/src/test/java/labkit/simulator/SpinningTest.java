@@ -50,6 +50,7 @@ class SpinningTest {
   }
 
   @Test
+  @Tag("long")
   void reportsSpinningOnAVolatileField() {
     for (Set<Fault> faults : List.of(Set.<Fault>of(), Set.of(Fault.PAUSE))) {
       List<List<String>> findings = new ArrayList<>();

@@ -50,20 +50,23 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
   public static List<Copies> find(ClassResults all, TestList testList) throws IOException {
     Fingerprints fingerprints = new Fingerprints(testList.project());
     Set<String> compared = comparedPackages(all, testList);
+    Map<String, Map<String, Set<String>>> submissions = new LinkedHashMap<>();
+    for (SubmissionResult result : all.results()) {
+      // If the upload was unreadable, any stored sources are an earlier attempt's.
+      if (!result.submissionHash().isEmpty()) {
+        Path sources = all.folder(result).resolve("src");
+        submissions.put(result.id(), fingerprints.byPackage(sources, compared::contains));
+      }
+    }
+    compared.removeIf(name -> submissions.values().stream().noneMatch(it -> it.containsKey(name)));
     Map<String, Map<String, Set<String>>> solutions =
         kitSolutions(testList.project(), fingerprints, compared);
     Map<Code, List<String>> idsByCode = new LinkedHashMap<>();
-    for (SubmissionResult result : all.results()) {
-      if (result.submissionHash().isEmpty()) {
-        continue; // the upload was unreadable, so any stored sources are an earlier attempt's
-      }
-      fingerprints
-          .byPackage(all.folder(result).resolve("src"), compared::contains)
-          .forEach((name, files) ->
-              idsByCode
-                  .computeIfAbsent(identify(name, files, solutions), _ -> new ArrayList<>())
-                  .add(result.id()));
-    }
+    submissions.forEach((id, packages) ->
+        packages.forEach((name, files) ->
+            idsByCode
+                .computeIfAbsent(identify(name, files, solutions), _ -> new ArrayList<>())
+                .add(id)));
     Map<Group, List<String>> packagesByGroup = new LinkedHashMap<>();
     idsByCode.forEach((code, ids) -> {
       if (ids.size() > 1 || !code.kitSolution.isEmpty()) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.runner.UsageException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +50,7 @@ class GradescopeStudentsTest {
 
   /** The autograder's output can contain anything that a student prints. */
   @Test
+  @Tag("long")
   void skipsAnyAmountOfOutput() throws IOException {
     String output = "      submitters: [{name: Eve}] 😀 %s\n".formatted("x".repeat(200));
     String earlier =

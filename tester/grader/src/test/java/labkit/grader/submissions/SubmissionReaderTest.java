@@ -248,6 +248,7 @@ class SubmissionReaderTest {
   }
 
   @Test
+  @Tag("long")
   void refusesTooManyOrTooLargeFiles() throws IOException {
     assertRefusal(numbered(201, 10)).contains(" 200 ");
     assertRefusal(numbered(9, 512 << 10)).contains(" 4 MB");
@@ -272,6 +273,7 @@ class SubmissionReaderTest {
   /** Each package mentions the next one, which a naive search would handle in quadratic time. */
   @Test
   @Timeout(20)
+  @Tag("long")
   void followsAPackageChainInLinearTime() throws IOException {
     Map<String, byte[]> files = files(RAFT + " = package raft; import p0.X;");
     for (int i = 0; i < 4_000; i++) {

@@ -18,6 +18,7 @@ import labkit.events.TraceLevel;
 import labkit.processes.NodePool;
 import labrpc.ClientEnd;
 import labrpc.json.Json;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 
@@ -70,6 +71,7 @@ class ServerProgramsTest {
   }
 
   @Test
+  @Tag("long")
   void eachStartUsesANewProcess() {
     String text = "a text of the test";
 

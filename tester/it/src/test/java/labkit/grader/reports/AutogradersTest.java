@@ -23,6 +23,7 @@ import labkit.packaging.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,9 @@ class AutogradersTest {
   private static final Assignment ASSIGNMENT =
       new Assignment("lab4", Set.of("raft"), 600, Visibility.AFTER_DUE_DATE);
 
+  /** One export for each host, because each takes a second to copy and checksum the kit. */
+  @TempDir private static Path exports;
+
   @TempDir private Path folder;
 
   private Path calls;
@@ -67,6 +71,23 @@ class AutogradersTest {
   private Path write(AutograderPackager.Host host, Path to) throws IOException {
     AutograderPackager.write(
         host, List.of(), ASSIGNMENT, folder.resolve("my plan.json"), folder.resolve("my.key"), to);
+    return to;
+  }
+
+  /** Writes an export in which the mock grader replaces the kit. */
+  private Path writeWithMockGrader(AutograderPackager.Host host, Path to) throws IOException {
+    Path export = exports.resolve(host.toString());
+    if (Files.notExists(export)) {
+      write(host, export);
+    }
+    Files.writeString(FileTree.withParents(to.resolve("kit/build/grade")), MOCK_GRADER)
+        .toFile()
+        .setExecutable(Files.isExecutable(export.resolve("kit/build/grade")));
+    try (Stream<Path> files = Files.list(export)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
     return to;
   }
 
@@ -88,9 +109,9 @@ class AutogradersTest {
   /** Creates Gradescope's layout: /autograder/source, submission and results. */
   private Path setUpGradescope() throws IOException {
     Path autograder = folder.resolve("autograder");
-    Path source = write(AutograderPackager.Host.GRADESCOPE, autograder.resolve("source"));
+    Path source =
+        writeWithMockGrader(AutograderPackager.Host.GRADESCOPE, autograder.resolve("source"));
     Files.copy(source.resolve("run_autograder"), folder.resolve(RUN_AUTOGRADER));
-    Files.writeString(source.resolve("kit/build/grade"), MOCK_GRADER);
     Path raft = Files.createDirectories(autograder.resolve("submission/raft"));
     Files.createDirectories(autograder.resolve("results"));
     Files.writeString(raft.resolve("$(touch x) 'Raft.java"), "");
@@ -100,6 +121,7 @@ class AutogradersTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void everyShippedJarHasItsLicenseInTheNotices(AutograderPackager.Host host) throws IOException {
     List<Path> libraries =
         Stream.of(Files.readString(Path.of("target", "kit.classpath")).strip().split(":"))
@@ -173,8 +195,7 @@ class AutogradersTest {
 
   @Test
   void prairieLearnScriptAcceptsAZipOrLooseFiles() throws Exception {
-    Path grader = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("grader"));
-    Files.writeString(grader.resolve("kit/build/grade"), MOCK_GRADER);
+    writeWithMockGrader(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("grader"));
     Path grade = folder.resolve("grade");
     Files.createDirectories(grade.resolve("student/raft"));
     assertThat(run("grader/grade.sh", "EXIT=3")).isEqualTo("status 0");
@@ -189,7 +210,7 @@ class AutogradersTest {
 
   @Test
   void prairieLearnQuestionNamesItsGrader() throws IOException {
-    Path question = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
+    Path question = writeWithMockGrader(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
     JsonObject info =
         JsonParser.parseString(Files.readString(question.resolve("info.json"))).getAsJsonObject();
     assertThat(info.keySet()).contains("uuid", "title", "topic", "type", "gradingMethod");
@@ -202,6 +223,7 @@ class AutogradersTest {
   }
 
   @Test
+  @Tag("long")
   void prairieLearnQuestionKeepsItsUuidWhenThePlanChanges() throws IOException {
     Path one = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("one"));
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab4\", \"seeds\": 7}");
@@ -211,6 +233,7 @@ class AutogradersTest {
 
   /** Early versions derived the UUID differently, and a course may have edited its question. */
   @Test
+  @Tag("long")
   void reexportKeepsThePrairieLearnQuestion() throws IOException {
     Path to = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
     Files.writeString(to.resolve("info.json"), "{\"uuid\": \"old\", \"title\": \"Ours\"}");
@@ -236,11 +259,13 @@ class AutogradersTest {
     setUpGradescope();
     run(RUN_AUTOGRADER);
     assertThat(Files.readAllLines(calls)).contains("run").doesNotContain("--jobs");
-    Path grader = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("grader"));
+    Path grader =
+        writeWithMockGrader(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("grader"));
     assertThat(Files.readString(grader.resolve("grade.sh"))).doesNotContain("--jobs", "nproc");
   }
 
   @Test
+  @Tag("long")
   void zipHasExecutableScriptsAPrivateKeyAndNoStrayFiles() throws IOException {
     Path zip = folder.resolve("autograder.zip");
     AutograderPackager.zip(write(AutograderPackager.Host.GRADESCOPE, folder.resolve("g")), zip);
@@ -258,13 +283,14 @@ class AutogradersTest {
 
   @Test
   void refusesToExportIntoANonEmptyFolder() throws IOException {
-    Path to = write(AutograderPackager.Host.GRADESCOPE, folder.resolve("g"));
+    Path to = writeWithMockGrader(AutograderPackager.Host.GRADESCOPE, folder.resolve("g"));
     assertThatIOException()
         .isThrownBy(() -> write(AutograderPackager.Host.GRADESCOPE, to))
         .withMessageStartingWith(to + " ");
   }
 
   @Test
+  @Tag("long")
   void reexportReplacesOnlyWhatItWrote() throws IOException {
     Path to = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
     AutograderPackager.zip(to, AutograderPackager.zipOf(to));

@@ -135,6 +135,7 @@ class FolderWordCountTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16"})
+  @Tag("long")
   void splitsALargeFileBetweenWords(String encoding) throws IOException {
     int times = TextPieces.MAX_CHARS / 6;
     write("line.txt", "𠮷野家𠮷。".repeat(times).getBytes(Charset.forName(encoding)));
@@ -143,6 +144,7 @@ class FolderWordCountTest {
   }
 
   @Test
+  @Tag("long")
   void notesASplitWordThatExceedsAPiece() throws IOException {
     write("genome.txt", "a".repeat(TextPieces.MAX_CHARS + 2));
     assertThat(count()).hasSize(2).containsEntry("aa", 1L);
