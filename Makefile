@@ -27,7 +27,7 @@ include build/kit.mk
 INSTRUCTOR_TARGETS := test handout grade javadoc
 .PHONY: $(INSTRUCTOR_TARGETS)
 
-# The kit's quick tests, every lab in simulation, and a few lab tests in real time.
+# The kit's quick tests, and every lab in simulation.
 test: quick-tests
 
 # The students' folder and zip, for the labs in PARTS. What they need from other labs is included compiled, and so is

@@ -11,14 +11,14 @@ help-dev:
 TEST_SEEDS := 1-1
 ALL_SEEDS := 1-5
 
-# Maven tests most modules one after another, so the labs run beside it. Unlike a background job, a pipeline stops on
+# Maven tests most modules one after another, so the labs use the idle core. Unlike a background job, a pipeline stops on
 # Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
 LABS_LOG := target/quick-labs.log
 quick-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
 quick-tests:
 	@sh build/kit verbose
 	@rm -f $(LABS_LOG).failed; \
-	  { $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) kit-tests; status=$$?; \
+	  { nice $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) kit-tests; status=$$?; \
 	  if [ -e $(LABS_LOG).failed ]; then cat $(LABS_LOG); exit 1; fi; \
 	  grep -E '^(ok |warning:)' $(LABS_LOG); exit $$status
 
@@ -26,7 +26,7 @@ quick-tests:
 # their runs, which report any errors.
 quick-labs:
 	@sh lab class-path $(filter-out torture%,$(LABS)) >/dev/null 2>&1 || true
-	@$(AGAIN) -k J=1 STYLES= smoke simulated
+	@$(AGAIN) J=1 STYLES= simulated
 
 test-all: all-kit-tests
 	@$(AGAIN) TEST_SEEDS=$(ALL_SEEDS) simulated smoke

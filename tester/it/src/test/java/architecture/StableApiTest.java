@@ -16,6 +16,7 @@ import labkit.FileTree;
 import labkit.cluster.Cluster;
 import labkit.cluster.ServersFolder;
 import labkit.cluster.raft.Guarantees;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stable API is enough for a real lab, and is set apart from the rest of the tester. */
@@ -43,6 +44,7 @@ class StableApiTest {
   }
 
   @Test
+  @Tag("long")
   void findsEachKindOfUseBeyondTheStableApi() {
     assertThat(
             ApiStatus.usesBeyond(

@@ -30,6 +30,7 @@ import raft.RaftPeer;
 @SuppressWarnings("NullAway") // buggy solutions return null
 @Tag("simulated")
 @Tag("golden")
+@Tag("long")
 class BrokenKvTest {
 
   private static final GoldenMessages GOLDEN = new GoldenMessages("broken-kv");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("NullAway") // broken Rafts return null
 @Tag("simulated")
 @Tag("golden")
+@Tag("long")
 class BrokenRaftTest {
 
   private static final GoldenMessages GOLDEN = new GoldenMessages("broken-raft");

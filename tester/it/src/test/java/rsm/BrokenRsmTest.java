@@ -21,6 +21,7 @@ import rsm.SubmitResult.WrongLeader;
 @SuppressWarnings("NullAway") // buggy solutions return null
 @Tag("simulated")
 @Tag("golden")
+@Tag("long")
 class BrokenRsmTest {
 
   private static final GoldenMessages GOLDEN = new GoldenMessages("broken-rsm");

@@ -17,6 +17,7 @@ import rsm.SubmitResult.WrongLeader;
 
 /** A leader's needless WrongLeader gets a note, unless it loses a result or retries do not help. */
 @Tag("simulated")
+@Tag("long")
 class NeedlessRefusalTest {
 
   @BeforeAll

@@ -49,6 +49,7 @@ class TablesTest {
   }
 
   @Test
+  @Tag("long")
   void refusesSettingsThatWouldCheckNothing() throws Exception {
     String race = Catalog.raceMutants().getFirst().title();
 

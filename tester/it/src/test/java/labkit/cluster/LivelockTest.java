@@ -17,6 +17,7 @@ import trace.Probe;
 
 /** A simulation ends early if a client retries endlessly, but not if it has reason to. */
 @Tag("simulated")
+@Tag("long")
 class LivelockTest {
 
   record Message(String err) {}

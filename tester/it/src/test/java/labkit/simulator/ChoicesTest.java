@@ -26,6 +26,7 @@ import simulated.ChoiceSamples;
  * on this.
  */
 @Tag("simulated")
+@Tag("long")
 class ChoicesTest {
 
   private static final String TEST_CLASS = "raft.RaftTest";
@@ -122,7 +123,6 @@ class ChoicesTest {
         .allMatch(choice -> choice.value() == requireNonNull(before.get(choice.id())).value());
   }
 
-  @Tag("long")
   @Test
   void eachKindOfChoiceIsMade() {
     Set<ChoiceKind> made = EnumSet.noneOf(ChoiceKind.class);

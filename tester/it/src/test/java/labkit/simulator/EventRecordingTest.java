@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recording events must not change a run, or a sweep's failures could not be replayed. */
 @Tag("simulated")
+@Tag("long")
 class EventRecordingTest {
 
   private static final int SEEDS = 3;

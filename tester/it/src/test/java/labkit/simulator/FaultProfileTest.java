@@ -14,6 +14,7 @@ import simulated.FaultProfiles;
 
 /** A test class's fault profile determines which faults its seeds may inject. */
 @Tag("simulated")
+@Tag("long")
 class FaultProfileTest {
 
   private static final int SEEDS = 24;

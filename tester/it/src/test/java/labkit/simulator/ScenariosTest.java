@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("simulated")
 @Tag("golden")
+@Tag("long")
 class ScenariosTest {
 
   private static final Path FOLDER = Path.of("tester/it/src/test/resources/scenarios");

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verifier rejects hostile code at the right line, and accepts typical student code. */
+@Tag("long")
 class VerifierTest {
 
   @TempDir private Path folder;
@@ -90,7 +91,6 @@ class VerifierTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"main/java", "skeleton/java", "test/fixtures/monitors", "test/fixtures/executors"})
-  @Tag("long")
   void acceptsTheKitsSolutions(String solution) throws Exception {
     Path classes = TestCompiler.compileSolution(folder, Path.of("src", solution));
     assertThat(classes.resolve("raft/Raft.class")).exists();
