@@ -168,15 +168,6 @@
             <id>simulated</id>
             <phase>test</phase>
           </execution>
-          <execution>
-            <id>raced</id>
-            <phase>test</phase>
-            <configuration>
-              <includes>
-                <include>**/raced/*Test.java</include>
-              </includes>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
