@@ -178,7 +178,7 @@ final class ServiceStages {
           server.id,
           Evidence.of(kind, server, name)
               .since(attempt.sinceNanos)
-              .because("it has waited %s; %s", seconds(nowNanos - attempt.sinceNanos), lastStage));
+              .because("%s; the call has waited %s", lastStage, seconds(nowNanos - attempt.sinceNanos)));
     }
   }
 }
