@@ -14,8 +14,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PartsTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3", "3 4", "4", "5", "2 5", "2 4 5", "1 2 3 4 5"})
-  void skeletonFailsAndReferencePasses(String parts) throws IOException {
+  @ValueSource(strings = {"1", "2", "3", "4", "5"})
+  void skeletonFailsAndReferencePasses(String part) throws IOException {
+    HandoutCopy.Output solved = solve(part, "make SOME_SEEDS=1 test");
+
+    assertThat(solved.out().getLast()).startsWith("Next: everything passes");
+  }
+
+  /** Grading and exploring these labs again would take longer than all the rest. */
+  @ParameterizedTest
+  @ValueSource(strings = {"3 4", "2 5", "2 4 5", "1 2 3 4 5"})
+  void labsCanBeCombined(String parts) throws IOException {
+    solve(parts, "make SEEDS=1-1 all");
+  }
+
+  /** Checks that the skeleton fails, and returns what the command prints for the reference. */
+  private static HandoutCopy.Output solve(String parts, String command) throws IOException {
     HandoutCopy handout = HandoutCopy.build("parts", "PARTS='" + parts + "'");
 
     HandoutCopy.Output skeletons = handout.run("make SOME_SEEDS=1 test");
@@ -23,12 +37,12 @@ class PartsTest {
     assertThat(skeletons.out()).noneMatch(line -> line.contains("Exception"));
     assertThat(skeletons.status()).isNotZero();
 
-    HandoutCopy.Output solved = handout.withReference().run("make SOME_SEEDS=1 test");
+    HandoutCopy.Output solved = handout.withReference().run(command);
     assertThat(resultLines(solved))
-        .hasSizeGreaterThanOrEqualTo(resultLines(skeletons).size()) // plus the torture tests
+        .hasSizeGreaterThanOrEqualTo(resultLines(skeletons).size()) // plus any torture tests
         .allMatch(line -> line.startsWith("ok"));
-    assertThat(solved.out().getLast()).startsWith("Next: everything passes");
     assertThat(solved.status()).isZero();
+    return solved;
   }
 
   /** The summary line of each lab. */
