@@ -90,6 +90,24 @@ class ReportsTest {
     assertThat(RealState.verify(log)).contains("executed", "time");
   }
 
+  /** In Lab 6, Node.submit() passes each request on to Rsm.submit(). */
+  @Test
+  void recordsADelegatedSubmitOnce() throws IOException {
+    PatchedSolution mutant = Catalog.mutant("read-waits-for-a-write");
+
+    assertThat(log(mutant.compile(), mutant.detector()))
+        .anyMatch(it -> it.contains("submit 1: start() returns"))
+        .anyMatch(it -> it.contains("submit 1: returns "));
+  }
+
+  @Test
+  void doesNotClaimThatAnUnloggedReadHasAnEntry() {
+    PatchedSolution mutant = Catalog.mutant("read-never-signaled");
+
+    assertThat(causeIn(report(mutant.compile(), mutant.detector())))
+        .isEqualTo(ViolationKind.NO_REPLY);
+  }
+
   @ParameterizedTest
   @Tag("soak")
   @CsvSource(
@@ -201,8 +219,12 @@ class ReportsTest {
       }
     }
     Path classes = PatchedSolution.instrument(mutant.compileFiles(sources, folder));
+    return log(classes, mutant.detector());
+  }
+
+  private static List<String> log(Path classes, Detector detector) throws IOException {
     String page =
-        report(classes, mutant.detector()).stream()
+        report(classes, detector).stream()
             .filter(it -> it.startsWith(PAGE))
             .findFirst()
             .orElseThrow();

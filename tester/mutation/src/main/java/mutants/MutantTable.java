@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import labkit.Lab;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import mutants.Detector.Symptom;
 
@@ -128,13 +129,14 @@ final class MutantTable {
 
   private static void show(PatchedSolution mutant, MutantSearch.Detection found) {
     System.out.printf("## %s%n%n```%n", mutant.title());
+    Lab lab = mutant.detector().lab();
+    boolean isExploration = Lab.isExplorationTest(found.test());
     RunnerProcess.run(
             Optional.of(mutant.compile()),
-            mutant.detector().lab(),
+            isExploration ? lab.withScriptTestClass().orElseThrow() : lab,
             "^" + found.test() + "$",
+            isExploration ? "-explore" : "-seed=" + found.seed(),
             "-sim",
-            "-seed",
-            String.valueOf(found.seed()),
             mutant.detector().symptom() == Symptom.RACE ? "-race" : "-race=false")
         .forEach(System.out::println);
     System.out.println("```");

@@ -58,7 +58,7 @@ final class ServiceStages {
         new Request(
             attempt, server, submit.isPresent() || attempt.origin == Operations.Origin.SUBMIT);
     if (submit.isEmpty()) {
-      return service.areSubmitsVisible && service.submits.isEmpty()
+      return service.areSubmitsVisible && service.submits.isEmpty() && logsEveryRequest()
           ? request.stuck(ViolationKind.NO_REPLY, "no submit() call is in progress")
           : fromOutside(request);
     }
@@ -123,9 +123,16 @@ final class ServiceStages {
     }
     String sent =
         "it has sent entries up to %d, and %s".formatted(service.lastSentIndex, received(applied));
-    return applied < service.lastSentIndex
-        ? request.waiting(sent)
-        : request.stuck(ViolationKind.NO_REPLY_AFTER_APPLYING, sent);
+    if (applied < service.lastSentIndex) {
+      return request.waiting(sent);
+    }
+    return request.stuck(
+        logsEveryRequest() ? ViolationKind.NO_REPLY_AFTER_APPLYING : ViolationKind.NO_REPLY, sent);
+  }
+
+  /** Otherwise, a request may need neither a submit() nor an entry. */
+  private boolean logsEveryRequest() {
+    return raft.facts().assumes(Assumption.LOGGED_READS);
   }
 
   private static String received(int index) {
@@ -178,7 +185,8 @@ final class ServiceStages {
           server.id,
           Evidence.of(kind, server, name)
               .since(attempt.sinceNanos)
-              .because("%s; the call has waited %s", lastStage, seconds(nowNanos - attempt.sinceNanos)));
+              .because(
+                  "%s; the call has waited %s", lastStage, seconds(nowNanos - attempt.sinceNanos)));
     }
   }
 }

@@ -118,10 +118,7 @@ final class ContractRecorder {
   private void onCall(ContractMethod method, int index, @Nullable Object argument) {
     int number = index;
     switch (method) {
-      case SUBMIT -> {
-        number = ++submitCount;
-        events.add(new ContractEvent.SubmitCalled(server, number, argument));
-      }
+      case SUBMIT -> number = submitNumber(argument);
       case RAFT_SNAPSHOT -> {
         if (hasStateMachine) { // Lab 3's service records its own calls
           // Rsm may wrap the service's bytes in its own.
@@ -145,6 +142,16 @@ final class ContractRecorder {
     // An earlier call that is still open has thrown, or merely delegates to this one.
     removeOwnCall(method);
     calls.add(new Call(currentThread(), method, number, argument));
+  }
+
+  /** Records a new submit() call, unless another RsmPeer is only passing its request on. */
+  private int submitNumber(@Nullable Object request) {
+    Call outer = removeOwnCall(ContractMethod.SUBMIT);
+    if (outer != null && CommandReader.partsOf(request).test(outer.argument)) {
+      return outer.number;
+    }
+    events.add(new ContractEvent.SubmitCalled(server, ++submitCount, request));
+    return submitCount;
   }
 
   private void onReturn(ContractMethod method, @Nullable Object result) {
