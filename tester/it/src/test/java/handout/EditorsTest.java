@@ -23,8 +23,8 @@ import ownlab.KitCopy;
 class EditorsTest {
 
   private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
-  private static final Set<String> NON_CLASS_PATH_JARS =
-      Set.of("lib/hooks.jar", "lib/kit-sources.jar");
+  private static final Set<String> NOT_ON_CLASS_PATH =
+      Set.of("lib/hooks.jar", "lib/kit-sources.jar", "lib/tests.zip");
   private static final HandoutCopy HANDOUT = HandoutCopy.shared("4").copy("editors");
 
   // IntelliJ IDEA takes its configuration from pom.xml, so Maven stands in for it.
@@ -53,7 +53,7 @@ class EditorsTest {
                   "{\"scope\":\"test\"}"));
       assertThat(HANDOUT.files())
           .filteredOn(
-              file -> file.startsWith("lib") && !NON_CLASS_PATH_JARS.contains(file.toString()))
+              file -> file.startsWith("lib") && !NOT_ON_CLASS_PATH.contains(file.toString()))
           .hasSizeGreaterThan(10)
           .allMatch(file -> classPath.contains(file.toString()));
     }
