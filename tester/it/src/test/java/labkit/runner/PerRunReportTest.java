@@ -129,9 +129,10 @@ class PerRunReportTest {
   void shortenedFailureKeepsItsMessageAndLocation() {
     List<Violation> violations =
         List.of(new Violation(0, 0, Violation.Certainty.SURE, "rule", "x", "", List.of()));
+    // Not the reference's Raft, which `mvn verify` loads from a jar, as if it were precompiled.
     StackTraceElement[] frames = {
-      new StackTraceElement("raft.Raft", "start", "Raft.java", 7),
-      new StackTraceElement("raft.Raft", "tick", "Raft.java", 9)
+      new StackTraceElement("raft.Peer", "start", "Peer.java", 7),
+      new StackTraceElement("raft.Peer", "tick", "Peer.java", 9)
     };
     Throwable assertion = new AssertionError("sum\nexpected 2");
     Throwable exception = new IllegalStateException();
@@ -139,10 +140,10 @@ class PerRunReportTest {
     exception.setStackTrace(frames);
 
     assertThat(FailureText.of(assertion, violations).briefLines())
-        .containsExactly("    Raft.java:7: sum", "        expected 2");
+        .containsExactly("    Peer.java:7: sum", "        expected 2");
     assertThat(FailureText.of(exception, violations).briefLines())
         .containsExactly(
-            "panic: java.lang.IllegalStateException", "    raft.Raft.start(Raft.java:7)");
+            "panic: java.lang.IllegalStateException", "    raft.Peer.start(Peer.java:7)");
   }
 
   @Test
