@@ -1,7 +1,7 @@
 # The targets for testing, formatting and releasing the kit; see CONTRIBUTING.md.
 
-.PHONY: help-dev quick-tests quick-labs test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke jvm-caches realtime \
-  checker-soak format lint pictures golden scenarios freeze
+.PHONY: help-dev quick-tests quick-labs test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated \
+  smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze
 
 help-dev:
 	@cat build/usage-dev
@@ -11,8 +11,8 @@ help-dev:
 TEST_SEEDS := 1-1
 ALL_SEEDS := 1-5
 
-# Maven tests most modules one after another, so the labs use the idle core. Unlike a background job, a pipeline stops on
-# Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
+# Maven tests most modules one after another, so the labs use the idle core. Unlike a background job, a pipeline stops
+# on Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
 LABS_LOG := target/quick-labs.log
 quick-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
 quick-tests:
@@ -20,7 +20,7 @@ quick-tests:
 	@rm -f $(LABS_LOG).failed; \
 	  { nice $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) kit-tests; status=$$?; \
 	  if [ -e $(LABS_LOG).failed ]; then cat $(LABS_LOG); exit 1; fi; \
-	  grep -E '^(ok |warning:)' $(LABS_LOG); exit $$status
+	  grep -E '^(ok |note:|warning:)' $(LABS_LOG); exit $$status
 
 # Starting javac or a second simulator takes longer than most labs' tests. So one JVM compiles all the labs ahead of
 # their runs, which report any errors.

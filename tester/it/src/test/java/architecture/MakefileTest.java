@@ -9,6 +9,7 @@ import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the root Makefile passes to the kit's programs. */
@@ -82,14 +83,49 @@ class MakefileTest {
             "status 1");
   }
 
-  /** Runs a copy of the Makefiles, in which the kit's scripts only print their arguments. */
-  private List<String> argumentsOf(String command) throws Exception {
+  @ParameterizedTest
+  @CsvSource({"0, 0, true", "1, 0, false", "0, 1, false"})
+  void testPassesOnlyIfTheLabsAndTheKitsTestsDo(int labs, int kit, boolean passes)
+      throws Exception {
+    copyMakefiles();
+    Files.createDirectory(folder.resolve("target"));
+    Files.writeString(folder.resolve("build/test-results"), "exit " + kit);
+    Files.writeString(
+        folder.resolve("lab"), "echo 'note: skipping mr'; echo 'a detail'; exit " + labs);
+
+    ShellCommand.Result printed = ShellCommand.runIn(folder, "make test");
+
+    assertThat(printed.status() == 0).as(printed.text()).isEqualTo(passes);
+    assertThat(printed.text()).contains("note: skipping mr");
+    assertThat(printed.text().contains("a detail")).isEqualTo(labs != 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "verbose"})
+  void aFailedBuildLeavesMavensMessagesInALog(String mode) throws Exception {
+    ShellCommand.run(
+        "tar -cf - pom.xml build/kit build/kit-files build/jdk | tar -xf - -C '%s'".formatted(folder));
+    Files.writeString(folder.resolve("maven"), "echo '[ERROR] no network'; exit 1");
+
+    ShellCommand.Result printed = ShellCommand.runIn(folder, "MVN='sh maven' sh build/kit " + mode);
+
+    assertThat(printed.status()).isEqualTo(2);
+    assertThat(printed.text()).containsOnlyOnce("no network").contains("target/env.log");
+    assertThat(folder.resolve("target/env.log")).content().contains("no network");
+  }
+
+  /** Copies the Makefiles, with scripts that only print their arguments. */
+  private void copyMakefiles() throws Exception {
     ShellCommand.run(
         "tar -cf - Makefile src/handout/Makefile build/*.mk build/labs | tar -xf - -C '%s'"
             .formatted(folder));
     for (String script : List.of("lab", "build/kit")) {
       Files.writeString(folder.resolve(script), "printf '%s\\n' \"$@\"");
     }
+  }
+
+  private List<String> argumentsOf(String command) throws Exception {
+    copyMakefiles();
     ShellCommand.Result printed = ShellCommand.runIn(folder, command);
     assertThat(printed.status()).as(printed.text()).isZero();
     return printed.text().lines().toList();

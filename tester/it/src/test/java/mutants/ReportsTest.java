@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failure reports are true, and fit on a screen. */
 @Tag("long")
@@ -98,6 +99,37 @@ class ReportsTest {
     assertThat(log(mutant.compile(), mutant.detector()))
         .anyMatch(it -> it.contains("submit 1: start() returns"))
         .anyMatch(it -> it.contains("submit 1: returns "));
+  }
+
+  /** Whatever the outer submit() does to a request, the report must not blame start(). */
+  @ParameterizedTest
+  @Tag("soak")
+  @ValueSource(
+      strings = {
+        "req",
+        "req instanceof PutArgs it ? new PutArgs(it.key(), it.value(), it.version()) : req"
+      })
+  void followsAHangThroughADelegatingSubmit(String passedOn) throws IOException {
+    Patch wrapper =
+        new Patch(
+            "kvraft/KvServer.java",
+            "rsm = new Rsm(peers, me, persister, maxRaftState, this);",
+            """
+            RsmPeer inner = new Rsm(peers, me, persister, maxRaftState, this);
+            rsm = new RsmPeer() {
+              public rsm.SubmitResult submit(Object req) { return inner.submit(%s); }
+              public RaftPeer raft() { return inner.raft(); }
+              public void kill() { inner.kill(); }
+            };
+            """
+                .formatted(passedOn));
+    Patch bug = new Patch("rsm/Rsm.java", "deliverResult(op, index, value);", "");
+    PatchedSolution mutant =
+        mutant(BaseSolution.REFERENCE, bug, "kvraft1", "TestBasic4B").with(wrapper);
+    Path classes = PatchedSolution.instrument(mutant.compileFiles(mutant.write(folder), folder));
+
+    assertThat(causeIn(report(classes, mutant.detector())))
+        .isEqualTo(ViolationKind.NO_REPLY_AFTER_APPLYING);
   }
 
   @Test

@@ -59,8 +59,10 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
       }
     }
     compared.removeIf(name -> submissions.values().stream().noneMatch(it -> it.containsKey(name)));
+    Set<String> submitted = new HashSet<>();
+    submissions.values().forEach(packages -> packages.values().forEach(submitted::addAll));
     Map<String, Map<String, Set<String>>> solutions =
-        kitSolutions(testList.project(), fingerprints, compared);
+        kitSolutions(testList.project(), fingerprints, compared, submitted);
     Map<Code, List<String>> idsByCode = new LinkedHashMap<>();
     submissions.forEach((id, packages) ->
         packages.forEach((name, files) ->
@@ -108,22 +110,29 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
     return packages;
   }
 
-  /** Every solution that is published with the kit, by path, starting with the reference. */
+  /**
+   * Every solution that is published with the kit, by path, starting with the reference. A package
+   * is left out if it has a file that nobody submitted, which saves reading most of them.
+   */
   private static Map<String, Map<String, Set<String>>> kitSolutions(
-      ProjectLayout project, Fingerprints fingerprints, Set<String> packages) throws IOException {
+      ProjectLayout project, Fingerprints fingerprints, Set<String> packages, Set<String> submitted)
+      throws IOException {
     Path fixtures = project.root().resolve(FIXTURES);
     List<Path> folders = new ArrayList<>(List.of(project.mainSources()));
     folders.addAll(children(project.separateSolutions()));
     folders.addAll(children(fixtures));
     Map<String, Map<String, Set<String>>> solutions = new LinkedHashMap<>();
     for (Path folder : folders) {
-      solutions.put(folder.toString(), fingerprints.byPackage(folder, packages::contains));
+      solutions.put(
+          folder.toString(),
+          fingerprints.byPackage(folder, packages::contains, submitted::contains));
     }
     for (Path release : children(fixtures.resolve("released"))) {
       if (release.getFileName().toString().matches("\\w+\\.zip")) {
         try (FileSystem zip = FileSystems.newFileSystem(release)) {
           solutions.put(
-              release.toString(), fingerprints.byPackage(zip.getPath("java"), packages::contains));
+              release.toString(),
+              fingerprints.byPackage(zip.getPath("java"), packages::contains, submitted::contains));
         }
       }
     }

@@ -40,17 +40,29 @@ final class Fingerprints {
 
   /** The fingerprints below a source root, by top-level package. No set is empty. */
   Map<String, Set<String>> byPackage(Path root, Predicate<String> isWanted) throws IOException {
+    return byPackage(root, isWanted, _ -> true);
+  }
+
+  /** Omits any package that has an unexpected fingerprint, and skips the rest of its files. */
+  Map<String, Set<String>> byPackage(
+      Path root, Predicate<String> isWanted, Predicate<String> isExpected) throws IOException {
     Map<String, Set<String>> packages = new TreeMap<>();
+    Set<String> omitted = new HashSet<>();
     for (Path file : Files.isDirectory(root) ? FileTree.files(root) : List.<Path>of()) {
       Path relative = root.relativize(file);
       String name = relative.getName(0).toString();
-      if (isWanted.test(name) && isSolutionFile(relative)) {
+      if (isWanted.test(name) && !omitted.contains(name) && isSolutionFile(relative)) {
         String fingerprint = SourceFingerprint.of(SourceText.of(Files.readAllBytes(file)).text());
-        if (!starterCode.contains(fingerprint)) {
-          packages.computeIfAbsent(name, _ -> new HashSet<>()).add(fingerprint);
+        if (starterCode.contains(fingerprint)) {
+          continue;
+        }
+        packages.computeIfAbsent(name, _ -> new HashSet<>()).add(fingerprint);
+        if (!isExpected.test(fingerprint)) {
+          omitted.add(name);
         }
       }
     }
+    packages.keySet().removeAll(omitted);
     return packages;
   }
 

@@ -80,7 +80,11 @@ public final class TestList {
         .orElse(runs.getFirst());
   }
 
-  private record Entry(String name, Found test, Lab lab) {
+  private record Entry(String name, Found test, Lab lab, Part part) {
+
+    Entry(String name, Found test, Lab lab) {
+      this(name, test, lab, partOf(name, lab));
+    }
 
     boolean hasSameMethodAs(Entry other) {
       return test.declaredIn().equals(other.test.declaredIn())
@@ -100,14 +104,17 @@ public final class TestList {
       return test.method().disabledReason() != null;
     }
 
-    Part part() {
+    private static Part partOf(String name, Lab lab) {
       String part =
-          CoursePart.of(lab, name).map(CoursePart::name).or(this::partInName).orElse(lab.name());
+          CoursePart.of(lab, name)
+              .map(CoursePart::name)
+              .or(() -> partInName(name, lab))
+              .orElse(lab.name());
       return new Part(lab.part(), part);
     }
 
     /** Follows the course's convention that a test in part 5A has a name ending in 5A. */
-    private Optional<String> partInName() {
+    private static Optional<String> partInName(String name, Lab lab) {
       // Lab.part() is the lab's number, such as 5.
       String suffix = name.substring(Math.max(0, name.length() - lab.part().length() - 1));
       return Optional.of(suffix)

@@ -16,6 +16,7 @@ import labkit.simulator.hooks.ContractHooks;
 import labkit.simulator.hooks.ContractMethod;
 import org.jspecify.annotations.Nullable;
 import raft.StartResult;
+import rsm.RsmPeer;
 import rsm.SubmitResult;
 
 /**
@@ -118,7 +119,13 @@ final class ContractRecorder {
   private void onCall(ContractMethod method, int index, @Nullable Object argument) {
     int number = index;
     switch (method) {
-      case SUBMIT -> number = submitNumber(argument);
+      case SUBMIT -> {
+        if (isDelegatedSubmit()) {
+          return; // its return ends the call that it belongs to
+        }
+        number = ++submitCount;
+        events.add(new ContractEvent.SubmitCalled(server, number, argument));
+      }
       case RAFT_SNAPSHOT -> {
         if (hasStateMachine) { // Lab 3's service records its own calls
           // Rsm may wrap the service's bytes in its own.
@@ -144,14 +151,21 @@ final class ContractRecorder {
     calls.add(new Call(currentThread(), method, number, argument));
   }
 
-  /** Records a new submit() call, unless another RsmPeer is only passing its request on. */
-  private int submitNumber(@Nullable Object request) {
-    Call outer = removeOwnCall(ContractMethod.SUBMIT);
-    if (outer != null && CommandReader.partsOf(request).test(outer.argument)) {
-      return outer.number;
-    }
-    events.add(new ContractEvent.SubmitCalled(server, ++submitCount, request));
-    return submitCount;
+  /**
+   * Whether another RsmPeer is only passing a request on, perhaps as a copy. An open call alone
+   * does not prove it, because that call may have thrown.
+   */
+  private boolean isDelegatedSubmit() {
+    long thread = currentThread();
+    return calls.stream().anyMatch(it -> it.thread == thread && it.method == ContractMethod.SUBMIT)
+        && StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(ContractRecorder::isSubmit).count())
+            > 1;
+  }
+
+  private static boolean isSubmit(StackWalker.StackFrame frame) {
+    return frame.getMethodName().equals("submit")
+        && RsmPeer.class.isAssignableFrom(frame.getDeclaringClass());
   }
 
   private void onReturn(ContractMethod method, @Nullable Object result) {
