@@ -23,9 +23,10 @@ quick-tests:
 	  grep -E '^(ok |note:|warning:)' $(LABS_LOG); exit $$status
 
 # Starting javac or a second simulator takes longer than most labs' tests. So one JVM compiles all the labs ahead of
-# their runs, which report any errors.
+# their runs, which report any errors. The flags of ./lab would suit only a JVM that mostly waits.
 quick-labs:
-	@sh lab class-path $(filter-out torture%,$(LABS)) >/dev/null 2>&1 || true
+	@$(JAVA) -XX:TieredStopAtLevel=1 -XX:+UseSerialGC labkit.command.LabCommand class-path \
+	  $(filter-out torture%,$(LABS)) >/dev/null 2>&1 || true
 	@$(AGAIN) J=1 STYLES= simulated
 
 test-all: all-kit-tests

@@ -10,6 +10,11 @@
   <artifactId>labkit-grader</artifactId>
   <description>The tools for instructors: the autograder, and the command that builds a handout.</description>
 
+  <properties>
+    <!-- The later modules wait for these tests, each of which works only in a temporary folder. -->
+    <test.concurrent>true</test.concurrent>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>raftlab</groupId>

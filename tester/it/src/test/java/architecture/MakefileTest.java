@@ -104,7 +104,8 @@ class MakefileTest {
   @ValueSource(strings = {"", "verbose"})
   void aFailedBuildLeavesMavensMessagesInALog(String mode) throws Exception {
     ShellCommand.run(
-        "tar -cf - pom.xml build/kit build/kit-files build/jdk | tar -xf - -C '%s'".formatted(folder));
+        "tar -cf - pom.xml build/kit build/kit-files build/jdk | tar -xf - -C '%s'"
+            .formatted(folder));
     Files.writeString(folder.resolve("maven"), "echo '[ERROR] no network'; exit 1");
 
     ShellCommand.Result printed = ShellCommand.runIn(folder, "MVN='sh maven' sh build/kit " + mode);
