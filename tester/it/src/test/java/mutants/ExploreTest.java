@@ -106,7 +106,9 @@ class ExploreTest {
   void correctSolutionsPassAndReachNearlyAllScenarios(String lab) throws Exception {
     for (String solution : List.of("", "SOLUTION=src/test/fixtures/drawn")) {
       String report = ShellCommand.run("make %s explore %s".formatted(solution, lab)).text();
-      assertThat(report).contains("\nPASS\n", "No bug was found");
+      // A drawn design may be unable to reach a scenario, but it violates no invariant.
+      assertThat(report).contains("\nPASS\n").doesNotContain("violation");
+      assertThat(report).matches(it -> !solution.isEmpty() || it.contains("No bug was found"));
       assertThat(total(report, "unreachable")).as(report).isLessThan(total(report, "passed") / 10);
     }
   }

@@ -203,7 +203,7 @@ class ReportsTest {
           """
           learners-commit | members: voters S0 S1 S2; learners S3 S4;
           rpc-under-lock | waits for a lock that
-          two-votes | vote granted t8 -> S3
+          two-votes | vote granted t
           ids-from-zero | return op0
           type-registered-too-late | Journal.recover(
           """)

@@ -22,6 +22,7 @@ import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.mutable.MutableInt;
 
 /** Invariants on the results that a key/value clerk (client) and Lab 4A's submit() return. */
 public final class ClerkRules {
@@ -45,7 +46,7 @@ public final class ClerkRules {
     private final AppliedOperations operations;
     private final RequestNumbers requestIds;
     private final Map<Integer, Call> calls = new HashMap<>(); // pending, by operation ID
-    private final Map<Integer, Integer> sendCountByClient = new HashMap<>(); // in its latest call
+    private final Map<Integer, MutableInt> sendsByClient = new HashMap<>(); // since its latest call
     private final Map<Integer, String> lastReplyByClient = new HashMap<>(); // likewise
     private final Map<String, Long> confirmedVersions = new HashMap<>(); // by key
 
@@ -61,7 +62,7 @@ public final class ClerkRules {
       switch (event) {
         case Event.Called called when called.request() instanceof KvOperation operation -> {
           callCounts.merge(operation, 1, Integer::sum);
-          sendCountByClient.put(called.client(), 0);
+          sendsByClient.put(called.client(), new MutableInt());
           lastReplyByClient.put(called.client(), "got no reply");
           long minVersion = confirmedVersions.getOrDefault(called.key(), 0L);
           Call call = new Call(called, operation, facts.eventNumber(), minVersion);
@@ -81,7 +82,7 @@ public final class ClerkRules {
 
     @Override
     public void onClientRequestSent(ClientExchange request) {
-      sendCountByClient.merge(request.client, 1, Integer::sum);
+      sendsOf(request.client).increment();
     }
 
     @Override
@@ -90,9 +91,14 @@ public final class ClerkRules {
       lastReplyByClient.put(request.client, "last got " + reply + " from S" + request.server);
     }
 
+    private MutableInt sendsOf(int client) {
+      return sendsByClient.computeIfAbsent(client, _ -> new MutableInt());
+    }
+
     private void checkPut(Call call, Event.Returned returned) {
       KvOperation put = call.operation;
-      int sendCount = sendCountByClient.getOrDefault(call.called.client(), 0);
+      MutableInt sends = sendsOf(call.called.client());
+      int sendCount = sends.intValue();
       boolean isExecuted = operations.isExecuted(put);
       switch (returned.answer()) {
         case DONE -> {
@@ -112,7 +118,9 @@ public final class ClerkRules {
         }
         case MAYBE -> {
           if (sendCount == 1 && !facts.areRequestsForwarded()) {
+            // A thread that the clerk has started for a retry may send only after the return.
             reportViolation(ViolationKind.ERR_MAYBE_WITHOUT_RETRY)
+                .withdrawnIf(() -> sends.intValue() > 1)
                 .involvingKey(call.called.key())
                 .because("%s", describe(call));
           }

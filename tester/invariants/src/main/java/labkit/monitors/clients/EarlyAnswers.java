@@ -91,6 +91,7 @@ public final class EarlyAnswers extends Monitor implements Monitor.SingleGroup {
     reportViolation(kind, call.called.request().isPut() ? "Put" : "Get")
         .because(
             "%s by client %d returned %s %s",
-            call.called.text(), client, returned.text(), circumstance);
+            call.called.text(), client, returned.text(), circumstance)
+        .withdrawnIf(() -> call.isAnswered && isErrMaybeWithoutRetry && call.sendCount > 1);
   }
 }

@@ -40,6 +40,8 @@ public final class Evidence {
   /** True while the violation lasts. If null, {@link ViolationLog} decides when it has ended. */
   @Nullable BooleanSupplier condition;
 
+  BooleanSupplier isWithdrawn = () -> false;
+
   private Evidence(ViolationKind kind, String headline, Violation.Subjects subjects) {
     this.subjects = subjects;
     this.kind = kind;
@@ -61,6 +63,7 @@ public final class Evidence {
     copy.isInferred = isInferred;
     copy.harm = harm;
     copy.condition = condition;
+    copy.isWithdrawn = isWithdrawn;
     return copy;
   }
 
@@ -144,6 +147,12 @@ public final class Evidence {
    */
   public Evidence lastsWhile(BooleanSupplier isOngoing) {
     condition = isOngoing;
+    return this;
+  }
+
+  /** Takes the report back if later events show that nothing was wrong. */
+  public Evidence withdrawnIf(BooleanSupplier isRefuted) {
+    isWithdrawn = isRefuted;
     return this;
   }
 }

@@ -164,8 +164,11 @@ public final class FactsUpdater {
       return null;
     }
     RaftExchange rpc = new RaftExchange(sent, kind);
+    if (rpc.isFromLeader()) {
+      preVoteDetector.onLeading(rpc.from, rpc.term);
+    }
     if (rpc.hasTerm()
-        && (!rpc.isRequestVote() || preVoteDetector.recordAndCheckIfRealVote(rpc.from, rpc))) {
+        && (!rpc.isRequestVote() || preVoteDetector.isRealVote(rpc.from, sent.method(), rpc))) {
       return rpc;
     }
     facts.hasRpcsBeyondPaper = true;

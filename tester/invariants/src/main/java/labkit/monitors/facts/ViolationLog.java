@@ -152,6 +152,9 @@ final class ViolationLog {
 
   List<Violation> all() {
     closeEndedViolations();
-    return entries.stream().map(Entry::toViolation).toList();
+    return entries.stream()
+        .filter(entry -> !entry.evidence.isWithdrawn.getAsBoolean())
+        .map(Entry::toViolation)
+        .toList();
   }
 }
