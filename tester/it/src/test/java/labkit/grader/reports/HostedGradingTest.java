@@ -140,9 +140,9 @@ class HostedGradingTest {
   void aLoopingSolutionKeepsItsPointsAndLearnsWhatDidNotRun() throws Exception {
     String plan =
         """
-        {"name": "loop", "seeds": 9, "isolation": "uid", "audit": "none",
-         "limits": {"patienceSeconds": 900}, "stops": {"alike": 0}, "parts": [
-          {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6}]},
+        {"name": "loop", "seeds": 2, "isolation": "uid", "audit": "none",
+         "limits": {"patienceSeconds": 900}, "stops": {"alike": 0, "firstFailed": 0}, "parts": [
+          {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6, "seeds": 500}]},
           {"name": "2A", "tests": [{"name": "TestReliablePut", "points": 4}]}]}
         """;
     Path source = export("gradescope", plan, 120);
