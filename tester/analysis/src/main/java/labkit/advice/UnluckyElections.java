@@ -58,6 +58,9 @@ final class UnluckyElections extends Monitor {
 
   private Period period = new Period();
 
+  /** An exception in a server is never bad luck. */
+  private boolean hasServerThrown;
+
   @Override
   public void onEvent(Event event) {
     switch (event) {
@@ -68,6 +71,7 @@ final class UnluckyElections extends Monitor {
               && facts.isNetworkModeOn(Event.NetworkMode.UNRELIABLE)
               && !period.electionsByTerm.isEmpty() ->
           period.electionsByTerm.lastEntry().getValue().hasLostMessage = true;
+      case Event.Threw _ -> hasServerThrown = true;
       case Event.StateObserved(int server, int term, boolean isLeader) when isLeader ->
           onLeaderSeen(server, term);
       default -> {}
@@ -143,7 +147,8 @@ final class UnluckyElections extends Monitor {
       current.report =
           reportSuspicion(ViolationKind.UNLUCKY_ELECTIONS)
               .since(current.startNanos)
-              .lastsWhile(() -> facts.nowNanos() < current.explainsUntilNanos);
+              .lastsWhile(() -> facts.nowNanos() < current.explainsUntilNanos)
+              .withdrawnIf(() -> hasServerThrown);
     }
     current.report.because(
         "%d in a row failed (%d with a lost or late message, %d with a split vote), about %.1f s"

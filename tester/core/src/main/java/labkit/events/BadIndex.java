@@ -20,7 +20,7 @@ public sealed interface BadIndex {
       return Optional.of(new ReversedRange());
     }
     // Go by the class's name, because an exception from another process is only a copy.
-    if (!text.contains("Index")
+    if (!text.contains(IndexOutOfBoundsException.class.getSimpleName())
         || text.startsWith(StringIndexOutOfBoundsException.class.getName())) {
       return Optional.empty();
     }

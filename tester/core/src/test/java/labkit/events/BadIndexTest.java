@@ -33,5 +33,6 @@ class BadIndexTest {
   void ignoresOtherExceptions() {
     assertThat(of(() -> log.getFirst().charAt(7))).isEmpty();
     assertThat(of(() -> Integer.valueOf(log.getFirst()))).isEmpty();
+    assertThat(BadIndex.of(new AssertionError("lastApplied 3 exceeds commitIndex 1"))).isEmpty();
   }
 }
