@@ -11,6 +11,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.ProjectLayout;
+import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.TestList;
 import labkit.runner.FlagParser;
 import labkit.runner.Variable;
 import labkit.simulator.Fault;
@@ -58,6 +62,21 @@ class ManualTest {
   @Test
   void theReadmeListsEveryPage() throws IOException {
     assertThat(README).content().contains(pages().stream().map(it -> "(" + it + ")").toList());
+  }
+
+  @Test
+  void theReadmeShowsThePointsOfTheDefaultPlan() throws IOException {
+    Plan plan = DefaultPlan.of(TestList.read(ProjectLayout.CURRENT), List.of("4"));
+    List<String> expected = new ArrayList<>();
+    plan.parts().forEach(part -> expected.add(part.name() + " " + Math.round(part.maxPoints())));
+    expected.add("total " + Math.round(plan.maxPoints()));
+
+    assertThat(
+            Pattern.compile("(?m)^(\\w+)  .* of (\\d+)")
+                .matcher(Files.readString(README))
+                .results()
+                .map(row -> row.group(1) + " " + row.group(2)))
+        .containsExactlyElementsOf(expected);
   }
 
   @Test
