@@ -44,6 +44,10 @@ record Standing(
     return KitClasses.isCompiled(folder(), raft, lab);
   }
 
+  boolean isCompiled(Lab lab) {
+    return settings.plan().rafts(lab).stream().anyMatch(raft -> isCompiled(lab, raft));
+  }
+
   boolean usesOwnRaft() {
     return Files.isDirectory(folder().resolve("src").resolve("raft"));
   }

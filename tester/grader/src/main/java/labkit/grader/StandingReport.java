@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
-import labkit.command.HandoutGrader;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
 import labkit.grader.grades.AuditFile.Finding;
@@ -87,10 +86,7 @@ final class StandingReport {
   }
 
   private void addRulesRow() {
-    Plan plan = standing.settings().plan();
-    boolean isAllCompiled =
-        plan.labs(course.testList()).stream()
-            .allMatch(lab -> standing.isCompiled(lab, plan.rafts(lab).getLast()));
+    boolean isAllCompiled = standing.settings().labs().stream().allMatch(standing::isCompiled);
     if (standing.isRunnable()) {
       addRow(
           "rules",
@@ -200,15 +196,16 @@ final class StandingReport {
   }
 
   private void addSuccess() {
-    Optional<PartProgress> next =
-        standing.parts().stream().filter(part -> !standing.hasPassed(part)).findFirst();
-    String lastTest = standing.lastSelectedPart().part().tests().getFirst().name();
-    TestList.Part last = course.testList().part(lastTest);
-    String handIn = command(HandoutGrader.handInTarget(next.isEmpty() ? last.lab() : last.name()));
+    List<LabPart> passed =
+        standing.parts().stream().filter(standing::hasPassed).map(PartProgress::part).toList();
+    boolean isEverything = passed.size() == standing.parts().size();
+    String handIn =
+        command(new HandInAdvice(course.testList(), standing::isCompiled).targetFor(passed));
     lines.add(
-        next.isEmpty()
+        isEverything
             ? "Next: everything passes, so pack your work for upload with " + handIn
-            : "Next: pack %s for upload with %s".formatted(last.name(), handIn));
+            : "Next: pack %s for upload with %s"
+                .formatted(String.join(", ", passed.stream().map(LabPart::name).toList()), handIn));
   }
 
   private String command(String arguments) {
