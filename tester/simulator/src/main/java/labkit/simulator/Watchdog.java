@@ -35,7 +35,7 @@ public final class Watchdog {
 
   private @Nullable SimulatedThread lastThread;
   private long lastProgress;
-  private long lastSwitchNanos = System.nanoTime();
+  private int checksSinceSwitch; // counted instead of timed, so that a pause does not count
   private long cpuNanosAtLastSwitch = cpuNanos();
 
   /** The real time since the last context switch during which no thread was runnable. */
@@ -81,6 +81,7 @@ public final class Watchdog {
 
   /** Accounts for the time since the previous check, and returns whether a thread is stuck. */
   private boolean checkForHang(Duration interval) {
+    checksSinceSwitch++;
     blockedTime = isProcessRunnable() ? blockedTime : blockedTime.plus(interval);
     Scheduler scheduler = Simulation.schedulerOrNull();
     SimulatedThread running = scheduler == null ? null : scheduler.runningOrNull();
@@ -88,7 +89,7 @@ public final class Watchdog {
     if (running == null || running != lastThread || progress != lastProgress) {
       lastThread = running;
       lastProgress = progress;
-      lastSwitchNanos = System.nanoTime();
+      checksSinceSwitch = 0;
       cpuNanosAtLastSwitch = cpuNanos();
       blockedTime = Duration.ZERO;
     }
@@ -107,9 +108,7 @@ public final class Watchdog {
   /** If the operating system cannot tell us, assumes true until several timeouts have passed. */
   private boolean isProcessRunnable() {
     return isOtherThreadRunnable()
-        .orElseGet(() ->
-            System.nanoTime() - lastSwitchNanos
-                < TIMEOUTS_UNTIL_ASSUMED_BLOCKED * timeout.toNanos());
+        .orElseGet(() -> checksSinceSwitch < TIMEOUTS_UNTIL_ASSUMED_BLOCKED * CHECKS_PER_TIMEOUT);
   }
 
   private Throwable describe(SimulatedThread hanging) {
