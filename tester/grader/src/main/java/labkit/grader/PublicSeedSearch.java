@@ -31,6 +31,7 @@ import labkit.grader.grades.TestResult.FailureGroup;
 import labkit.grader.reports.MissingParts;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
+import labkit.runner.workers.AwakeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,13 +214,13 @@ final class PublicSeedSearch {
         unreproduced.put(failure.groupingKey(), failure);
       }
     }
-    long deadlineNanos = System.nanoTime() + MAX_TIME_PER_TEST.toNanos();
+    Duration deadline = AwakeClock.SYSTEM.now().plus(MAX_TIME_PER_TEST);
     SearchBudget.Share share = budget.takeShare();
     for (int seed = 1;
         seed <= lastSeed
             && !unreproduced.isEmpty()
             && share.allowsAnotherRun()
-            && System.nanoTime() < deadlineNanos;
+            && !AwakeClock.SYSTEM.hasReached(deadline);
         seed++) {
       // The run is not stored, so the key's Raft is a placeholder. The class path selects the Raft.
       RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);

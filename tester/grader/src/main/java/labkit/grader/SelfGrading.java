@@ -21,6 +21,7 @@ import labkit.FileTree;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.IntakeFile;
@@ -131,6 +132,7 @@ final class SelfGrading {
         lock.lock();
       }
       deleteOldResults();
+      AuditFile.forgetFailures(folder());
       boolean isComplete = Signals.runInterruptibly(this::stop, this::runAndAudit);
       clearProgress();
       Exception cause = error.get();

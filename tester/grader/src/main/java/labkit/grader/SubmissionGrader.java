@@ -40,6 +40,7 @@ import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.SubmissionPreparation;
+import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
 import org.jspecify.annotations.Nullable;
 
@@ -272,13 +273,15 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     while (seedNumber.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
       long seed = settings.seedKey().seed(settings.plan().name(), test, key.seedNumber());
-      long startNanos = System.nanoTime();
+      Duration start = AwakeClock.SYSTEM.now();
       CompletedRun run = runner.run(classPath, inputHashes, settings.lab(test), key, seed);
-      Objects.requireNonNull(journalWriter).add(run);
+      if (shouldStore(run, runner)) {
+        Objects.requireNonNull(journalWriter).add(run);
+      }
       synchronized (this) {
         journal.add(run);
         claims(batch).seedNumbers.remove(key.seedNumber());
-        failedRunNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
+        failedRunNanos += run.hasFailed() ? AwakeClock.SYSTEM.now().minus(start).toNanos() : 0;
         updateRanks();
       }
       onRunFinished.run();
@@ -288,6 +291,13 @@ final class SubmissionGrader implements WorkQueue.JobSource {
               : OptionalInt.empty();
     }
     leaveBatch(batch);
+  }
+
+  /** A student's next command retries a failure that the machine may have caused. */
+  private boolean shouldStore(CompletedRun run, SubmissionRunner runner) {
+    return order.isEmpty()
+        || !run.hasFailed()
+        || !(runner.mayDependOnMachine(run) || SubmissionPreparation.wasCutShort(folder));
   }
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */

@@ -130,6 +130,7 @@ class SubmissionRunnerTest {
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(run.reason()).contains("exit status 7");
     assertThat(Files.readString(folder.resolve("always"))).hasSize(2);
+    assertThat(runner.mayDependOnMachine(run)).isTrue();
   }
 
   @Test
@@ -138,6 +139,7 @@ class SubmissionRunnerTest {
 
     assertThat(run.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(run.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    assertThat(runner.mayDependOnMachine(run)).isTrue();
   }
 
   @Test
@@ -190,6 +192,7 @@ class SubmissionRunnerTest {
     assertThat(run.hasPassed()).isFalse();
     assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
     assertThat(run.reason()).contains("0 RPCs", "0 operations");
+    assertThat(runner.mayDependOnMachine(run)).isFalse();
   }
 
   @Test

@@ -10,6 +10,7 @@ import labkit.cluster.ProcessMode.Which;
 import labkit.events.Screen;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
+import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
@@ -110,9 +111,9 @@ final class FailureSimulator implements AutoCloseable {
 
   /** Kills the worker when its time is up. */
   private static void limit(WorkerSlot simulating, Duration realTime, AtomicBoolean isOver) {
-    long deadline = System.nanoTime() + realTime.toNanos();
+    Duration deadline = AwakeClock.SYSTEM.now().plus(realTime);
     while (!isOver.get()
-        && System.nanoTime() - deadline < 0
+        && !AwakeClock.SYSTEM.hasReached(deadline)
         && simulating.cpuTime().compareTo(MAX_CPU_TIME) < 0) {
       ThreadUtils.sleepQuietly(POLL_INTERVAL);
     }

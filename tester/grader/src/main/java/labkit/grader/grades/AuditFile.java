@@ -61,6 +61,17 @@ public record AuditFile(
                 List.of()));
   }
 
+  /** Keeps only the passes. An audit runs in real time, so a busy machine can fail it. */
+  public static void forgetFailures(Path folder) throws IOException {
+    Optional<AuditFile> stored = JsonFile.tryRead(folder.resolve(NAME), AuditFile.class);
+    if (stored.isPresent()) {
+      AuditFile old = stored.get();
+      List<Finding> passes = old.findings.stream().filter(Finding::hasPassed).toList();
+      new AuditFile(old.submissionHash, old.kitHash, old.isolation, old.raft, passes, List.of())
+          .write(folder);
+    }
+  }
+
   public Optional<Finding> findingFor(String test) {
     return findings.stream().filter(finding -> finding.test().equals(test)).findFirst();
   }

@@ -34,6 +34,7 @@ import labkit.solution.LabTestCheck;
 record LabCompiler(
     ProjectLayout project,
     Sandbox sandbox,
+    SandboxedCompiler compiler,
     List<Lab> labs,
     Collection<String> notes,
     List<Path> givenJars) {
@@ -43,7 +44,6 @@ record LabCompiler(
 
   /** Returns the submission's first compile error, or empty if at least one lab compiles. */
   Optional<String> compile(Path sources, Path classes) throws IOException {
-    SandboxedCompiler compiler = new SandboxedCompiler(sandbox);
     Optional<String> error =
         compiler
             .compile(sources, classes, Set.of(), givenJars)

@@ -34,6 +34,7 @@ public final class SandboxedCompiler {
 
   private final Sandbox sandbox;
   private final Duration cpuLimit;
+  private boolean wasCutShort;
 
   public SandboxedCompiler(Sandbox sandbox) {
     this(sandbox, SandboxedProgram.DEFAULT_CPU_LIMIT);
@@ -69,6 +70,7 @@ public final class SandboxedCompiler {
               arguments(javac.folder(), quotedSources(sourceCopy, excludedPackages), output),
               /* readOnly= */ List.of(),
               /* strippedPath= */ sourceCopy); // removed from paths in error messages
+      wasCutShort |= result.status() != 0 && result.status() != 1;
       return switch (result.status()) {
         case 0 -> copyClasses(output, classes);
         case 1 -> Optional.of(result.output());
@@ -79,6 +81,11 @@ public final class SandboxedCompiler {
                     .formatted(result.status(), firstLine(result.output())));
       };
     }
+  }
+
+  /** Whether javac has ever crashed or reached a limit, which may be the machine's doing. */
+  boolean wasCutShort() {
+    return wasCutShort;
   }
 
   private static String firstLine(String text) {

@@ -1,6 +1,7 @@
 package labkit.grader.submissions;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,9 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jvm;
+import labkit.runner.workers.OwnCpuTime;
 
 /**
  * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
@@ -30,7 +32,8 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   private static final List<String> JVM_OPTIONS =
       List.of(
           ("-Xmx512m -Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
-                  + " -XX:-StackTraceInThrowable -Duser.language=en")
+                  + " -XX:-StackTraceInThrowable -Duser.language=en"
+                  + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8")
               .split(" "));
 
   /** The exit status after signal 9: 128 + 9. */
@@ -69,6 +72,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
     List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(OwnCpuTime.limited(cpuLimit));
     command.addAll(arguments);
     for (int attempt = 1; ; attempt++) {
       Result result = runOnce(command, readOnly, strippedPath);
@@ -86,7 +90,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     try {
       CompletableFuture<String> output =
           CompletableFuture.supplyAsync(
-              () -> readOutput(process.getInputStream()).replace(strippedPath + "/", ""),
+              () -> readOutput(process.getInputStream()).replace(strippedPath + File.separator, ""),
               reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
       String exceededLimit = awaitExit(process);
       int status = exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED;
@@ -112,6 +116,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
       byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
       boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;
       return new String(kept, StandardCharsets.UTF_8)
+              .replace("\r\n", "\n")
               .replaceAll("[\\x00-\\x1F\\x7F-\\x9F&&[^\\n\\t]]", "?")
           + (isTruncated ? TRUNCATION_NOTICE : "");
     } catch (IOException e) {
@@ -121,22 +126,17 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
 
   /** Waits for the program, and returns which limit it exceeded; empty if it exited by itself. */
   private String awaitExit(Process process) throws InterruptedException {
-    long deadlineNanos = System.nanoTime() + WALL_TIME_FACTOR * cpuLimit.toNanos();
+    String tooSlow = "did not finish within %d s".formatted(cpuLimit.toSeconds());
+    Duration deadline = AwakeClock.SYSTEM.now().plus(cpuLimit.multipliedBy(WALL_TIME_FACTOR));
     while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
-      if (cpuTime(process).compareTo(cpuLimit) > 0 || System.nanoTime() > deadlineNanos) {
-        return "did not finish within %d s".formatted(cpuLimit.toSeconds());
+      if (AwakeClock.SYSTEM.hasReached(deadline)) {
+        return tooSlow;
       }
       if (bytesIn(folder) > MAX_WRITTEN_BYTES) {
         return "wrote more than %d MB".formatted(MAX_WRITTEN_BYTES >> 20);
       }
     }
-    return "";
-  }
-
-  private static Duration cpuTime(Process process) {
-    return Stream.concat(Stream.of(process.toHandle()), process.descendants())
-        .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
-        .reduce(Duration.ZERO, Duration::plus);
+    return process.exitValue() == OwnCpuTime.EXIT_LIMIT_EXCEEDED ? tooSlow : "";
   }
 
   /** The total size of a folder's files; 0 if one disappears while they are counted. */

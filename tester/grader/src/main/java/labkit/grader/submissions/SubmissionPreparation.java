@@ -49,7 +49,8 @@ public final class SubmissionPreparation {
       Path folder,
       List<String> allowed,
       List<Lab> labs,
-      Set<String> notes) {}
+      Set<String> notes,
+      SandboxedCompiler javac) {}
 
   /**
    * Compiles and verifies a submission in its folder, and writes its notes there. The result says
@@ -60,7 +61,14 @@ public final class SubmissionPreparation {
    */
   public IntakeFile prepare(
       Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
-    Job job = new Job(submission, folder, allowed, labs, new LinkedHashSet<>(submission.notes()));
+    Job job =
+        new Job(
+            submission,
+            folder,
+            allowed,
+            labs,
+            new LinkedHashSet<>(submission.notes()),
+            new SandboxedCompiler(sandbox));
     IntakeFile intake =
         submission.isRefused()
             ? intake(
@@ -75,6 +83,7 @@ public final class SubmissionPreparation {
   private IntakeFile compileAndVerify(Job job) throws IOException {
     noteMissingPackages(job);
     Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
+    Files.deleteIfExists(job.folder.resolve(STAMP));
     job.submission.writeTo(job.folder.resolve("src"));
     for (RaftImplementation raft : rafts) {
       Optional<IntakeFile> rejection = compileAndVerify(job, raft);
@@ -83,7 +92,9 @@ public final class SubmissionPreparation {
         return rejection.get();
       }
     }
-    Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
+    if (!job.javac.wasCutShort()) {
+      Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
+    }
     return intake(job.submission, Status.GRADED, List.of()); // here, GRADED means runnable
   }
 
@@ -91,6 +102,11 @@ public final class SubmissionPreparation {
   public static boolean isUpToDate(Path folder, List<Lab> labs) throws IOException {
     Path file = folder.resolve(STAMP);
     return Files.exists(file) && Files.readString(file).equals(stamp(labs));
+  }
+
+  /** Whether a runnable submission may lack some labs only because the compiler did not finish. */
+  public static boolean wasCutShort(Path folder) {
+    return !Files.exists(folder.resolve(STAMP));
   }
 
   private static String stamp(List<Lab> labs) throws IOException {
@@ -110,13 +126,14 @@ public final class SubmissionPreparation {
       kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
     }
     List<Path> givenJars = kit.givenJars(sources, job.labs);
-    LabCompiler compiler = new LabCompiler(kit.project(), sandbox, job.labs, job.notes, givenJars);
+    LabCompiler compiler =
+        new LabCompiler(kit.project(), sandbox, job.javac, job.labs, job.notes, givenJars);
     if (raft == RaftImplementation.OWN
         && !job.submission.hasPackage(RAFT)
         && rafts.contains(RaftImplementation.GIVEN)) {
       job.notes.add(
           "the submission has no raft package, so only its results on the kit's Raft count");
-      if (!compileWithoutRaft(job.labs, sources, classes)) {
+      if (!compileWithoutRaft(job, sources, classes)) {
         Files.createDirectories(classes); // left empty, so every run on the missing Raft fails
         return Optional.empty();
       }
@@ -150,10 +167,10 @@ public final class SubmissionPreparation {
   }
 
   /** Compiles the labs that don't use Raft. Returns false if there are none or none compiles. */
-  private boolean compileWithoutRaft(List<Lab> labs, Path sources, Path classes)
-      throws IOException {
-    return labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
-        && new LabCompiler(kit.project(), sandbox, labs, new ArrayList<>(), List.of())
+  private boolean compileWithoutRaft(Job job, Path sources, Path classes) throws IOException {
+    return job.labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
+        && new LabCompiler(
+                kit.project(), sandbox, job.javac, job.labs, new ArrayList<>(), List.of())
             .compile(sources, classes)
             .isEmpty();
   }

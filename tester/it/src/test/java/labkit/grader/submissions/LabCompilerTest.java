@@ -32,7 +32,13 @@ class LabCompilerTest {
     List<Lab> labs =
         Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[234]")).toList();
     try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
-      return new LabCompiler(ProjectLayout.CURRENT, sandbox, labs, notes, List.of())
+      return new LabCompiler(
+              ProjectLayout.CURRENT,
+              sandbox,
+              new SandboxedCompiler(sandbox),
+              labs,
+              notes,
+              List.of())
           .compile(folder.resolve("src"), folder.resolve("classes/own"));
     }
   }

@@ -123,10 +123,12 @@ class SandboxedCompilerTest {
   @Test
   void stopsWhenTheTimeIsUp() throws IOException {
     try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
+      SandboxedCompiler compiler = new SandboxedCompiler(sandbox, Duration.ofMillis(10));
       assertThat(
-              new SandboxedCompiler(sandbox, Duration.ofMillis(10))
-                  .compile(writeSource("raft/Raft.java", "package raft; class Raft {}"), classes()))
+              compiler.compile(
+                  writeSource("raft/Raft.java", "package raft; class Raft {}"), classes()))
           .hasValueSatisfying(error -> assertThat(error).endsWith(" 0 s"));
+      assertThat(compiler.wasCutShort()).isTrue();
     }
   }
 }

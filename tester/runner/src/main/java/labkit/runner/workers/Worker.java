@@ -7,14 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
+import org.apache.commons.lang3.ObjectUtils;
 import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.ThreadUtils;
@@ -111,7 +109,7 @@ public final class Worker implements AutoCloseable {
   private final List<String> strayLines = new ArrayList<>();
 
   private List<TestMethod> tests;
-  private @Nullable ProcessHandle jvm;
+  private volatile Duration cpuTime = Duration.ZERO;
   private boolean hasEnded;
 
   /** A progress line while the worker analyzes a failure; empty while the test runs. */
@@ -225,20 +223,12 @@ public final class Worker implements AutoCloseable {
     return hasEnded;
   }
 
-  /** The CPU time used so far by the worker's JVM; zero once it has exited. */
+  /**
+   * The CPU time that the worker has last reported, which it does with each result and every few
+   * seconds in between. Any thread may call this.
+   */
   public Duration cpuTime() {
-    if (jvm == null) { // only once, because this scans every process on the machine
-      // A sandbox adds processes of its own, but they only wait for the JVM.
-      jvm =
-          Stream.concat(Stream.of(process.toHandle()), process.descendants())
-              .max(Comparator.comparing(Worker::cpuTimeOf))
-              .orElseThrow();
-    }
-    return cpuTimeOf(jvm);
-  }
-
-  private static Duration cpuTimeOf(ProcessHandle handle) {
-    return handle.info().totalCpuDuration().orElse(Duration.ZERO);
+    return cpuTime;
   }
 
   /** Whether a user or the kernel sent the worker SIGKILL. */
@@ -301,6 +291,10 @@ public final class Worker implements AutoCloseable {
           recordStrayLine(line);
           continue;
         }
+        if (message.cpuMs() != null) {
+          // Two threads report it, so the readings may arrive out of order.
+          cpuTime = ObjectUtils.max(cpuTime, Duration.ofMillis(message.cpuMs()));
+        }
         if (message.printed() != null) {
           listener.printed(message.printed());
         }
@@ -350,7 +344,7 @@ public final class Worker implements AutoCloseable {
 
   private int awaitExitStatus() {
     try {
-      if (!process.waitFor(EXIT_STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!AwakeClock.SYSTEM.waitFor(process, EXIT_STATUS_TIMEOUT)) {
         process.destroyForcibly(); // it closed its output but kept running
       }
       return process.waitFor();
@@ -366,7 +360,7 @@ public final class Worker implements AutoCloseable {
     } catch (IOException _) {
       // It has already exited.
     }
-    process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    AwakeClock.SYSTEM.waitFor(process, EXIT_TIMEOUT);
   }
 
   @Override

@@ -88,7 +88,7 @@ public final class WorkerMain implements ExitDetector.Listener {
       }
       Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
       Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
-      sendUnlessEnding(WorkerMessage.ready(tests(setup)));
+      sendUnlessEnding(withCpuTime(WorkerMessage.ready(tests(setup))));
       serveRequests();
     } catch (RefusedException e) {
       sendUnlessEnding(WorkerMessage.refused(String.valueOf(e.getMessage())));
@@ -115,11 +115,11 @@ public final class WorkerMain implements ExitDetector.Listener {
       while (true) {
         Worker.Request request = requests.take();
         if (request.task() != null) {
-          sendUnlessEnding(WorkerMessage.result(runner().run(request.task())));
+          sendUnlessEnding(withCpuTime(WorkerMessage.result(runner().run(request.task()))));
         } else if (request.switchTo() != null) {
           switchTo(request.switchTo());
         } else {
-          sendUnlessEnding(WorkerMessage.initializerOrder(initializerOrder()));
+          sendUnlessEnding(withCpuTime(WorkerMessage.initializerOrder(initializerOrder())));
         }
       }
     } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
@@ -144,7 +144,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         || runner().staticState().filter(it -> it.tryAdoptOrder(next.freshOrder())).isEmpty()) {
       throw new RefusedException("the earlier tests could affect these");
     }
-    sendUnlessEnding(WorkerMessage.ready(tests(next.setup())));
+    sendUnlessEnding(withCpuTime(WorkerMessage.ready(tests(next.setup()))));
   }
 
   private static TestExecutor executor(Class<?> testClass, @Nullable SimulationSetup simulation)
@@ -221,8 +221,13 @@ public final class WorkerMain implements ExitDetector.Listener {
     while (true) {
       LockSupport.parkNanos(KEEP_ALIVE_INTERVAL_NANOS);
       Thread.interrupted(); // some solutions interrupt all threads that they find
-      sendUnlessEnding(WorkerMessage.KEEP_ALIVE);
+      sendUnlessEnding(withCpuTime(WorkerMessage.KEEP_ALIVE));
     }
+  }
+
+  /** Not for the messages that a test's own threads send, which must not measure anything. */
+  private static WorkerMessage withCpuTime(WorkerMessage message) {
+    return message.withCpuMs(OwnCpuTime.used().toMillis());
   }
 
   private synchronized void sendUnlessEnding(WorkerMessage message) {
@@ -275,7 +280,7 @@ public final class WorkerMain implements ExitDetector.Listener {
                 ? TaskResult.workerExited(/* task= */ 0, stop.reason())
                 : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
-      send(WorkerMessage.result(result));
+      send(withCpuTime(WorkerMessage.result(result)));
       Runtime.getRuntime().halt(EXIT_ABORTED);
     }
   }

@@ -71,6 +71,15 @@ class WorkerTest {
   }
 
   @Test
+  void takesCpuTimeFromTheWorkersOwnReportsEvenIfItDies() throws Exception {
+    String reports = "say '{\"cpuMs\":7000}'; say '{\"cpuMs\":6990}'; ";
+    try (Worker worker = worker(READY + "read task; " + reports + "exit 1")) {
+      assertThat(worker.run(task(1))).isEmpty();
+      assertThat(worker.cpuTime()).isEqualTo(Duration.ofSeconds(7));
+    }
+  }
+
+  @Test
   void ignoresResultWithoutToken() throws Exception {
     String forged =
         WorkerMessage.result(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5)).toJson();
