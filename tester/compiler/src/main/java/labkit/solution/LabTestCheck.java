@@ -2,6 +2,7 @@ package labkit.solution;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
@@ -30,9 +31,13 @@ public final class LabTestCheck {
   private LabTestCheck() {}
 
   public static void main(String[] arguments) {
+    run(arguments, System.out);
+  }
+
+  public static void run(String[] arguments, PrintStream out) {
     List<String> args = List.of(arguments);
     problems(args.subList(2, args.size()), Path.of(args.get(0)), List.of(Path.of(args.get(1))))
-        .forEach((testClass, reason) -> System.out.println(testClass + " " + reason));
+        .forEach((testClass, reason) -> out.println(testClass + " " + reason));
   }
 
   /** The labs that a compiled solution implements, except those that extend another lab. */

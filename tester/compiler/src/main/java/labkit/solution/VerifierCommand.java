@@ -1,6 +1,7 @@
 package labkit.solution;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,8 +59,13 @@ public final class VerifierCommand {
   private VerifierCommand() {}
 
   public static void main(String[] arguments) throws IOException {
+    System.exit(run(arguments, System.out));
+  }
+
+  /** Returns the exit status. */
+  public static int run(String[] arguments, PrintStream out) throws IOException {
     List<String> allowed = Arrays.asList(arguments).subList(1, arguments.length);
-    System.exit(verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed) ? 0 : 1);
+    return verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed, out) ? 0 : 1;
   }
 
   /** Returns a one-line warning if a grader with the default rules would reject these classes. */
@@ -81,6 +87,12 @@ public final class VerifierCommand {
 
   /** Prints the findings for a folder of classes, and returns whether the classes are accepted. */
   public static boolean verify(ProjectLayout project, Path folder, Collection<String> extraAllowed)
+      throws IOException {
+    return verify(project, folder, extraAllowed, System.out);
+  }
+
+  private static boolean verify(
+      ProjectLayout project, Path folder, Collection<String> extraAllowed, PrintStream out)
       throws IOException {
     AllowList allowList = AllowList.read(project);
     List<Finding> found = new ArrayList<>(Verifier.verify(allowList, folder));
@@ -105,9 +117,9 @@ public final class VerifierCommand {
     for (RuleViolation each : RuleViolation.group(rejected, allowList)) {
       lines.put(each.first(), each.first().message() + each.others());
     }
-    lines.values().forEach(System.out::println);
+    lines.values().forEach(out::println);
     boolean isRejected = !rejected.isEmpty();
-    System.out.println(
+    out.println(
         isRejected
             ? "check-submission: rejected; fix the problems listed above"
             : "check-submission: accepted (classes checked: %d)"

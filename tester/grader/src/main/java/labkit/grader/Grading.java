@@ -115,7 +115,8 @@ final class Grading {
   private Job preparationJob(Submission submission, int expectedThreads) {
     return runner -> {
       SubmissionGrader grader =
-          new SubmissionGrader(settings, submission, order, progress::countRun, expectedThreads);
+          new SubmissionGrader(
+              settings, submission, order, _ -> progress.countRun(), expectedThreads);
       for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
         System.err.println(submission.id() + ": " + problem);

@@ -6,6 +6,7 @@ import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.command.HandoutGrader;
+import labkit.command.WatchedFiles;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.submissions.MachineException;
@@ -38,6 +39,21 @@ public final class HandoutCommands implements HandoutGrader {
 
   @Override
   public int grade(Request request) throws IOException, InterruptedException {
+    requirePlan(request);
+    try (SpareWorker spare = new SpareWorker()) {
+      return new SelfGrading(request, spare).run();
+    }
+  }
+
+  @Override
+  public void watch(Request request, WatchedFiles files) throws IOException, InterruptedException {
+    requirePlan(request);
+    try (SpareWorker spare = new SpareWorker()) {
+      new GradingWatch(request, files, spare).run();
+    }
+  }
+
+  private static void requirePlan(Request request) {
     if (!hasPlan(request.project())) {
       throw new UsageException(
           "This handout cannot grade, because it lacks %s or %s; try the target test instead"
@@ -45,7 +61,6 @@ public final class HandoutCommands implements HandoutGrader {
                   PublishedTests.planFile(request.project()),
                   PublishedTests.archive(request.project())));
     }
-    return new SelfGrading(request).run();
   }
 
   @Override

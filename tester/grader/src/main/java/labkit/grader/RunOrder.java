@@ -3,6 +3,7 @@ package labkit.grader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import labkit.Lab;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.PartProgress;
@@ -17,6 +18,11 @@ interface RunOrder {
 
   /** Ranks the tests by name. The lowest rank runs first, and a test without one does not run. */
   Map<String, Integer> rank(List<PartProgress> parts);
+
+  /** The seed to try before the test's others, which go in order. */
+  default OptionalInt firstSeedNumber(String test) {
+    return OptionalInt.empty();
+  }
 
   /** What a test's next run is good for, from the most to the least useful per second. */
   enum Stage {

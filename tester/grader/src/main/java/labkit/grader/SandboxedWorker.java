@@ -31,16 +31,26 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static SandboxedWorker start(
       Sandbox sandbox, String classPath, String testClass, RunLimits limits, Rules rules, Jit jit)
       throws IOException, Worker.NotStartedException {
+    return connect(sandbox, boot(sandbox, classPath, limits, rules, jit), testClass, limits);
+  }
+
+  /** Starts a JVM, which loads none of the submission's classes until it is connected. */
+  static Process boot(Sandbox sandbox, String classPath, RunLimits limits, Rules rules, Jit jit)
+      throws IOException {
     List<String> command =
         WorkerCommand.withJit(
             jit, WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
     command.add(1, rules.jvmOption());
-    Process process =
-        sandbox.startMerged(
-            command,
-            /* writable= */ List.of(),
-            classPathFolders(classPath),
-            ProcessLimits.forWorker(limits.heapMb()));
+    return sandbox.startMerged(
+        command,
+        /* writable= */ List.of(),
+        classPathFolders(classPath),
+        ProcessLimits.forWorker(limits.heapMb()));
+  }
+
+  static SandboxedWorker connect(
+      Sandbox sandbox, Process process, String testClass, RunLimits limits)
+      throws IOException, Worker.NotStartedException {
     try {
       WorkerSetup setup = setup(testClass, limits);
       return new SandboxedWorker(

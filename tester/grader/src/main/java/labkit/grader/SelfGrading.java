@@ -3,6 +3,7 @@ package labkit.grader;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,123 +11,114 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.command.HandoutGrader.Request;
+import labkit.grader.LastFailures.Failed;
 import labkit.grader.WorkQueue.Job;
-import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AuditFile;
-import labkit.grader.grades.Audits;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.submissions.KitClasses;
+import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.runner.ProgressLine;
 import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code make grade} in a handout: the grader's own steps on the student's working copy, with
- * public seeds and no sandbox. The journal of runs answers for unchanged code, and resumes an
- * interrupted command.
+ * {@code make grade} in a handout: the grader's own steps on one version of the student's working
+ * copy, with public seeds and no sandbox. The {@link RunCache} answers for code that has not
+ * changed, and resumes an interrupted command. Any thread may call {@link #cancel}.
  */
 final class SelfGrading {
 
   private static final int EXIT_FAILED = 1;
 
-  /** How long the results for a version of the code are kept after their last use. */
+  /** How long classes and results are kept after their last use. */
   private static final Duration MAX_AGE = Duration.ofDays(2);
 
   private final Request request;
+  private final SpareWorker spare;
   private final HandoutCourse course;
   private final Submission submission;
   private final GradingSettings settings;
   private final PartByPart order;
   private final int threads;
+  private final RunCache cache;
   private final SubmissionGrader grader;
+  private final LiveReport live;
   private final AtomicReference<@Nullable Exception> error = new AtomicReference<>();
 
-  /** Separate, because stopping a queue is final, and the audit may follow an early stop. */
+  /**
+   * Separate, because stopping a queue is final, and a rerun or the audit may follow an early stop.
+   */
   private final WorkQueue runQueue;
 
-  private final WorkQueue auditQueue;
+  private final WorkQueue lastQueue;
 
-  // Guarded by this.
-  private final ProgressLine progress;
-  private boolean hasAnnouncedFailure;
+  private volatile boolean isCanceled;
 
-  SelfGrading(Request request) throws IOException {
+  /** Reads the student's files. Later edits do not affect this object's results. */
+  SelfGrading(Request request, SpareWorker spare) throws IOException {
     this.request = request;
+    this.spare = spare;
     course = HandoutCourse.read(request.project());
-    order = new PartByPart(selectedParts());
-    submission =
-        HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
+    PartSelection selection = PartSelection.of(course.plan(), request.selection());
+    submission = readSolution();
     KitClasses kit = KitClasses.ofHandout(request.project());
     Plan plan = course.planFor(submission);
-    ResultsFolder results = new ResultsFolder(request.project().graderTarget().resolve("own"));
+    ResultsFolder results = new ResultsFolder(file("own"));
     settings =
         new GradingSettings(plan, course.testList(), kit, SeedKey.PUBLIC, Isolation.NONE, results);
+    List<Failed> suspects =
+        LastFailures.read(file(LastFailures.NAME))
+            .inFirstOf(
+                plan.parts().stream()
+                    .filter(it -> selection.included().contains(it.name()))
+                    .toList());
+    // A student who asks again without an edit has seen the failure, and wants the points.
+    boolean isRepeated = suspects.stream().anyMatch(it -> it.version().equals(submission.id()));
+    order = new PartByPart(selection, suspects.stream().map(Failed::key).toList(), !isRepeated);
     threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
+    cache = new RunCache(settings, file("runs"), folder());
     grader = new SubmissionGrader(settings, submission, Optional.of(order), this::onRun, threads);
-    progress = ProgressLine.onStderr(request.isTerminal());
+    live = new LiveReport(order, new FailureLines(course, request, cache), request.isTerminal());
     runQueue = new WorkQueue(this::newRunner, this::abort);
-    auditQueue = new WorkQueue(this::newRunner, this::abort);
+    lastQueue = new WorkQueue(this::newRunner, this::abort);
   }
 
-  /** The parts whose names match {@code -run} or, if there are none, that have a test that does. */
-  private Set<String> selectedParts() {
-    List<LabPart> parts = course.plan().parts();
-    List<LabPart> chosen =
-        parts.stream().filter(part -> request.selection().matcher(part.name()).find()).toList();
-    if (chosen.isEmpty()) {
-      chosen =
-          parts.stream()
-              .filter(part ->
-                  part.tests().stream()
-                      .anyMatch(it -> request.selection().matcher(it.name()).find()))
-              .toList();
-    }
-    if (chosen.isEmpty()) {
-      throw new UsageException(
-          "-run %s selects no graded part; choose from %s"
-              .formatted(
-                  request.selection(),
-                  parts.stream().map(LabPart::name).collect(Collectors.joining(", "))));
-    }
-    Set<String> names = new HashSet<>(chosen.stream().map(LabPart::name).toList());
-    for (LabPart part : parts.reversed()) {
-      if (names.contains(part.name())) {
-        names.addAll(part.needs()); // its points depend on them
-      }
-    }
-    return names;
+  private Submission readSolution() throws IOException {
+    return HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
   }
 
   /** A handout has no reference solution, so the student's own classes stand in for it. */
   private SubmissionRunner newRunner() {
-    return settings.newRunner(
-        settings.kit().classPath(folder(), settings.rafts().iterator().next()));
+    return settings
+        .newRunner(settings.kit().classPath(folder(), settings.rafts().iterator().next()))
+        .startingWith(classes -> spare.take(settings, classes));
   }
 
+  private Path file(String name) {
+    return request.project().graderTarget().resolve(name);
+  }
+
+  /** Holds this version's sources and classes. */
   private Path folder() {
     return settings.resultsFolder().submissionFolder(submission.id());
   }
 
   /** Prints the table, and returns the exit status. */
   int run() throws IOException, InterruptedException {
-    Path lockFile = FileTree.withParents(request.project().graderTarget().resolve("own.lock"));
+    Path lockFile = FileTree.withParents(file("own.lock"));
     try (FileChannel lock =
-        FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        cache) {
       if (lock.tryLock() == null) {
         System.err.println("waiting for another grade command in this folder to finish");
         lock.lock();
@@ -134,27 +126,39 @@ final class SelfGrading {
       deleteOldResults();
       AuditFile.forgetFailures(folder());
       boolean isComplete = Signals.runInterruptibly(this::stop, this::runAndAudit);
-      clearProgress();
+      live.clear();
       Exception cause = error.get();
       if (cause != null && isComplete) {
         throw new UsageException("Grading stopped: " + cause.getMessage());
       }
-      Optional<IntakeFile> intake = IntakeFile.read(folder());
-      // The signal may have killed the compiler, whose errors then mean nothing.
-      if (!isComplete && intake.filter(IntakeFile::isRunnable).isEmpty()) {
+      boolean isRunnable = IntakeFile.read(folder()).filter(IntakeFile::isRunnable).isPresent();
+      boolean hasResults = isRunnable && !grader.progress().isEmpty();
+      if (hasResults) {
+        LastFailures.read(file(LastFailures.NAME))
+            .updated(grader.progress(), submission.id(), cache::reportOn)
+            .write(file(LastFailures.NAME));
+      }
+      if (isCanceled || (!isComplete && !hasResults)) {
         return EXIT_INTERRUPTED;
       }
       Standing standing = standing();
-      System.out.print(new StandingReport(standing, course, request).format());
+      System.out.print(
+          new StandingReport(standing, course, request, cache).format(hasBeenEdited()));
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
     }
   }
 
   private void runAndAudit() throws IOException, InterruptedException {
-    showProgress("compiling");
+    live.show("compiling");
+    if (!order.suspects().isEmpty() && order.stopsEarly()) {
+      startSpareWorker();
+    }
     Job prepare =
         runner -> {
-          grader.prepare(runner.sandbox());
+          try (Sandbox tools = Sandbox.forOwnCode()) {
+            grader.prepare(tools, cache);
+          }
+          live.update(grader.progress());
           // A JVM that is warming up keeps two cores busy, so the first verdict comes sooner if
           // the other workers wait for it.
           Optional<Job> first = grader.claimJob();
@@ -164,87 +168,100 @@ final class SelfGrading {
           runQueue.add(grader, _ -> {});
         };
     runQueue.run(List.of(prepare), threads);
-    if (auditQueue.isStopped()) {
+    if (lastQueue.isStopped()) {
       return;
     }
-    SubmissionAudit audit = new SubmissionAudit(settings, grader.intake(), standing().audits());
-    if (!audit.pendingTests().isEmpty()) {
-      showProgress("audit: running the servers as separate processes");
-      new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads);
+    Standing standing = standing();
+    Optional<PartProgress> open = standing.firstPartNotPassed();
+    if (open.isPresent()) {
+      addTraces(open.get());
+    } else if (standing.isRunnable()) {
+      audit(new SubmissionAudit(settings, grader.intake(), standing.audits()));
     }
   }
 
+  /** Completes the report on the failure that will be shown, which may not be the first found. */
+  private void addTraces(PartProgress part) throws InterruptedException {
+    Optional<FailureReport> shown =
+        part.failures().stream().map(cache::reportOn).min(FailureReport.MOST_USEFUL_FIRST);
+    if (shown.filter(FailureReport::lacksTraces).isPresent()) {
+      Job trace =
+          runner -> {
+            grader.run(shown.get().key(), runner);
+            cache.put(shown.get().withTraces(runner.repeatWithTraces()));
+          };
+      lastQueue.run(List.of(trace), /* threads= */ 1);
+    }
+  }
+
+  private void audit(SubmissionAudit audit) throws IOException, InterruptedException {
+    for (String test : audit.pendingTests()) {
+      if (cache.hasPassedAudit(test)) {
+        audit.recordPass(test);
+      }
+    }
+    if (!audit.pendingTests().isEmpty()) {
+      live.show("audit: running the servers as separate processes");
+      new AuditRounds(List.of(audit), _ -> {}).run(lastQueue, threads);
+      for (String test : audit.passedTests()) {
+        cache.addPassedAudit(test);
+      }
+    }
+  }
+
+  /** Lets a JVM boot while the code is being edited or compiled. */
+  void startSpareWorker() throws IOException {
+    spare.start(settings);
+  }
+
+  private void onRun(CompletedRun run) {
+    live.acknowledge(run, grader.progress());
+    live.update(grader.progress());
+    if (order.current(grader.progress()).isEmpty()) {
+      runQueue.stop(); // another thread may have gone ahead to a part that no longer matters
+    }
+  }
+
+  /** Makes {@link #run} return soon, without printing a table. Finished runs are kept. */
+  void cancel() {
+    isCanceled = true;
+    stop();
+  }
+
   private void stop() {
-    auditQueue.stop();
+    lastQueue.stop();
     runQueue.stop();
   }
 
   private void abort(Exception cause) {
-    if (!runQueue.isStopped() || !auditQueue.isStopped()) {
+    if (!runQueue.isStopped() || !lastQueue.isStopped()) {
       error.compareAndSet(null, cause);
     }
     stop();
   }
 
-  /** Scores the parts that have a verdict, and audits those that have had all their runs. */
   private Standing standing() throws IOException {
-    List<PartProgress> parts = grader.progress();
-    Plan decided = planOf(parts.stream().filter(Standing::hasVerdict));
-    Plan finished = planOf(parts.stream().filter(PartProgress::isFinished));
-    return new Standing(
-        parts,
-        order,
-        grader.scoreSoFar(decided),
-        Audits.read(folder(), finished, course.testList(), grader.scoreSoFar(finished)),
-        AboutFile.read(folder()).map(AboutFile::notes).orElse(List.of()),
-        settings);
+    return Standing.of(grader, order.selection(), settings);
   }
 
-  private Plan planOf(Stream<PartProgress> parts) {
-    List<String> tests =
-        parts.flatMap(part -> part.part().tests().stream()).map(test -> test.name()).toList();
-    return settings.plan().keepingTests(tests::contains);
-  }
-
-  // ---- Progress
-
-  private synchronized void onRun() {
-    Optional<PartProgress> current = order.current(grader.progress());
-    if (current.isEmpty()) {
-      runQueue.stop(); // another thread may have gone ahead to a part that no longer matters
-      return;
+  private boolean hasBeenEdited() {
+    try {
+      return !readSolution().id().equals(submission.id());
+    } catch (IOException | UncheckedIOException | UsageException _) {
+      return true; // an editor is replacing a file
     }
-    PartProgress part = current.get();
-    String name = part.part().name();
-    if (!part.failures().isEmpty() && !hasAnnouncedFailure) {
-      hasAnnouncedFailure = true;
-      progress.clear();
-      CompletedRun failure = part.failures().getFirst();
-      System.err.printf(
-          "%s fails. Finishing %s to count its points; press Ctrl-C to see the failure now.%n",
-          failure.key().test(), name);
-    }
-    long finished = part.tests().stream().filter(test -> test.isFinished()).count();
-    int runs = part.tests().stream().mapToInt(test -> test.runs().size()).sum();
-    progress.show(
-        "%s: %d runs, %d of %d tests finished"
-            .formatted(name, runs, finished, part.tests().size()));
-  }
-
-  private synchronized void showProgress(String text) {
-    progress.showNow(text);
-  }
-
-  private synchronized void clearProgress() {
-    progress.clear();
   }
 
   private void deleteOldResults() throws IOException {
     Files.setLastModifiedTime(Files.createDirectories(folder()), FileTime.from(Instant.now()));
     FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
-    for (Path version : settings.resultsFolder().rowFolders().values()) {
-      if (Files.getLastModifiedTime(version).compareTo(cutoff) < 0) {
-        FileTree.delete(version);
+    for (Path parent : List.of(file("own"), Files.createDirectories(file("runs")))) {
+      try (Stream<Path> folders = Files.list(parent)) {
+        for (Path old : folders.filter(Files::isDirectory).toList()) {
+          if (Files.getLastModifiedTime(old).compareTo(cutoff) < 0) {
+            FileTree.delete(old);
+          }
+        }
       }
     }
   }

@@ -1,13 +1,19 @@
 package labkit.grader;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
@@ -18,20 +24,42 @@ import labkit.grader.submissions.KitClasses;
 /**
  * What is known about a student's working copy.
  *
- * @param result the points of the parts that have a verdict
- * @param audits the audit of the parts that have had all their runs
+ * @param result the points of the parts that are finished or have a failure
+ * @param worstCase the points if every missing run fails
+ * @param audits the audit of the parts that have passed
  * @param notes the grader's remarks, which do not affect the points
  */
 record Standing(
     List<PartProgress> parts,
-    PartByPart order,
+    PartSelection selection,
     SubmissionResult result,
+    SubmissionResult worstCase,
     Audits audits,
     List<String> notes,
     GradingSettings settings) {
 
-  static boolean hasVerdict(PartProgress part) {
-    return part.isFinished() || !part.failures().isEmpty();
+  static Standing of(SubmissionGrader grader, PartSelection selection, GradingSettings settings)
+      throws IOException {
+    List<PartProgress> parts = grader.progress();
+    Path folder = settings.resultsFolder().submissionFolder(grader.intake().id());
+    Plan decided =
+        planOf(settings, parts.stream().filter(it -> it.isFinished() || !it.failures().isEmpty()));
+    Plan passed =
+        planOf(settings, parts.stream().filter(it -> it.isFinished() && it.failures().isEmpty()));
+    return new Standing(
+        parts,
+        selection,
+        grader.scoreSoFar(decided),
+        grader.scoreWorstCase(),
+        Audits.read(folder, passed, settings.testList(), grader.scoreSoFar(passed)),
+        AboutFile.read(folder).map(AboutFile::notes).orElse(List.of()),
+        settings);
+  }
+
+  private static Plan planOf(GradingSettings settings, Stream<PartProgress> parts) {
+    List<String> tests =
+        parts.flatMap(part -> part.part().tests().stream()).map(PlannedTest::name).toList();
+    return settings.plan().keepingTests(tests::contains);
   }
 
   /** Whether the code compiles and follows the submission rules. */
@@ -56,8 +84,45 @@ record Standing(
     return settings.resultsFolder().submissionFolder(result.id());
   }
 
+  /**
+   * Whether the table shows a verdict for the part. Grading ends at the first selected part that
+   * fails, so a failure that happens to be known beyond it does not count.
+   */
+  boolean isGraded(PartProgress part) {
+    boolean isBeyondFailure =
+        parts.subList(0, parts.indexOf(part)).stream()
+            .anyMatch(it -> selection.wasAskedFor(it) && !it.failures().isEmpty());
+    return isRunnable() && (part.isFinished() || (!part.failures().isEmpty() && !isBeyondFailure));
+  }
+
+  /** Exact if the part is finished, and otherwise a lower bound. */
+  double points(PartProgress part) {
+    if (part.isFinished()) {
+      return score(part).map(PartResult::points).orElse(0.0);
+    }
+    return dependsOnUnfinishedPart(part)
+        ? 0
+        : scoreIn(worstCase, part).map(PartResult::points).orElse(0.0);
+  }
+
+  /** A failure there can change which of this part's tests count, for better or worse. */
+  private boolean dependsOnUnfinishedPart(PartProgress part) {
+    List<String> earlier =
+        Stream.concat(
+                part.part().needs().stream(),
+                part.part().tests().stream().map(PlannedTest::after).filter(Objects::nonNull))
+            .toList();
+    return parts.subList(0, parts.indexOf(part)).stream()
+        .filter(it -> earlier.contains(it.part().name()))
+        .anyMatch(it -> !it.isFinished() || dependsOnUnfinishedPart(it));
+  }
+
   Optional<PartResult> score(PartProgress part) {
-    return result.parts().stream().filter(it -> it.name().equals(part.part().name())).findFirst();
+    return scoreIn(result, part);
+  }
+
+  private static Optional<PartResult> scoreIn(SubmissionResult scores, PartProgress part) {
+    return scores.parts().stream().filter(it -> it.name().equals(part.part().name())).findFirst();
   }
 
   /** A part can lose points without a failure, for example if none of its tests applied. */
@@ -67,15 +132,19 @@ record Standing(
         && score(part).filter(it -> it.points() >= it.maxPoints()).isPresent();
   }
 
-  /** Includes a known failure in an earlier part that is not selected this time. */
+  /**
+   * The part to work on next. That is one which was asked for and has a failure, if there is any.
+   * Otherwise it may be an earlier part with a known failure, even if that is not selected.
+   */
   Optional<PartProgress> firstPartNotPassed() {
-    return parts.subList(0, parts.indexOf(lastSelectedPart()) + 1).stream()
-        .filter(part -> !hasPassed(part) && (order.isSelected(part) || !part.failures().isEmpty()))
-        .findFirst();
-  }
-
-  PartProgress lastSelectedPart() {
-    return parts.stream().filter(order::isSelected).toList().getLast();
+    PartProgress last = parts.stream().filter(selection::includes).toList().getLast();
+    List<PartProgress> open =
+        parts.subList(0, parts.indexOf(last) + 1).stream().filter(it -> !hasPassed(it)).toList();
+    return open.stream()
+        .filter(part -> selection.wasAskedFor(part) && !part.failures().isEmpty())
+        .findFirst()
+        .or(() -> open.stream().filter(part -> !part.failures().isEmpty()).findFirst())
+        .or(() -> open.stream().filter(selection::includes).findFirst());
   }
 
   Optional<Finding> failedAudit() {

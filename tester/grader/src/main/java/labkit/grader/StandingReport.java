@@ -1,11 +1,14 @@
 package labkit.grader;
 
+import static labkit.grader.FailureLines.INDENT;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
+import labkit.events.Screen;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.IntakeFile;
@@ -14,40 +17,46 @@ import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.LabPart;
-import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 import org.apache.commons.lang3.Strings;
-import org.apache.commons.text.WordUtils;
 
 /**
  * What {@code make grade} prints in a handout: a row for each part, and the one thing to do next.
  */
 final class StandingReport {
 
-  private static final int WIDTH = 100;
-  private static final int MAX_DETAIL_LENGTH = 400;
   private static final int MAX_DETAILS = 3;
-  private static final String INDENT = "    ";
+  private static final int MAX_NAMES_LENGTH = 80;
   private static final String NOT_GRADED = "not graded";
+
+  /** Leaves room for the verdict on the last failure, make's error message and the prompt. */
+  private static final int MAX_ROWS = Screen.ROWS - 3;
 
   private final Standing standing;
   private final HandoutCourse course;
   private final Request request;
+  private final FailureLines failureLines;
   private final List<String> lines = new ArrayList<>();
 
-  StandingReport(Standing standing, HandoutCourse course, Request request) {
+  StandingReport(Standing standing, HandoutCourse course, Request request, RunCache cache) {
     this.standing = standing;
     this.course = course;
     this.request = request;
+    failureLines = new FailureLines(course, request, cache);
   }
 
-  String format() {
+  /** {@code isOutdated} says that the student has edited the code since it was read. */
+  String format(boolean isOutdated) {
     addTable();
     lines.add("");
     addCaveats();
+    if (isOutdated) {
+      lines.add(
+          "Your code has changed since grading began, and these results are for the old code.");
+    }
     addNextStep();
     return String.join("\n", lines) + "\n";
   }
@@ -65,15 +74,15 @@ final class StandingReport {
     if (standing.failedAudit().isPresent()) {
       addRow("total", "", "", "no grade while the audit fails");
     } else {
-      double points = standing.result().points().orElse(0);
+      double points =
+          standing.parts().stream().filter(standing::isGraded).mapToDouble(standing::points).sum();
       addRow("total", "", score(points, course.plan().maxPoints()), isWhole ? "" : "so far");
     }
   }
 
   private void addRow(PartProgress part) {
     String name = part.part().name();
-    Optional<PartResult> score = standing.score(part).filter(_ -> standing.isRunnable());
-    if (score.isEmpty()) {
+    if (!standing.isGraded(part)) {
       addRow(name, NOT_GRADED, "- of " + PlainText.formatNumber(part.part().maxPoints(), 2), "");
       return;
     }
@@ -81,7 +90,8 @@ final class StandingReport {
     addRow(
         name,
         standing.hasPassed(part) ? "PASS" : "FAIL",
-        score(score.get().points(), score.get().maxPoints()),
+        (part.isFinished() ? "" : "at least ")
+            + score(standing.points(part), part.part().maxPoints()),
         !part.isFinished() ? "stopped early" : part.failures().isEmpty() ? "" : failed);
   }
 
@@ -106,8 +116,27 @@ final class StandingReport {
     switch (verdict) {
       case AGREES -> addRow("audit", "PASS", "", scope);
       case DIFFERS -> addRow("audit", "FAIL", "", "");
-      case NOT_RUN -> addRow("audit", "not run", "", "");
+      case NOT_RUN -> addRow("audit", "not run", "", howToAudit());
     }
+  }
+
+  /** The audit waits for the selected parts to pass, but an earlier part may be due first. */
+  private String howToAudit() {
+    List<PartProgress> passed = standing.parts().stream().takeWhile(standing::hasPassed).toList();
+    if (passed.isEmpty() || standing.firstPartNotPassed().isEmpty()) {
+      return "";
+    }
+    String name = passed.getLast().part().name();
+    return "to audit %s now: %s".formatted(name, gradeCommand(name));
+  }
+
+  private String gradeCommand(String part) {
+    return command("RUN=\"-run %s\" grade".formatted(selection(part)));
+  }
+
+  /** A custom part's name may need quoting. */
+  private static String selection(String part) {
+    return part.matches("\\w+") ? part : "'" + part.replaceAll("\\W", ".") + "'";
   }
 
   private static String score(double points, double maxPoints) {
@@ -117,7 +146,7 @@ final class StandingReport {
   private void addRow(String name, String verdict, String points, String remark) {
     int width =
         standing.parts().stream().mapToInt(it -> it.part().name().length()).reduce(5, Math::max);
-    String row = "%-" + width + "s  %-10s  %13s  %s";
+    String row = "%-" + width + "s  %-10s  %20s  %s";
     lines.add(row.formatted(name, verdict, points, remark).stripTrailing());
   }
 
@@ -133,7 +162,15 @@ final class StandingReport {
     if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
       caveats += " It uses its own Raft in place of yours for some tests.";
     }
-    addWrapped("", caveats);
+    addWrapped(caveats);
+    if (standing.parts().stream()
+        .filter(standing.selection()::includes)
+        .anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
+      lines.add(
+          "To finish a part that stopped early, run %s without changing your code."
+              .formatted(
+                  request.isWatching() ? "the command without WATCH" : "the same command again"));
+    }
   }
 
   // ---- Next step
@@ -148,7 +185,7 @@ final class StandingReport {
     } else if (standing.failedAudit().isPresent()) {
       addAuditFailure(standing.failedAudit().get());
     } else if (part.isPresent() && !part.get().failures().isEmpty()) {
-      addFailure(part.get().failures().getFirst());
+      addFailures(part.get());
     } else if (part.isPresent() && part.get().isFinished()) {
       lines.add("Next: " + part.get().part().name() + " loses points although no test fails.");
       addDetails(standing.score(part.get()).map(PartResult::why).stream().toList());
@@ -159,7 +196,39 @@ final class StandingReport {
     }
   }
 
-  private void addFailure(CompletedRun run) {
+  private void addFailures(PartProgress part) {
+    List<CompletedRun> failures = failureLines.mostUsefulFirst(part.failures());
+    List<String> others = new ArrayList<>();
+    if (failures.size() > 1) {
+      others.add(INDENT + "also failing: " + names(failures.subList(1, failures.size())));
+    }
+    standing.parts().subList(0, standing.parts().indexOf(part)).stream()
+        .filter(earlier -> !earlier.failures().isEmpty())
+        .limit(1)
+        .map(earlier -> earlier.part().name())
+        .forEach(name ->
+            others.add(
+                "%s still fails too, and may be the cause. To see why: %s"
+                    .formatted(name, gradeCommand(name))));
+    addFailure(failures.getFirst(), MAX_ROWS - lines.size() - others.size());
+    lines.addAll(others);
+  }
+
+  /** As many as fit on one line. */
+  private static String names(List<CompletedRun> failures) {
+    List<String> names = new ArrayList<>();
+    for (CompletedRun run : failures) {
+      String test = run.key().test();
+      if (!names.isEmpty()
+          && String.join(", ", names).length() + test.length() > MAX_NAMES_LENGTH) {
+        return String.join(", ", names) + " and %d more".formatted(failures.size() - names.size());
+      }
+      names.add(test);
+    }
+    return String.join(", ", names);
+  }
+
+  private void addFailure(CompletedRun run, int maxRows) {
     String test = run.key().test();
     Lab lab = course.testList().lab(test);
     if (!standing.isCompiled(lab, run.key().raft())) {
@@ -171,19 +240,11 @@ final class StandingReport {
       return;
     }
     lines.add("Next: %s fails.".formatted(test));
-    addDetails(List.of("Fatal: " + run.reason(), run.firstWrong()));
-    String raft =
-        run.key().raft() == RaftImplementation.GIVEN
-            ? "RAFT=" + request.project().givenJar("raft") + " "
-            : "";
-    String replay =
-        course.testList().replayCommand(request.variables() + raft, test, run.key().seedNumber());
-    lines.add(INDENT + "replay: " + request.program() + Strings.CS.removeStart(replay, "make"));
+    lines.addAll(failureLines.describe(run, maxRows - 1));
   }
 
   private void addAuditFailure(Finding finding) {
     addWrapped(
-        "",
         "Next: %s passes in simulation, but fails when each server and clerk has its own process. Do they share memory, such as a static field?"
             .formatted(finding.test()));
     List<String> details = new ArrayList<>(List.of("Fatal: " + finding.failure()));
@@ -217,11 +278,10 @@ final class StandingReport {
         .filter(detail -> !detail.isBlank())
         .limit(MAX_DETAILS)
         .map(detail -> Strings.CS.removeStart(detail, IntakeFile.COMPILE_ERROR_PREFIX))
-        .forEach(detail -> addWrapped(INDENT, PlainText.sanitizeLine(detail, MAX_DETAIL_LENGTH)));
+        .forEach(detail -> lines.addAll(FailureLines.detail(detail)));
   }
 
-  private void addWrapped(String indent, String text) {
-    String continuation = indent.isEmpty() ? "\n" : "\n" + indent + "  ";
-    lines.add(indent + WordUtils.wrap(text, WIDTH - continuation.length(), continuation, false));
+  private void addWrapped(String text) {
+    lines.addAll(FailureLines.wrap("", text));
   }
 }

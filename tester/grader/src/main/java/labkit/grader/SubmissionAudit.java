@@ -84,6 +84,15 @@ final class SubmissionAudit {
     return finding.hasPassed() && record(file -> file.withFinding(finding));
   }
 
+  /** Takes over a pass from an earlier audit of the same code. */
+  void recordPass(String test) throws IOException {
+    record(file -> file.withFinding(new Finding(test, "")));
+  }
+
+  synchronized List<String> passedTests() {
+    return audits.file().findings().stream().filter(Finding::hasPassed).map(Finding::test).toList();
+  }
+
   /** Audits the remaining tests, with retries. */
   void complete(SubmissionRunner runner) throws IOException, MachineException {
     for (List<String> pending = pendingTests(); !pending.isEmpty(); pending = pendingTests()) {

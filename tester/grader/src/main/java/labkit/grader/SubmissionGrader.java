@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,13 +66,14 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final GradingSettings settings;
   private final Submission submission;
   private final Optional<RunOrder> order; // empty if every test runs to its end anyway
-  private final Runnable onRunFinished;
+  private final Consumer<CompletedRun> onRunFinished;
   private final int expectedThreads; // how many will probably share this submission
   private final Path folder;
   private final GradingIdentity inputHashes;
 
   private InitializerOrders initializerOrders = new InitializerOrders(List.of(), 1);
 
+  private RunStore store = new OwnJournal();
   private @Nullable JournalWriter journalWriter;
 
   // Guarded by this.
@@ -86,7 +88,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       GradingSettings settings,
       Submission submission,
       Optional<RunOrder> order,
-      Runnable onRunFinished,
+      Consumer<CompletedRun> onRunFinished,
       int expectedThreads) {
     this.expectedThreads = expectedThreads;
     this.settings = settings;
@@ -106,6 +108,36 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     private final Set<Integer> seedNumbers = new HashSet<>();
   }
 
+  /** Where a submission's runs are kept between commands. */
+  interface RunStore {
+
+    RunJournal read() throws IOException;
+
+    GradingIdentity identityOf(RunKey key);
+
+    /** Called on the thread of the runner that has just made the run. */
+    void add(CompletedRun run, SubmissionRunner runner) throws IOException;
+  }
+
+  /** The journal in the submission's folder, which counts only runs of exactly the same files. */
+  private final class OwnJournal implements RunStore {
+
+    @Override
+    public RunJournal read() throws IOException {
+      return RunJournal.read(folder, inputHashes, settings.plan().isolation());
+    }
+
+    @Override
+    public GradingIdentity identityOf(RunKey key) {
+      return inputHashes;
+    }
+
+    @Override
+    public void add(CompletedRun run, SubmissionRunner runner) throws IOException {
+      Objects.requireNonNull(journalWriter).add(run);
+    }
+  }
+
   private String id() {
     return submission.id();
   }
@@ -121,7 +153,37 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       return List.of();
     }
     Optional<IntakeFile> storedIntake = reusableIntake();
-    journal = RunJournal.read(folder, inputHashes, settings.plan().isolation());
+    queueMissingRuns();
+    if (storedIntake.isPresent() && isCompiled() && isDone()) {
+      return journal.problems();
+    }
+    if (compileAndVerify(sandbox).isRunnable()) {
+      journalWriter = JournalWriter.create(folder);
+      expectPrograms();
+      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
+    } else {
+      waiting.clear();
+    }
+    return journal.problems();
+  }
+
+  /** The same for a student's working copy, whose stored runs are found by its compiled code. */
+  synchronized void prepare(Sandbox sandbox, RunCache cache) throws IOException {
+    boolean isUpToDate = !submission.isRefused() && reusableIntake().isPresent() && isCompiled();
+    if (isUpToDate || compileAndVerify(sandbox).isRunnable()) {
+      for (RaftImplementation raft : settings.rafts()) {
+        ClassOrigins.write(settings.kit().project(), submission, folder, raft);
+      }
+      store = cache;
+      queueMissingRuns();
+      expectPrograms();
+    } else {
+      updateRanks();
+    }
+  }
+
+  private void queueMissingRuns() throws IOException {
+    journal = store.read();
     // Sort by lab, because a worker takes a while to switch labs.
     settings
         .plan()
@@ -129,20 +191,16 @@ final class SubmissionGrader implements WorkQueue.JobSource {
         .sorted(Comparator.comparingInt(test -> settings.testList().sortIndex(test.name())))
         .forEach(test -> nextBatch(test).ifPresent(waiting::add));
     updateRanks();
-    if (storedIntake.isPresent() && isCompiled() && isDone()) {
-      return journal.problems();
-    }
-    if (compileAndVerify(sandbox).isRunnable()) {
-      journalWriter = JournalWriter.create(folder);
-      initializerOrders =
-          new InitializerOrders(
-              waiting.stream().map(it -> new Program(classPath(it.raft()), testClass(it))).toList(),
-              expectedThreads);
-      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
-    } else {
-      waiting.clear();
-    }
-    return journal.problems();
+  }
+
+  private void expectPrograms() {
+    initializerOrders =
+        new InitializerOrders(
+            waiting.stream()
+                .filter(it -> rank(it) != UNWANTED)
+                .map(it -> new Program(classPath(it.raft()), testClass(it)))
+                .toList(),
+            expectedThreads);
   }
 
   /**
@@ -265,26 +323,22 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private void runBatch(SeedBatch batch, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = batch.test().name();
-    String classPath = classPath(batch.raft());
     runner.tune(jitFor(batch), initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     int rank = rank(batch);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
-      long seed = settings.seedKey().seed(settings.plan().name(), test, key.seedNumber());
       Duration start = AwakeClock.SYSTEM.now();
-      CompletedRun run = runner.run(classPath, inputHashes, settings.lab(test), key, seed);
-      if (shouldStore(run, runner)) {
-        Objects.requireNonNull(journalWriter).add(run);
-      }
+      CompletedRun run = run(key, runner);
+      store.add(run, runner);
       synchronized (this) {
         journal.add(run);
         claims(batch).seedNumbers.remove(key.seedNumber());
         failedRunNanos += run.hasFailed() ? AwakeClock.SYSTEM.now().minus(start).toNanos() : 0;
         updateRanks();
       }
-      onRunFinished.run();
+      onRunFinished.accept(run);
       seedNumber =
           failedRunTime().compareTo(yieldAtFailedTime) < 0 && rank(batch) == rank
               ? claimSeedNumber(batch)
@@ -293,17 +347,17 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     leaveBatch(batch);
   }
 
-  /** A student's next command retries a failure that the machine may have caused. */
-  private boolean shouldStore(CompletedRun run, SubmissionRunner runner) {
-    return order.isEmpty()
-        || !run.hasFailed()
-        || !(runner.mayDependOnMachine(run) || SubmissionPreparation.wasCutShort(folder));
+  /** Makes one run, without recording it. */
+  CompletedRun run(RunKey key, SubmissionRunner runner) throws MachineException {
+    long seed = settings.seedKey().seed(settings.plan().name(), key.test(), key.seedNumber());
+    return runner.run(
+        classPath(key.raft()), store.identityOf(key), settings.lab(key.test()), key, seed);
   }
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private synchronized Jit jitFor(SeedBatch batch) {
     long cost =
-        Stream.concat(Stream.of(batch), waiting.stream())
+        Stream.concat(Stream.of(batch), waiting.stream().filter(it -> rank(it) != UNWANTED))
             .mapToLong(it ->
                 Lab.isExplorationTest(it.test().name())
                     ? EXPLORATION_COST
@@ -320,7 +374,12 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   private synchronized OptionalInt claimSeedNumber(SeedBatch batch) {
-    OptionalInt next = seedNumbersLeft(batch).findFirst();
+    OptionalInt preferred =
+        order.map(it -> it.firstSeedNumber(batch.test().name())).orElse(OptionalInt.empty());
+    OptionalInt next =
+        preferred.isPresent() && seedNumbersLeft(batch).anyMatch(k -> k == preferred.getAsInt())
+            ? preferred
+            : seedNumbersLeft(batch).findFirst();
     next.ifPresent(claims(batch).seedNumbers::add);
     return next;
   }
@@ -362,6 +421,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   /** Scores the runs so far for some or all of the plan's parts. */
   synchronized SubmissionResult scoreSoFar(Plan parts) throws IOException {
     return settings.scorer(parts).scoreSoFar(intake(), journal);
+  }
+
+  /** Scores the plan as if every missing run had failed. */
+  synchronized SubmissionResult scoreWorstCase() throws IOException {
+    return settings.scorer().scoreSoFar(intake(), journal.worstCase(settings.plan()));
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {

@@ -14,9 +14,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
@@ -24,6 +27,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
@@ -47,7 +51,7 @@ class RunOrderTest {
               part("4A", "TestBasic4A", "TestExploreCalls4A", "TestConcurrent4A"),
               part("4B", "TestBasic4B", "TestSpeed4B")));
 
-  private static final RunOrder STUDENT = new PartByPart(Set.of("4A", "4B"));
+  private static final RunOrder STUDENT = student("", true);
   private static final RunOrder HOSTED = RunOrder::mostInformativeFirst;
 
   @Test
@@ -73,7 +77,7 @@ class RunOrderTest {
     assertThat(runs(STUDENT, RunFixtures::passed))
         .isEqualTo(
             "Basic4A Concurrent4A Basic4A Concurrent4A ExploreCalls4A Basic4B Speed4B Basic4B Speed4B");
-    assertThat(runs(new PartByPart(Set.of("4B")), RunFixtures::passed))
+    assertThat(runs(student("4B", true), RunFixtures::passed))
         .isEqualTo("Basic4B Speed4B Basic4B Speed4B");
   }
 
@@ -96,6 +100,45 @@ class RunOrderTest {
         .isEqualTo("Basic4A Concurrent4A");
   }
 
+  @Test
+  void theLastFailureGoesFirstAndEndsGradingIfItFailsAgain() throws IOException {
+    RunOrder order = student("", true, new RunKey("TestSpeed4B", RaftImplementation.OWN, 2));
+
+    assertThat(
+            runs(order, (test, seed) -> seed == 2 ? failed(test, seed, "no") : passed(test, seed)))
+        .isEqualTo("Speed4B");
+    assertThat(
+            runs(order, (test, seed) -> seed == 1 ? failed(test, seed, "no") : passed(test, seed)))
+        .isEqualTo("Speed4B Speed4B");
+    assertThat(runs(order, RunFixtures::passed))
+        .isEqualTo(
+            "Speed4B Speed4B Basic4A Concurrent4A Basic4A Concurrent4A ExploreCalls4A Basic4B Basic4B");
+  }
+
+  @Test
+  void aRepeatedCommandFinishesTheFailingPart() throws IOException {
+    RunOrder order = student("", false, new RunKey("TestBasic4A", RaftImplementation.OWN, 1));
+
+    assertThat(runs(order, (test, seed) -> failed(test, seed, "no")))
+        .isEqualTo("Basic4A Basic4A Concurrent4A Concurrent4A ExploreCalls4A");
+  }
+
+  @Test
+  void aPartThatWasAskedForRunsAlthoughOneThatItNeedsFails() throws IOException {
+    PartSelection selection = new PartSelection(Set.of("4B"), Set.of("4A", "4B"));
+
+    assertThat(
+            runs(
+                new PartByPart(selection, List.of(), true),
+                (test, seed) -> failed(test, seed, "no")))
+        .isEqualTo("Basic4A Basic4B");
+  }
+
+  private static RunOrder student(String run, boolean stopsEarly, RunKey... suspects) {
+    return new PartByPart(
+        PartSelection.of(PLAN, Pattern.compile(run)), List.of(suspects), stopsEarly);
+  }
+
   /** The tests that one thread would run, in order. Ties go to the earlier test in the plan. */
   private static String runs(RunOrder order, BiFunction<String, Integer, CompletedRun> solution)
       throws IOException {
@@ -116,7 +159,12 @@ class RunOrderTest {
         return String.join(" ", names);
       }
       String name = next.get().test().name();
-      journal.add(solution.apply(name, next.get().runs().size() + 1));
+      int seed =
+          IntStream.concat(order.firstSeedNumber(name).stream(), IntStream.of(1, 2))
+              .filter(k -> journal.find(new RunKey(name, RaftImplementation.OWN, k)).isEmpty())
+              .findFirst()
+              .orElseThrow();
+      journal.add(solution.apply(name, seed));
       names.add(name.substring("Test".length()));
     }
   }

@@ -41,7 +41,9 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
   int run(String target, List<String> flags) throws IOException, InterruptedException {
     variables.notes().forEach(System.err::println);
     Variable[] ignored =
-        Stream.of(Variable.values()).filter(it -> !USED.contains(it)).toArray(Variable[]::new);
+        Stream.of(Variable.values())
+            .filter(it -> !USED.contains(it) && !(it == Variable.WATCH && target.equals(NAME)))
+            .toArray(Variable[]::new);
     variables.ignoredNotes("on " + target, ignored).forEach(System.err::println);
     String solution = variables.get("SOLUTION").orElse(ProjectLayout.DEFAULT_SOLUTION);
     boolean isDefault = solution.equals(ProjectLayout.DEFAULT_SOLUTION);
@@ -53,9 +55,14 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
             jobs(),
             shell.program(),
             isDefault ? "" : "SOLUTION=" + ShellWord.quote(solution) + " ",
-            shell.isTerminal());
+            shell.isTerminal(),
+            variables.isOn("WATCH"));
     if (!target.equals(NAME)) {
       return HandoutGrader.load().handIn(target, request);
+    }
+    if (request.isWatching()) {
+      JvmCaches.recordInBackground(variables);
+      HandoutGrader.load().watch(request, new WatchedFiles(project, variables)); // never returns
     }
     int status = HandoutGrader.load().grade(request);
     if (status != HandoutGrader.EXIT_INTERRUPTED) {

@@ -32,7 +32,8 @@ public interface HandoutGrader {
       int jobs,
       String program,
       String variables,
-      boolean isTerminal) {}
+      boolean isTerminal,
+      boolean isWatching) {}
 
   static HandoutGrader load() {
     return ServiceLoader.load(HandoutGrader.class).findFirst().orElseThrow();
@@ -52,6 +53,9 @@ public interface HandoutGrader {
 
   /** Prints where the student stands. Returns 0 only if everything selected passes. */
   int grade(Request request) throws IOException, InterruptedException;
+
+  /** Grades after each change to the files, until the user ends the process. */
+  void watch(Request request, WatchedFiles files) throws IOException, InterruptedException;
 
   /** Checks the submission rules and writes the zip to upload. Returns the exit status. */
   int handIn(String target, Request request) throws IOException;

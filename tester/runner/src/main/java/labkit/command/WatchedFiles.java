@@ -15,7 +15,7 @@ import labkit.ProjectLayout;
  * Detects changes to the Java files of the solution and the tests. It polls, because a scan takes a
  * millisecond and change notifications are late or missing on some file systems.
  */
-final class WatchedFiles {
+public final class WatchedFiles {
 
   private static final int MAX_DEPTH = 20;
   private static final int POLL_MILLIS = 100;
@@ -40,18 +40,18 @@ final class WatchedFiles {
         && !file.getFileName().toString().startsWith(".");
   }
 
-  void takeSnapshot() {
+  public void takeSnapshot() {
     snapshot = scan();
   }
 
   /** Waits until a file has been changed, added or deleted since the last snapshot. */
-  void awaitChange() throws InterruptedException {
+  public void awaitChange() throws InterruptedException {
     while (scan().equals(snapshot)) {
       Thread.sleep(POLL_MILLIS);
     }
   }
 
-  void awaitChangeOrThreadEnd(Thread thread) throws InterruptedException {
+  public void awaitChangeOrThreadEnd(Thread thread) throws InterruptedException {
     while (thread.isAlive() && scan().equals(snapshot)) {
       thread.join(POLL_MILLIS);
     }

@@ -18,13 +18,19 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
    * The same for one test.
    *
    * @param runs the runs so far, on the student's Raft first
-   * @param failure the first failed run on the last Raft that the plan tries
+   * @param failure the first failed run on the last Raft that the plan tries, once it is clear that
+   *     the test passes on none
    */
   public record TestProgress(
       PlannedTest test,
       List<CompletedRun> runs,
       boolean isFinished,
-      Optional<CompletedRun> failure) {}
+      Optional<CompletedRun> failure) {
+
+    public String name() {
+      return test.name();
+    }
+  }
 
   public static List<PartProgress> of(Scorer scorer, RunJournal journal) {
     return scorer.plan().parts().stream()
@@ -41,13 +47,15 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
         rafts.stream()
             .flatMap(raft -> journal.countedRuns(test, raft, plan.stops()).runs().stream())
             .toList();
-    return new TestProgress(
-        test,
-        runs,
-        scorer.nextRaftToRun(test, journal).isEmpty(),
-        runs.stream()
-            .filter(run -> run.hasFailed() && run.key().raft() == rafts.getLast())
-            .findFirst());
+    Optional<CompletedRun> failure = Optional.empty();
+    for (RaftImplementation raft : rafts) {
+      failure = journal.firstFailure(test, raft);
+      if (failure.isEmpty()
+          && journal.countedRuns(test, raft, plan.stops()).skipped() < test.seeds()) {
+        break; // it has passed on this Raft, or still may
+      }
+    }
+    return new TestProgress(test, runs, scorer.nextRaftToRun(test, journal).isEmpty(), failure);
   }
 
   public boolean isFinished() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
@@ -108,12 +109,19 @@ public final class RunJournal {
     runs.computeIfAbsent(run.key(), _ -> new ArrayList<>()).add(run);
   }
 
+  public void addAll(RunJournal other) {
+    other.all().forEach(this::add);
+  }
+
   /**
    * Returns the recorded run, or empty if it has not completed. A run that was recorded more than
    * once with different results is marked as failed, because it is nondeterministic.
    */
   public Optional<CompletedRun> find(RunKey key) {
     List<CompletedRun> records = runs.getOrDefault(key, List.of());
+    if (records.size() <= 1) { // a shortcut, because every run's progress report looks up them all
+      return records.isEmpty() ? Optional.empty() : Optional.of(records.getFirst());
+    }
     return records.stream()
         .min(CompletedRun.CANONICAL_ORDER)
         .map(first ->
@@ -167,6 +175,35 @@ public final class RunJournal {
       }
     }
     return new CountedRuns(counted, OptionalInt.empty());
+  }
+
+  /**
+   * The failed run with the lowest seed number, even if earlier seeds have yet to run. Whatever
+   * they do, the test has failed on this Raft.
+   */
+  Optional<CompletedRun> firstFailure(PlannedTest test, RaftImplementation raft) {
+    for (int seedNumber = 1; seedNumber <= test.seeds(); seedNumber++) {
+      Optional<CompletedRun> run = find(new RunKey(test.name(), raft, seedNumber));
+      if (run.isPresent() && run.get().hasFailed()) {
+        return run;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A journal in which each unfinished test fails from its first missing seed on. */
+  public RunJournal worstCase(Plan plan) {
+    RunJournal worst = new RunJournal();
+    for (PlannedTest test : plan.tests().toList()) {
+      for (RaftImplementation raft : RaftImplementation.values()) {
+        CountedRuns counted = countedRuns(test, raft, plan.stops());
+        counted.runs.forEach(worst::add);
+        IntStream.rangeClosed(counted.nextSeedNumber.orElse(test.seeds() + 1), test.seeds())
+            .mapToObj(seedNumber -> new RunKey(test.name(), raft, seedNumber))
+            .forEach(key -> worst.add(CompletedRun.assumedToFail(key)));
+      }
+    }
+    return worst;
   }
 
   /** Messages about lines that were ignored: {@link #corruptLines}, then unusable runs. */

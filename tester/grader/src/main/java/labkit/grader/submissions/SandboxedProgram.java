@@ -1,5 +1,7 @@
 package labkit.grader.submissions;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -70,6 +72,12 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
 
   /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
   Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
+    if (sandbox.runsToolsInProcess()) {
+      ByteArrayOutputStream output = new ByteArrayOutputStream();
+      int status = InProcessTools.run(arguments, output);
+      return new Result(
+          status, readOutput(new ByteArrayInputStream(output.toByteArray()), strippedPath));
+    }
     List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(OwnCpuTime.limited(cpuLimit));
@@ -90,7 +98,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     try {
       CompletableFuture<String> output =
           CompletableFuture.supplyAsync(
-              () -> readOutput(process.getInputStream()).replace(strippedPath + File.separator, ""),
+              () -> readOutput(process.getInputStream(), strippedPath),
               reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
       String exceededLimit = awaitExit(process);
       int status = exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED;
@@ -111,11 +119,12 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
    * Keeps the start of the output and drains the rest, so that the program never blocks. Replaces
    * control characters, because javac quotes lines from the submission.
    */
-  private static String readOutput(InputStream in) {
+  private static String readOutput(InputStream in, Path strippedPath) {
     try {
       byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
       boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;
       return new String(kept, StandardCharsets.UTF_8)
+              .replace(strippedPath + File.separator, "")
               .replace("\r\n", "\n")
               .replaceAll("[\\x00-\\x1F\\x7F-\\x9F&&[^\\n\\t]]", "?")
           + (isTruncated ? TRUNCATION_NOTICE : "");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError.Cause;
+import labkit.events.Harm;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import org.apache.commons.lang3.StringUtils;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstViolation the first invariant violation, in a few words; empty if none is known
  * @param violationKind that violation's kind
  * @param cause whether the test was too slow, ran out of time, or failed for another reason
+ * @param harm the damage that the failure shows, or else its first violation's; null if unknown
  */
 public record Failure(
     Kind kind,
@@ -29,7 +31,8 @@ public record Failure(
     List<String> briefLines,
     String firstViolation,
     @Nullable ViolationKind violationKind,
-    Cause cause) {
+    Cause cause,
+    @Nullable Harm harm) {
 
   /** Determines the message's prefix, such as {@code panic: }. */
   public enum Kind {
@@ -66,7 +69,7 @@ public record Failure(
   }
 
   Failure(Kind kind, String reason, String location, List<String> lines, List<String> briefLines) {
-    this(kind, reason, location, lines, briefLines, "", null, Cause.OTHER);
+    this(kind, reason, location, lines, briefLines, "", null, Cause.OTHER, null);
   }
 
   public static Failure of(Kind kind, String reason) {
@@ -76,7 +79,12 @@ public record Failure(
 
   public Failure withLines(List<String> newLines) {
     return new Failure(
-        kind, reason, location, newLines, briefLines, firstViolation, violationKind, cause);
+        kind, reason, location, newLines, briefLines, firstViolation, violationKind, cause, harm);
+  }
+
+  Failure withHarm(Harm shown) {
+    return new Failure(
+        kind, reason, location, lines, briefLines, firstViolation, violationKind, cause, shown);
   }
 
   /** A copy whose report has only the {@link #briefLines}. */
@@ -109,7 +117,15 @@ public record Failure(
         .forEach(account -> violationLines.addAll(linesOf(account)));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
     return new Failure(
-        kind, reason, location, newLines, briefLines, first.title(), first.kind(), cause);
+        kind,
+        reason,
+        location,
+        newLines,
+        briefLines,
+        first.title(),
+        first.kind(),
+        cause,
+        first.harm());
   }
 
   private static List<String> linesOf(Violation violation) {

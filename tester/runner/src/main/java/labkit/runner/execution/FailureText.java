@@ -75,7 +75,8 @@ public final class FailureText {
         truncateAndClean(message),
         /* firstViolation= */ "",
         /* violationKind= */ null,
-        check.failureCause());
+        check.failureCause(),
+        /* harm= */ null);
   }
 
   private static Failure ofAssertion(AssertionError failed, List<String> guess) {

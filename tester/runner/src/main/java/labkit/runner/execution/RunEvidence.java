@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.RecordedRun;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
@@ -45,7 +46,11 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
 
   /** Describes what the run threw, together with the violation that best explains it. */
   public Failure describeFailure(Throwable thrown) {
-    return FailureText.of(thrown, explainingViolations());
+    Failure failure = FailureText.of(thrown, explainingViolations());
+    return log()
+        .flatMap(log -> Stream.of(Harm.values()).filter(log::failureDemonstrates).findFirst())
+        .map(failure::withHarm)
+        .orElse(failure);
   }
 
   public RunEvidence withNote(String note) {

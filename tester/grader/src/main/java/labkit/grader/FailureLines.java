@@ -1,0 +1,82 @@
+package labkit.grader;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import labkit.command.HandoutGrader.Request;
+import labkit.events.Screen;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.PlainText;
+import labkit.grader.grades.Plan.RaftImplementation;
+import org.apache.commons.lang3.Strings;
+import org.apache.commons.text.WordUtils;
+
+/** Lays out one failure for {@code make grade}: what happened, why, where, and how to replay it. */
+record FailureLines(HandoutCourse course, Request request, RunCache cache) {
+
+  static final String INDENT = "    ";
+
+  private static final int MAX_DETAIL_LENGTH = 400;
+  private static final int MAX_NOTES = 2;
+
+  /** Starts the line that ends each of an exploration's failures, and replays only its scenario. */
+  private static final String SCENARIO_REPLAY = INDENT + "replay: make ";
+
+  List<CompletedRun> mostUsefulFirst(List<CompletedRun> failures) {
+    return failures.stream()
+        .sorted(Comparator.comparing(cache::reportOn, FailureReport.MOST_USEFUL_FIRST))
+        .toList();
+  }
+
+  /** Indented rows, the last of which is the replay command. Details are dropped to fit. */
+  List<String> describe(CompletedRun failure, int maxRows) {
+    RunKey key = failure.key();
+    FailureReport report = cache.reportOn(failure);
+    List<String> details =
+        report.lines().stream().takeWhile(line -> !line.startsWith(SCENARIO_REPLAY)).toList();
+    List<String> ending = new ArrayList<>();
+    report.notes().stream().limit(MAX_NOTES).forEach(note -> ending.addAll(detail(note)));
+    String replay =
+        details.size() < report.lines().size()
+            ? "" // RULES
+                + variables(key)
+                + report.lines().get(details.size()).substring(SCENARIO_REPLAY.length())
+            : Strings.CS.removeStart(replayCommand(key), "make ");
+    ending.add(INDENT + "replay: " + request.program() + " " + replay);
+
+    List<String> rows = new ArrayList<>();
+    for (int i = 0; i < details.size(); i++) {
+      List<String> next = detail(details.get(i));
+      // The first two lines are the failure and its cause.
+      if (i >= 2 && rows.size() + next.size() + Screen.rows(ending) > maxRows) {
+        break;
+      }
+      rows.addAll(next);
+    }
+    rows.addAll(ending);
+    return rows;
+  }
+
+  private String replayCommand(RunKey key) {
+    return course.testList().replayCommand(/*RULES*/ variables(key), key.test(), key.seedNumber());
+  }
+
+  private String variables(RunKey key) {
+    return request.variables()
+        + (key.raft() == RaftImplementation.GIVEN
+            ? "RAFT=" + request.project().givenJar("raft") + " "
+            : "");
+  }
+
+  /** One line of text that the student's code may have influenced, as indented rows. */
+  static List<String> detail(String text) {
+    return wrap(INDENT, PlainText.sanitizeLine(text.strip(), MAX_DETAIL_LENGTH));
+  }
+
+  static List<String> wrap(String indent, String text) {
+    String continuation = indent.isEmpty() ? "\n" : "\n" + indent + "  ";
+    int width = Screen.COLUMNS - continuation.length();
+    return (indent + WordUtils.wrap(text, width, continuation, false)).lines().toList();
+  }
+}

@@ -1,0 +1,139 @@
+package labkit.grader;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.cluster.CheckFailedError.Cause;
+import labkit.events.Harm;
+import labkit.events.Notice;
+import labkit.events.Violation.Certainty;
+import labkit.events.ViolationKind;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.Outcome;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.runner.execution.Failure;
+import labkit.runner.workers.TaskResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code make grade} can tell a student about a failed run.
+ *
+ * @param cause how firmly an invariant violation or an exception points to the bug; null if there
+ *     is neither
+ * @param lines the failure, its cause and the source lines, as a replay prints them
+ * @param notes the kit's other remarks on the run
+ * @param lacksTraces whether repeating the run with full traces would add to them
+ */
+record FailureReport(
+    RunKey key,
+    Symptom symptom,
+    @Nullable Certainty cause,
+    List<String> lines,
+    List<String> notes,
+    boolean lacksTraces) {
+
+  /** From the easiest to trace to a bug to the hardest. */
+  enum Symptom {
+    /** Also an exception. */
+    WRONG_RESULT,
+    HANG,
+    /** Anything else, such as a count that is off because of a needless retry, or slowness. */
+    WASTE
+  }
+
+  /** An exploration comes last among equals, because it takes longest to try again. */
+  static final Comparator<FailureReport> MOST_USEFUL_FIRST =
+      Comparator.comparing(FailureReport::symptom)
+          .thenComparing(FailureReport::cause, Comparator.nullsLast(Comparator.naturalOrder()))
+          .thenComparing(report -> Lab.isExplorationTest(report.key.test()));
+
+  /** Recording a full trace takes several times as long as the run did. */
+  private static final Duration MAX_RUN_TO_TRACE = Duration.ofSeconds(10);
+
+  FailureReport {
+    lines = List.copyOf(lines);
+    notes = List.copyOf(notes);
+  }
+
+  /** From the worker's result for a graded run. */
+  static FailureReport of(CompletedRun run, TaskResult result) {
+    if (!result.isFailure() || run.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
+      return of(run);
+    }
+    Failure failure = result.requireFailure();
+    boolean isException = failure.kind() == Failure.Kind.PANIC && !failure.location().isEmpty();
+    boolean isExploration = Lab.isExplorationTest(run.key().test());
+    return new FailureReport(
+        run.key(),
+        symptomOf(result),
+        isException ? Certainty.SURE : certaintyOf(failure.firstViolation()),
+        failure.lines(),
+        isExploration ? List.of() : notesOf(result), // those are about its other scenarios
+        !isExploration
+            && run.outcome() == Outcome.FAILED
+            && run.cpuMs() < MAX_RUN_TO_TRACE.toMillis());
+  }
+
+  /** Takes its text from a rerun with full traces, if there was one. */
+  FailureReport withTraces(Optional<TaskResult> rerun) {
+    Optional<TaskResult> failed = rerun.filter(it -> it.kind() == TaskResult.Kind.FAILED);
+    return new FailureReport(
+        key,
+        symptom,
+        cause,
+        failed.map(it -> it.requireFailure().lines()).orElse(lines),
+        failed.map(FailureReport::notesOf).orElse(notes),
+        /* lacksTraces= */ false);
+  }
+
+  private static List<String> notesOf(TaskResult result) {
+    return Stream.concat(
+            result.details().notes().stream(), result.warnings().stream().map(Notice::line))
+        .distinct()
+        .toList();
+  }
+
+  /** For a run whose worker has reported no failure. */
+  static FailureReport of(CompletedRun run) {
+    List<String> lines =
+        Stream.of("Fatal: " + run.reason(), run.firstWrong()).filter(it -> !it.isEmpty()).toList();
+    Symptom symptom = run.outcome() == Outcome.CRASHED ? Symptom.HANG : Symptom.WASTE;
+    return new FailureReport(
+        run.key(),
+        symptom,
+        certaintyOf(run.firstWrong()),
+        lines,
+        List.of(),
+        /* lacksTraces= */ false);
+  }
+
+  private static @Nullable Certainty certaintyOf(String violation) {
+    return violation.isEmpty() ? null : Certainty.ofTitle(violation);
+  }
+
+  private static Symptom symptomOf(TaskResult result) {
+    Failure failure = result.requireFailure();
+    Harm harm = failure.harm();
+    if (result.kind() == TaskResult.Kind.WORKER_EXITED
+        || failure.kind() == Failure.Kind.STANDSTILL
+        || failure.cause() == Cause.OUT_OF_TIME) {
+      return Symptom.HANG;
+    }
+    if (failure.kind() == Failure.Kind.PANIC) {
+      return Symptom.WRONG_RESULT;
+    }
+    if (harm == Harm.PROGRESS && failure.violationKind() == ViolationKind.SUBMIT_REFUSED_EXECUTED) {
+      return Symptom.WASTE; // the client retries an operation that has succeeded
+    }
+    return switch (harm) {
+      case DATA, DATA_IN_CRASH, DATA_OVER_RESTART -> Symptom.WRONG_RESULT;
+      case PROGRESS -> Symptom.HANG;
+      case TIME, MESSAGES, SPACE -> Symptom.WASTE;
+      // Most of the kit's other checks wait for something to happen.
+      case null -> failure.kind() == Failure.Kind.FATAL ? Symptom.HANG : Symptom.WASTE;
+    };
+  }
+}

@@ -1,0 +1,73 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.FileFormat.UnknownFormatException;
+import labkit.grader.grades.JsonFile;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.PartProgress.TestProgress;
+import labkit.grader.grades.Plan.LabPart;
+
+/**
+ * The runs that failed when {@code make grade} last tried their tests, each part's most useful one
+ * first. They decide only what runs first and when to stop, never a verdict.
+ */
+record LastFailures(List<Failed> runs) {
+
+  static final String NAME = "last-failures.json";
+
+  /** {@code version} identifies the sources that it failed with. */
+  record Failed(RunKey key, String version) {}
+
+  static LastFailures read(Path file) throws IOException {
+    LastFailures none = new LastFailures(List.of());
+    try {
+      return JsonFile.tryRead(file, LastFailures.class).orElse(none);
+    } catch (UnknownFormatException _) {
+      return none;
+    }
+  }
+
+  void write(Path file) throws IOException {
+    JsonFile.writeCompact(file, this);
+  }
+
+  /** Those in the first of these parts that has any. */
+  List<Failed> inFirstOf(List<LabPart> parts) {
+    return parts.stream()
+        .map(part -> runs.stream().filter(run -> isIn(part, run.key)).toList())
+        .filter(failed -> !failed.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** The plan may have changed since. */
+  private static boolean isIn(LabPart part, RunKey key) {
+    return part.tests().stream()
+        .anyMatch(test -> test.name().equals(key.test()) && key.seedNumber() <= test.seeds());
+  }
+
+  /** This version's failures, followed by the earlier ones whose tests are still undecided. */
+  LastFailures updated(
+      List<PartProgress> parts, String version, Function<CompletedRun, FailureReport> reportOn) {
+    List<Failed> updated = new ArrayList<>();
+    parts.stream()
+        .flatMap(part -> part.failures().stream())
+        .map(reportOn)
+        .sorted(FailureReport.MOST_USEFUL_FIRST)
+        .forEach(report -> updated.add(new Failed(report.key(), version)));
+    List<String> undecided =
+        parts.stream()
+            .flatMap(part -> part.tests().stream())
+            .filter(test -> !test.isFinished() && test.failure().isEmpty())
+            .map(TestProgress::name)
+            .toList();
+    runs.stream().filter(run -> undecided.contains(run.key.test())).forEach(updated::add);
+    return new LastFailures(updated);
+  }
+}

@@ -1,0 +1,73 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import labkit.FileTree;
+import labkit.grader.grades.CompletedRun.GradingIdentity;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.Plan.RunLimits;
+import labkit.grader.submissions.KitClasses;
+import labkit.grader.submissions.Sandbox;
+import labkit.runner.workers.Jit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps at most one worker JVM that has booted before the student's classes exist. Its class path
+ * has an empty folder, which gets a copy of them when the worker is taken. Thread-safe.
+ */
+final class SpareWorker implements AutoCloseable {
+
+  /** {@code identity} covers the kit and the plan's settings for runs. */
+  private record Booted(Sandbox sandbox, Process process, Path classes, GradingIdentity identity) {}
+
+  // Guarded by this.
+  private @Nullable Booted booted;
+  private boolean isTaken;
+
+  /** Replaces the previous worker, unless that is still waiting and fits these settings. */
+  synchronized void start(GradingSettings settings) throws IOException {
+    if (fits(settings)) {
+      return;
+    }
+    close();
+    Sandbox sandbox = Sandbox.forOwnCode();
+    Path folder = sandbox.newFolder();
+    Path classes =
+        Files.createDirectories(KitClasses.classesFolder(folder, RaftImplementation.OWN));
+    RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
+    String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
+    Process process =
+        SandboxedWorker.boot(sandbox, classPath, limits, settings.plan().rules(), Jit.QUICK);
+    booted = new Booted(sandbox, process, classes, settings.scorer().gradingIdentity(""));
+    isTaken = false;
+  }
+
+  private boolean fits(GradingSettings settings) {
+    return booted != null
+        && !isTaken
+        && booted.process.isAlive()
+        && booted.identity.equals(settings.scorer().gradingIdentity(""));
+  }
+
+  /** The process, now with these classes; empty if none is waiting that fits the settings. */
+  synchronized Optional<Process> take(GradingSettings settings, Path classes) throws IOException {
+    if (booted == null || !fits(settings)) {
+      return Optional.empty();
+    }
+    isTaken = true;
+    FileTree.copy(classes, booted.classes);
+    return Optional.of(booted.process);
+  }
+
+  /** Also ends a worker that has been taken. */
+  @Override
+  public synchronized void close() throws IOException {
+    if (booted != null) {
+      booted.sandbox.terminate(booted.process);
+      booted.sandbox.close();
+      booted = null;
+    }
+  }
+}
