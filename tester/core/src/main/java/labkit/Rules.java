@@ -1,6 +1,7 @@
 package labkit;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,20 @@ public enum Rules {
 
   public static Optional<Rules> named(String version) {
     return Stream.of(values()).filter(rules -> rules.toString().equals(version)).findFirst();
+  }
+
+  /** Every version that this kit knows, for a message. */
+  public static String listAll() {
+    String list = Stream.of(values()).map(Rules::toString).collect(Collectors.joining(", "));
+    return list.replaceFirst(", ([^,]*)$", " and $1");
+  }
+
+  /**
+   * The make variable, followed by a space, that makes a command follow these rules. Empty for the
+   * latest rules, which are the default.
+   */
+  public String makeVariable() {
+    return this == LATEST ? "" : "RULES=" + this + " ";
   }
 
   /** The option that makes a worker JVM follow these rules. */

@@ -63,6 +63,11 @@ final class MakeVariables {
         .toList();
   }
 
+  /** Whether the user's directory is the kit's, so that a make command works there. */
+  static boolean invokedInKit() {
+    return StringUtils.isEmpty(System.getenv("GRADE_FROM"));
+  }
+
   static boolean invokedByMake() {
     return "make".equals(System.getenv("GRADE_BY"));
   }

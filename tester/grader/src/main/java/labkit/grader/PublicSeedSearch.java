@@ -20,6 +20,7 @@ import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.JsonFile.BrokenFileException;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
@@ -208,7 +209,7 @@ final class PublicSeedSearch {
       if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
         found.add(replay(test, failure, "")); // no seed reproduces it reliably
       } else if (Lab.isExplorationTest(test.name())) { // it uses no secret seed
-        found.add(replay(test, failure, settings.testList().replayCommand("", test.name(), 1)));
+        found.add(replay(test, failure, command(test, 1)));
       } else {
         unreproduced.put(failure.groupingKey(), failure);
       }
@@ -228,12 +229,19 @@ final class PublicSeedSearch {
       progress.countRun();
       FailureGroup failure = run.hasFailed() ? unreproduced.remove(run.groupingKey()) : null;
       if (failure != null) {
-        found.add(replay(test, failure, settings.testList().replayCommand("", test.name(), seed)));
+        found.add(replay(test, failure, command(test, seed)));
       }
     }
     share.returnRemainder();
     unreproduced.values().forEach(failure -> found.add(replay(test, failure, "")));
     return found;
+  }
+
+  private String command(TestResult test, int seed) {
+    Plan plan = settings.plan();
+    boolean ranOnOwnRaft = settings.rafts().contains(RaftImplementation.OWN);
+    String raft = ranOnOwnRaft ? "" : HiddenSeedReplays.kitRaftVariable(plan, folder).orElse("");
+    return settings.testList().replayCommand(plan.rules(), raft, test.name(), seed);
   }
 
   private static Replay replay(TestResult test, FailureGroup failure, String command) {

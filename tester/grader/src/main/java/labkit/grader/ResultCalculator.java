@@ -1,6 +1,7 @@
 package labkit.grader;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,6 +61,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
       Optional<IntakeFile> intake = IntakeFile.read(resultsFolder.submissionFolder(id));
       if (intake.isPresent()) {
         all.add(compute(intake.get()));
+      } else if (Files.notExists(resultsFolder.submissionFolder(id).resolve(IntakeFile.NAME))) {
+        System.err.println(id + ": compiling it has not finished; rerun the grader to resume");
       } else {
         System.err.println(id + ": intake.json is corrupt; regrade this submission");
       }
@@ -95,7 +98,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
    * Reads the runs that count: those with the same files, run settings, kit and seed key (the
    * secret from which the seeds are derived).
    */
-  private RunJournal journal(String id, String submissionHash) throws IOException {
+  RunJournal journal(String id, String submissionHash) throws IOException {
     return RunJournal.read(
         resultsFolder.submissionFolder(id),
         scorer.gradingIdentity(submissionHash),

@@ -181,7 +181,10 @@ final class StandingReport {
             ? "RAFT=" + request.project().givenJar("raft") + " "
             : "";
     String replay =
-        course.testList().replayCommand(request.variables() + raft, test, run.key().seedNumber());
+        course
+            .testList()
+            .replayCommand(
+                course.plan().rules(), request.variables() + raft, test, run.key().seedNumber());
     lines.add(INDENT + "replay: " + request.program() + Strings.CS.removeStart(replay, "make"));
   }
 

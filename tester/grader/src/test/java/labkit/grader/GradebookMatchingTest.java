@@ -290,7 +290,7 @@ class GradebookMatchingTest {
     String secret = "SEED=" + key.seed(plan.name(), test, 1);
 
     for (int i = 0; i < 2; i++) {
-      new HiddenSeedReplays(out, plan, GradedCourse.TESTS, key).reveal();
+      new HiddenSeedReplays(ResultCalculator.forStoredRuns(out, GradedCourse.TESTS), key).reveal();
     }
     course.export("ID\nada");
 

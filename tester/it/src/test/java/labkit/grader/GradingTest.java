@@ -194,12 +194,12 @@ class GradingTest extends GradingTestBase {
 
     Output replay = replay("wrong", 1, key);
     String shown = "SIM=1 SEED=\\d+ RUN=\"-run '\\^TestInitialElection3A\\$'\" raft1\\s*";
-    assertThat(replay.out()).matches("make SOLUTION=.*/wrong/src " + shown);
+    assertThat(replay.out()).matches("make RULES=1.2.0 SOLUTION=.*/wrong/src " + shown);
     String seed = replay.out().replaceFirst("(?s).*SEED=(\\d+).*", "$1");
     assertThat(Files.readString(feedback))
         .doesNotContain("SEED=" + seed)
         .as("a public seed shows it")
-        .contains("make SIM=1 SEED=1 RUN=");
+        .contains("make RULES=1.2.0 SIM=1 SEED=1 RUN=");
     assertUsage(" ada ", replay("ada", 1, key));
     assertUsage("3, not 4", replay("wrong", 4, key));
 

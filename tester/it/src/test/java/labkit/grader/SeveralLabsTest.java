@@ -52,7 +52,7 @@ class SeveralLabsTest extends GradingTestBase {
       assertThat(result(id).points()).hasValue(0);
       assertThat(out.resolve(id).resolve("feedback/index.html"))
           .content()
-          .contains("make SIM=1 SEED=1 RUN=");
+          .contains("make RULES=1.2.0 SIM=1 SEED=1 RUN=");
     }
   }
 

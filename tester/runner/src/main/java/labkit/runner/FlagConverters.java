@@ -5,6 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.PatternSyntaxException;
+import labkit.Rules;
 import labkit.cluster.ProcessMode.Which;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.workers.InjectionList;
@@ -27,6 +28,7 @@ final class FlagConverters {
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .registerConverter(FieldQuery.Selector.class, converter(FieldQuery.Selector::parse))
         .registerConverter(FieldQuery.Stop.class, converter(FieldQuery.Stop::parse))
+        .registerConverter(Rules.class, converter(FlagConverters::rules))
         .registerConverter(Fault.class, converter(text -> Fault.named(text.strip())))
         .registerConverter(
             TimelinePolicy.class,
@@ -80,6 +82,14 @@ final class FlagConverters {
       converter(InjectionList::parse).convert(text);
       return text;
     }
+  }
+
+  private static Rules rules(String version) {
+    return Rules.named(version.strip())
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "this kit knows only the rules %s, not '%s'; if your feedback names newer ones, ask for a new handout"
+                    .formatted(Rules.listAll(), version)));
   }
 
   /** Parses the common forms of Go durations: 90s, 10m, 1h30m, 500ms. */

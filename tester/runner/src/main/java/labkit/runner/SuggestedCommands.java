@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.runner.workers.ReplayLine;
 import labkit.timeline.ScriptCommand;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class SuggestedCommands {
     if (flags.replayTarget == null) {
       return null;
     }
-    String variables = (flags.simulation.race ? "RACE=1 " : "") + flags.targetVariables;
+    String variables = (flags.simulation.race ? "RACE=1 " : "") + targetVariables();
     try {
       return Lab.all(flags.launch.project()).stream()
           .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
@@ -95,7 +96,11 @@ final class SuggestedCommands {
   }
 
   private @Nullable String commandTail() {
-    return flags.replayTarget == null ? null : flags.targetVariables + flags.replayTarget;
+    return flags.replayTarget == null ? null : targetVariables() + flags.replayTarget;
+  }
+
+  private String targetVariables() {
+    return flags.rules.makeVariable() + flags.targetVariables;
   }
 
   private String runFlags(String test) {
@@ -103,7 +108,12 @@ final class SuggestedCommands {
         flags.monitors == null
             ? ""
             : "-monitors " + flags.monitors.name().toLowerCase(Locale.ROOT) + " ";
+    // A runner that was started directly takes no variables.
+    String rules =
+        flags.replayTarget == null && flags.rules != Rules.LATEST
+            ? "-rules " + flags.rules + " "
+            : "";
     String filter = flags.scripts.size() == 1 ? "" : "-run '^" + test + "$'";
-    return (flags.simulation.replayFlags() + monitors + filter).strip();
+    return (flags.simulation.replayFlags() + rules + monitors + filter).strip();
   }
 }

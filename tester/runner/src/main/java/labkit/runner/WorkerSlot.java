@@ -46,7 +46,7 @@ final class WorkerSlot implements AutoCloseable {
 
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
     this.suggestions = new SuggestedCommands(flags);
-    this.command = command;
+    this.command = WorkerCommand.withRules(flags.rules, command);
     this.timeout =
         flags.launch.isWorkerDebugged() && !flags.isSweep() ? DEBUGGER_TIMEOUT : KEEP_ALIVE_TIMEOUT;
     this.setup = setup;

@@ -24,7 +24,6 @@ import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.runner.UsageException;
-import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,7 +187,7 @@ public final class PlanFile {
         rules == null || Rules.named(rules).isPresent(),
         "'rules' is %s, but this kit knows only %s",
         rules,
-        StringUtils.join(Rules.values(), " and "));
+        Rules.listAll());
     RunLimits limits = plan.limits();
     require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
     require(limits.heapMb() >= MIN_HEAP_MB, "limits: 'heapMb' must be at least %d", MIN_HEAP_MB);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
@@ -146,16 +147,23 @@ public record Scorer(
     return Optional.empty();
   }
 
-  /** The best result across the plan's Rafts. */
-  private ScoredTest bestResult(LabPart part, PlannedTest test, RunJournal journal) {
+  /** The Raft whose runs count for a test: the one with the best result. */
+  public RaftImplementation countedRaft(LabPart part, PlannedTest test, RunJournal journal) {
     boolean isFinished = nextRaftToRun(test, journal).isEmpty();
+    Function<RaftImplementation, CountedRuns> runs =
+        raft -> journal.countedRuns(test, raft, plan.stops());
+    Function<RaftImplementation, TestResult> result =
+        runs.andThen(counted -> testResult(part, test, counted));
     return plan.rafts(testList.lab(test.name())).stream()
-        .map(raft -> journal.countedRuns(test, raft, plan.stops()))
-        .filter(counted -> !isFinished || counted.nextSeedNumber().isEmpty())
-        .map(counted ->
-            new ScoredTest(testResult(part, test, counted), skipped(part, counted), isFinished))
-        .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best)
+        .filter(raft -> !isFinished || runs.apply(raft).nextSeedNumber().isEmpty())
+        .reduce((best, next) -> isBetter(result.apply(next), result.apply(best)) ? next : best)
         .orElseThrow();
+  }
+
+  private ScoredTest bestResult(LabPart part, PlannedTest test, RunJournal journal) {
+    CountedRuns counted = journal.countedRuns(test, countedRaft(part, test, journal), plan.stops());
+    boolean isFinished = nextRaftToRun(test, journal).isEmpty();
+    return new ScoredTest(testResult(part, test, counted), skipped(part, counted), isFinished);
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.grades.CompiledTests.LabTests;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.runner.UsageException;
@@ -257,8 +258,13 @@ public final class TestList {
     return TestMetadata.prerequisitePart(test).filter(part::equals).isPresent();
   }
 
-  /** The command that replays a run. Each extra make variable ends with a space: "RAFT=dir ". */
-  public String replayCommand(String variables, String test, long seed) {
+  /**
+   * The command that replays a run under the rules that it was graded by.
+   *
+   * @param solution the make variables that select the code, each followed by a space: "RAFT=dir "
+   */
+  public String replayCommand(Rules rules, String solution, String test, long seed) {
+    String variables = rules.makeVariable() + solution;
     if (Lab.isExplorationTest(test)) {
       return "make %sRUN=\"-run %s\" explore %s".formatted(variables, test, lab(test).name());
     }

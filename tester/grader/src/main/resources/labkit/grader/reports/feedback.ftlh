@@ -12,6 +12,9 @@
 <#if bug.replay?has_content>
 <p class="label">Reproduce it on your machine:</p>
 <pre class="command">${bug.replay}</pre>
+<#if bug.replay?contains(" RULES=")>
+<p>If make does not know <code>RULES</code>, your handout is older than the grader, so leave it out.</p>
+</#if>
 <#elseif bug.mayBeBadLuck()>
 <p>This may not be a bug. Shorter election timeouts make it much less likely.</p>
 <#else>

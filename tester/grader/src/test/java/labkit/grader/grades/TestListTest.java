@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,8 @@ class TestListTest {
         .map(tests::lab)
         .containsExactly(child, parent, heir);
     assertThat(planned(tests, "child")).containsExactly("TestParent@child", "TestChild");
-    assertThat(tests.replayCommand("", "TestParent@child", 1)).endsWith("'^TestParent$'\" child");
+    assertThat(tests.replayCommand(Rules.LATEST, "", "TestParent@child", 1))
+        .endsWith("'^TestParent$'\" child");
   }
 
   private static List<String> planned(TestList tests, String lab) {
