@@ -92,6 +92,11 @@ record EarlierGrading(
    * Prepares the folder for grading, and returns the plan to use. Changes nothing if the new grades
    * cannot go beside the others.
    */
+  Plan resume(GradingSettings requested, Path requestedFile) throws IOException {
+    Metadata current = new Metadata(requested.kit().hash(), requested.seedKey().hash());
+    return resume(requested.plan(), requestedFile, current, requested.testList());
+  }
+
   Plan resume(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
     Plan plan = choosePlan(requested, requestedFile, current, testList);

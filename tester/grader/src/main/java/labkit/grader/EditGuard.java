@@ -103,12 +103,12 @@ record EditGuard(ResultsFolder results) {
     }
   }
 
-  /** A row has no intake while it is compiled, when a crash or a full disk can cut a file short. */
+  /** Until a row has been compiled, a crash or a full disk can have cut a file short. */
   private static boolean isCopyOf(byte[] source, Path file, Path row) throws IOException {
     byte[] stored = Files.readAllBytes(file);
     int mismatch = Arrays.mismatch(source, stored);
-    return mismatch < 0
-        || (mismatch == stored.length && Files.notExists(row.resolve(IntakeFile.NAME)));
+    boolean isCompiled = IntakeFile.read(row).filter(it -> !it.isPending()).isPresent();
+    return mismatch < 0 || (mismatch == stored.length && !isCompiled);
   }
 
   /** Call this before compiling, so that an interrupted run leaves nothing that looks edited. */

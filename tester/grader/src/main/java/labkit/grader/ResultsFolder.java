@@ -160,10 +160,13 @@ record ResultsFolder(Path path) {
     return path.resolve(id);
   }
 
-  /** The ids of all submissions that the grader has tried to compile, sorted. */
+  /** The ids of all submissions that the grader has been given, sorted. */
   List<String> ids() throws IOException {
     return subfolders(path).stream()
-        .filter(folder -> Files.exists(folder.resolve(IntakeFile.NAME)))
+        // A row has no intake while it is compiled, and earlier kits recorded no inputs.
+        .filter(folder ->
+            Files.exists(folder.resolve(IntakeFile.NAME))
+                || Files.exists(folder.resolve(PendingGrades.INPUTS)))
         .map(folder -> folder.getFileName().toString())
         .toList();
   }

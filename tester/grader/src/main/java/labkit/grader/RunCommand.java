@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.grader.PublicSeedSearch.SearchLimits;
-import labkit.grader.grades.Plan;
 import labkit.grader.reports.ClassReport;
 import labkit.grader.submissions.Roster.Batch;
 import labkit.grader.submissions.Submission;
@@ -123,16 +122,8 @@ final class RunCommand extends GraderCommand.Subcommand {
     }
     GradingSettings settings = initialize(batch, ids);
     List<Submission> chosen = submissions.read(batch, ids, settings);
-    for (Submission submission : chosen) {
-      guard.checkSources(submission, settings);
-    }
-    IdentityNotes notes = new IdentityNotes(results);
-    for (Submission submission : chosen) {
-      Optional<String> note =
-          notes.replacedGrade(submission, settings.plan(), settings.kit().hash());
-      if (note.isPresent()) {
-        results.announce(note.get());
-      }
+    if (!new PendingGrades(settings).record(chosen).isEmpty()) {
+      writeReports(settings); // in case this process is killed
     }
     int jobs = options.chooseParallelRuns(settings.plan());
     Optional<TimeLimit> limit =
@@ -148,7 +139,7 @@ final class RunCommand extends GraderCommand.Subcommand {
           settings, chosen, new SearchLimits(publicSeedCount, replayBudgetSeconds, limit), jobs);
       writeReports(settings);
     }
-    notes.possibleDuplicates(ids).forEach(System.err::println);
+    new IdentityNotes(results).possibleDuplicates(ids).forEach(System.err::println);
     results.unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
     results.auditWarnings(settings.testList()).forEach(System.err::println);
     System.out.println(summary.get().totalsLine());
@@ -165,16 +156,11 @@ final class RunCommand extends GraderCommand.Subcommand {
   /** Reads the grading plan and the secret seed key, and stores the plan and the key's hash. */
   private GradingSettings initialize(Batch batch, List<String> ids) throws Exception {
     GradingSettings requested = options.createSettings(project(), out);
-    ResultsFolder.Metadata metadata =
-        new ResultsFolder.Metadata(requested.kit().hash(), requested.seedKey().hash());
     EarlierGrading earlier =
         only.isEmpty()
             ? EarlierGrading.forAll(requested.resultsFolder(), batch, submissions.folder)
             : EarlierGrading.forSome(requested.resultsFolder(), batch, ids);
-    Plan plan = earlier.resume(requested.plan(), options.planFile, metadata, requested.testList());
-    GradingSettings settings = options.withPlan(plan, requested);
-    settings.calculator().flagOutdatedGrades(ids);
-    return settings;
+    return options.withPlan(earlier.resume(requested, options.planFile), requested);
   }
 
   private List<String> selectedIds(List<String> allIds) {

@@ -113,14 +113,20 @@ final class RunOptions {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);
     }
+    GradingSettings settings = readSettings(project, out);
+    // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
+    RewrittenClassCache.ensureCached();
+    Sandbox.open(settings.isolation()).close();
+    return settings;
+  }
+
+  /** Like {@link #createSettings}, for a machine that will not run any submission itself. */
+  GradingSettings readSettings(ProjectLayout project, Path out) throws IOException {
     TestList testList = TestList.read(project);
     Plan plan = readOrCreatePlan(testList);
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
     KitClasses kit = KitClasses.open(project);
-    // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
-    RewrittenClassCache.ensureCached();
-    Sandbox.open(resolvedIsolation).close();
     return new GradingSettings(plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out));
   }
 

@@ -12,14 +12,14 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import labkit.command.ShellWord;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
-import labkit.grader.grades.TestList;
-import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Roster.Batch;
 import labkit.runner.UsageException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,55 +76,69 @@ final class SlurmCommand extends GraderCommand.Subcommand {
       description = "Time limit per job; default: ${DEFAULT-VALUE}.")
   private int minutes;
 
+  /** Which submissions {@code submit.sh} is about to queue. */
+  enum Selection {
+    ALL,
+    MISSING
+  }
+
+  /** For submit.sh, because the submissions or the plan may have changed since it was written. */
+  @Option(
+      names = "--queue",
+      description = "Lists the IDs to grade instead of writing scripts.",
+      hidden = true)
+  private @Nullable Selection queued;
+
   @Override
   public Integer call() throws Exception {
-    ResultsFolder results = new ResultsFolder(out);
-    Batch batch = submissions.assignRows(project(), results);
-    results.requireSupportedFormats(/* includingJournals= */ true);
-    TestList testList = TestList.read(project());
-    Plan plan = options.readOrCreatePlan(testList);
-    Isolation isolation = options.isolation(plan);
-    SeedKey key = SeedKey.readOrCreate(options.keyFile()); // created once, before the jobs need it
     if (cpus < 1) {
       throw new UsageException("--cpus must be at least 1, not " + cpus);
     }
     if (!memory.matches("[1-9][0-9]*[KMGT]?")) {
       throw new UsageException("--memory must be a size such as 4G, not " + memory);
     }
-    Map<String, Object> settings =
-        Map.of(
-            "KIT", project().root().toAbsolutePath(),
-            "SUBMISSIONS", submissions.folder.toAbsolutePath(),
-            "PLAN", options.planFile.toAbsolutePath(),
-            "KEY", options.keyFile().toAbsolutePath(),
-            "ISOLATION", isolation,
-            "CPUS", cpus,
-            "MEMORY", memory,
-            "MINUTES", Math.max(1, minutes));
+    ResultsFolder results = new ResultsFolder(out);
+    Batch batch = submissions.assignRows(project(), results);
+    results.requireSupportedFormats(/* includingJournals= */ true);
+    // This creates the key and stores the plan, because a job for one submission does neither.
+    GradingSettings requested = options.readSettings(project(), out);
     new EditGuard(results).checkReportsAnd(batch.rows());
-    // Store the plan now, because a job that grades one submission never replaces the stored plan.
-    ResultsFolder.Metadata metadata =
-        new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash());
-    Plan stored =
+    Plan plan =
         EarlierGrading.forAll(results, batch, submissions.folder)
-            .resume(plan, options.planFile, metadata, testList);
-    ResultCalculator.forStoredRuns(results, testList).flagOutdatedGrades(batch.rows());
-    Path script = write(out, batch.rows(), settings);
-    if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
+            .resume(requested, options.planFile);
+    GradingSettings settings = options.withPlan(plan, requested);
+    Path script = queued == null ? write(out, variables(settings.isolation())) : null;
+    List<String> unfinished =
+        new PendingGrades(settings).record(submissions.read(batch, batch.rows(), settings));
+    results.writeManifest();
+    results.writeReports(settings.testList()); // the job that merges the results may be lost too
+    if (script == null) {
+      String ids = asLines(queued == Selection.ALL ? batch.rows() : unfinished);
+      new GraderFiles(out).write(out.resolve(FOLDER).resolve("queued"), ids);
+      return GraderCommand.EXIT_OK;
+    }
+    if (plan.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
       System.err.println(
           "warning: points will not be audited for shared memory, because the plan sets \"audit\" to \"none\"");
     }
-    System.out.println("sh " + script);
+    System.out.println("sh " + ShellWord.quote(script.toString()));
     return GraderCommand.EXIT_OK;
   }
 
+  private Map<String, Object> variables(Isolation isolation) {
+    return Map.of(
+        "KIT", project().root().toAbsolutePath(),
+        "SUBMISSIONS", submissions.folder.toAbsolutePath(),
+        "PLAN", options.planFile.toAbsolutePath(),
+        "KEY", options.keyFile().toAbsolutePath(),
+        "ISOLATION", isolation,
+        "CPUS", cpus,
+        "MEMORY", memory,
+        "MINUTES", Math.max(1, minutes));
+  }
+
   /** Writes the scripts with their variables, and returns the one that submits the jobs. */
-  static Path write(Path out, List<String> ids, Map<String, Object> settings) throws IOException {
-    for (String id : ids) {
-      if (id.isEmpty() || id.chars().anyMatch(Character::isISOControl)) {
-        throw new UsageException("a submission ID must not be empty or contain control characters");
-      }
-    }
+  static Path write(Path out, Map<String, Object> settings) throws IOException {
     Path folder = out.toAbsolutePath().resolve(FOLDER);
     GraderFiles files = new GraderFiles(out);
     for (String script : SCRIPTS) {
@@ -134,7 +148,6 @@ final class SlurmCommand extends GraderCommand.Subcommand {
             new String(Objects.requireNonNull(from, script).readAllBytes(), UTF_8));
       }
     }
-    files.write(folder.resolve("ids"), asLines(ids));
     SortedMap<String, Object> all = new TreeMap<>(settings);
     all.put("OUT", out.toAbsolutePath());
     List<String> assignments = new ArrayList<>();

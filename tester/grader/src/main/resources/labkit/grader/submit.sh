@@ -1,7 +1,7 @@
 #!/bin/sh
 # Submits a class to Slurm for grading. Usage: submit.sh [--missing]
 # Each array element grades one submission. A final job merges the results once all elements have ended, even if some
-# failed. With --missing, only submissions without a complete result are submitted. Completed runs are never repeated.
+# failed. With --missing, only submissions without a current result are submitted. Completed runs are never repeated.
 set -eu
 GRADE_JOB=$(cd "$(dirname "$0")" && pwd)
 export GRADE_JOB
@@ -9,35 +9,24 @@ export GRADE_JOB
 . "$GRADE_JOB/job.env"
 
 case "${1-}" in
-  '') only_missing= ;;
-  --missing) only_missing=yes ;;
+  '') selection=all ;;
+  --missing) selection=missing ;;
   *) echo "usage: submit.sh [--missing]" >&2; exit 2 ;;
 esac
 
-# grep is safe here: result.json has one field per line, and its strings contain no raw newlines.
-has_result() {
-  [ -s "$OUT/$1/result.json" ] && ! grep -Eq '^  ("status": "INCOMPLETE"|"outdated": true)' "$OUT/$1/result.json"
-}
+# Two jobs for one submission would delete each other's classes.
+active=$(squeue --noheader --user="$(id -u)" --format='%F %o' 2>/dev/null | grep -F " $GRADE_JOB/" | cut -d ' ' -f 1 |
+  sort -un | paste -s -d ' ' -)
+[ -z "$active" ] || { echo "earlier jobs have not ended; wait for them, or run: scancel $active" >&2; exit 2; }
 
-# Prints the zero-based line numbers of the IDs to grade.
-wanted() {
-  line=0
-  while IFS= read -r id; do
-    [ -n "$only_missing" ] && has_result "$id" || echo "$line"
-    line=$((line + 1))
-  done <"$GRADE_JOB/ids"
-}
-
-# Splits the line numbers into arrays that the cluster accepts. Prints each one's offset and indexes, such as 0-7,9.
-arrays() {
-  awk -v size="$1" '
-    function close_range() { if (n) spec = spec (spec == "" ? "" : ",") (first == last ? first : first "-" last) }
-    { start = int($1 / size) * size; at = $1 - start
-      if (n && start != base) { close_range(); print base, spec; spec = ""; n = 0 }
-      if (n && at == last + 1) { last = at } else { close_range(); first = last = at; n = 1 }
-      base = start }
-    END { if (n) { close_range(); print base, spec } }'
-}
+# The grader writes the IDs to queued. It also marks their rows as incomplete, in case the jobs never run.
+sh "$KIT/build/grade" slurm --submissions "$SUBMISSIONS" --plan "$PLAN" --key "$KEY" --out "$OUT" \
+  --isolation "$ISOLATION" --queue="$selection"
+count=$(($(wc -l <"$GRADE_JOB/queued")))
+if [ "$count" -eq 0 ]; then
+  echo "all submissions have results, and the tables are up to date; nothing to submit"
+  exit 0
+fi
 
 # The highest index is below MaxArraySize. An array may also have at most max_array_tasks elements, which is one
 # of the SchedulerParameters. If MaxArraySize is 0, arrays are disabled and each submission is a separate job.
@@ -49,19 +38,17 @@ tasks=$(echo "$config" | sed -n 's/^SchedulerParameters *= *\(.*,\)*max_array_ta
 has_arrays=yes
 [ "$size" -gt 0 ] || { has_arrays=; size=1; }
 jobs=
-wanted | arrays "$size" >"$GRADE_JOB/arrays"
-if [ ! -s "$GRADE_JOB/arrays" ]; then
-  echo "all submissions have results; nothing to submit"
-  exit 0
-fi
-while read -r GRADE_BASE spec; do
-  export GRADE_BASE
-  job=$(sbatch --parsable --export=ALL --job-name=grade ${has_arrays:+"--array=$spec"} --cpus-per-task="$CPUS" --mem="$MEMORY" \
-    --time="$MINUTES" --output="$GRADE_JOB/log-%A-%a.txt" --chdir="$KIT" "$GRADE_JOB/element.sh")
+export GRADE_BASE=0
+while [ "$GRADE_BASE" -lt "$count" ]; do
+  elements=$((count - GRADE_BASE < size ? count - GRADE_BASE : size))
+  job=$(sbatch --parsable --export=ALL --job-name=grade ${has_arrays:+"--array=0-$((elements - 1))"} \
+    --cpus-per-task="$CPUS" --mem="$MEMORY" --time="$MINUTES" --output="$GRADE_JOB/log-%A-%a.txt" --chdir="$KIT" \
+    "$GRADE_JOB/element.sh")
   job=${job%%;*}
-  echo "job $job: submissions $spec (offset $GRADE_BASE)"
+  echo "job $job: grades $elements of $count submissions"
   jobs=$jobs:$job
-done <"$GRADE_JOB/arrays"
+  GRADE_BASE=$((GRADE_BASE + elements))
+done
 job=$(sbatch --parsable --export=ALL --job-name=grade-merge --dependency="afterany$jobs" --time="$MINUTES" \
   --output="$GRADE_JOB/log-merge-%A.txt" --chdir="$KIT" "$GRADE_JOB/merge.sh")
 echo "job ${job%%;*}: merges the results"

@@ -86,6 +86,8 @@ class EditGuardTest extends StoredResultsTestBase {
 
   @Test
   void acceptsAResubmissionAfterCompilingWasInterrupted() throws Exception {
+    assertThat(execute("slurm").status()).isZero(); // marks the row as pending
+    Files.delete(out.resolve("ada/about.json"));
     // This folder makes the run fail after it has stored the sources.
     Path obstacle = Files.createDirectory(out.resolve("ada/about.json"));
     assertThat(run().status()).isEqualTo(3);

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A fake kit whose {@code build/grade} only records its arguments. On the first attempt, the job
- * for the id {@code once} is killed and the job for {@code half} leaves an incomplete result.
+ * A fake kit whose {@code build/grade} only lists IDs and records its arguments. On the first
+ * attempt, the job for the id {@code once} is killed and the job for {@code half} leaves an
+ * incomplete result.
  */
 record MockKit(Path folder) {
 
@@ -19,13 +20,18 @@ record MockKit(Path folder) {
         merge)
           (cd "$2" && ls -d */result.json) >"$2/merged"
           exit 3 ;;
-        run) ;;
       esac
       for word; do
         case $word in --only=*) id=${word#--only=} ;; esac
         [ "${before-}" = --out ] && out=$word
         before=$word
       done
+      if [ "$1" = slurm ]; then
+        while IFS= read -r id; do
+          [ "$word" = --queue=missing ] && grep -qs GRADED "$out/$id/result.json" || printf '%s\\n' "$id"
+        done <"$out/class" >"$out/.slurm/queued"
+        exit
+      fi
       printf '%s\\n' "$@" >>"$out/calls"
       status=GRADED
       if [ ! -e "$out/seen-$id" ]; then
@@ -67,6 +73,7 @@ record MockKit(Path folder) {
             "100M",
             "MINUTES",
             "5");
-    return SlurmCommand.write(out(), ids, settings);
+    Files.write(out().resolve("class"), ids);
+    return SlurmCommand.write(out(), settings);
   }
 }

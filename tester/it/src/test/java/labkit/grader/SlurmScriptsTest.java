@@ -1,7 +1,6 @@
 package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.runner.UsageException;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +25,7 @@ class SlurmScriptsTest {
   void writeMockCommands() throws IOException {
     cluster = new MockKit(folder);
     command("scontrol", "echo 'MaxArraySize            = 1001'");
+    command("squeue", "");
     command(
         "sbatch",
         """
@@ -86,7 +84,7 @@ class SlurmScriptsTest {
     assertThat(submit()).endsWith("status 0");
     assertThat(submittedJobs()).hasSize(3);
     assertThat(submittedJobs().get(0)).startsWith("0 ").contains(" --array=0-1 ");
-    assertThat(submittedJobs().get(1)).startsWith("2 ").contains(" --array=0 ");
+    assertThat(submittedJobs().get(1)).startsWith("2 ").contains(" --array=0-0 ");
 
     command("scontrol", "echo 'MaxArraySize = 0'; echo 'SchedulerParameters = (null)'");
     assertThat(submit()).endsWith("status 0");
@@ -103,49 +101,47 @@ class SlurmScriptsTest {
     assertThat(submittedJobs()).hasSize(2).allMatch(job -> job.contains(" --export=ALL "));
   }
 
-  @Tag("long")
   @Test
-  void resubmitsOnlyIncompleteSubmissions() throws Exception {
-    cluster.write(IntStream.range(0, 1010).mapToObj(i -> "id" + i).toList());
-    for (int i = 0; i < 1010; i++) {
-      Path resultFolder = cluster.out().resolve("id" + i);
-      Files.createDirectories(resultFolder);
-      boolean isComplete = i != 3 && i != 5 && i != 6 && i != 7 && i != 1005;
-      String text = "{\n  \"status\": \"%s\"\n}".formatted(isComplete ? "GRADED" : "INCOMPLETE");
-      if (i != 5) {
-        Files.writeString(resultFolder.resolve("result.json"), text);
-      }
-    }
-    submit("--missing");
-    assertThat(submittedJobs()).hasSize(3);
-    assertThat(submittedJobs().get(0)).startsWith("0 ").contains(" --array=3,5-7 ");
-    assertThat(submittedJobs().get(1)).startsWith("1001 ").contains(" --array=4 ");
-  }
+  void resubmitsOnlyWhatTheGraderLists() throws Exception {
+    cluster.write(List.of("ada", "bob", "eve"));
+    finish("bob");
+    assertThat(submit("--missing")).startsWith("job 1: grades 2 of 2 ");
+    assertThat(submittedJobs().getFirst()).contains(" --array=0-1 ");
+    runElement("GRADE_BASE=0", "SLURM_ARRAY_TASK_ID=1");
+    assertThat(cluster.out().resolve("calls")).content().contains("--only=eve");
 
-  @Test
-  void submitsNothingIfNothingIsMissing() throws Exception {
-    cluster.write(List.of("ada"));
-    Files.createDirectories(cluster.out().resolve("ada"));
-    Files.writeString(
-        cluster.out().resolve("ada").resolve("result.json"),
-        "{\n  \"status\": \"GRADED\",\n  \"why\": [\"\\n  \\\"status\\\": \\\"INCOMPLETE\\\"\"]\n}");
+    finish("ada");
     assertThat(submit("--missing")).hasLineCount(2).endsWith("status 0");
     assertThat(folder.resolve("asked")).doesNotExist();
   }
 
+  private void finish(String id) throws IOException {
+    Files.writeString(
+        Files.createDirectories(cluster.out().resolve(id)).resolve("result.json"), "GRADED");
+  }
+
   @Test
-  void rejectsInvalidOptionsAndIds() throws Exception {
+  void waitsForItsOwnEarlierJobsOnly() throws Exception {
+    cluster.write(List.of("ada"));
+    command("squeue", "echo '5 /another/.slurm/element.sh'");
+    assertThat(submit()).endsWith("status 0");
+
+    command("squeue", "for job in 7 7 8; do echo \"$job $GRADE_JOB/element.sh\"; done");
+    assertThat(submit("--missing")).endsWith("scancel 7 8\nstatus 2");
+    assertThat(folder.resolve("asked")).doesNotExist();
+  }
+
+  @Test
+  void rejectsInvalidOptions() throws Exception {
     cluster.write(List.of("ada"));
     assertThat(submit("--mising")).isEqualTo("usage: submit.sh [--missing]\nstatus 2");
-    assertThatExceptionOfType(UsageException.class)
-        .isThrownBy(() -> cluster.write(List.of("a\nb")));
-    assertThatExceptionOfType(UsageException.class).isThrownBy(() -> cluster.write(List.of("")));
   }
 
   @Test
   void passesAnyIdToTheGraderUnchanged() throws Exception {
     List<String> ids = List.of("ada", "o'neil $(touch x) \"", "--plan", "refused", "once");
     cluster.write(ids);
+    submit();
     for (int i = 0; i < ids.size(); i++) {
       String output = runElement("GRADE_BASE=1", "SLURM_ARRAY_TASK_ID=" + (i - 1));
       // A refused submission's job succeeds, but a killed job does not.

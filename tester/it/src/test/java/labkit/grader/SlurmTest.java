@@ -83,7 +83,9 @@ class SlurmTest {
         .containsExactlyInAnyOrder(results("ada", "o'neil", "refused", "half", "eve", "a b"));
 
     Files.delete(cluster.out().resolve("merged"));
-    assertThat(shell("sh", submit.toString(), "--missing")).contains(" 2,4 ").endsWith("status 0");
+    assertThat(shell("sh", submit.toString(), "--missing"))
+        .contains(" 2 of 2 ")
+        .endsWith("status 0");
     awaitMerge(cluster);
     assertThat(Files.readAllLines(cluster.out().resolve("merged")))
         .containsExactlyInAnyOrder(results(ids.toArray(String[]::new)));

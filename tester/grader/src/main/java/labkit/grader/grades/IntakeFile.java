@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the path of the folder or archive that was submitted
  * @param status GRADED if the submission can be run, even though no test has run yet; otherwise
- *     NOT_COMPILED, REFUSED if it is unreadable or breaks a rule, or REVIEW if it is unclear which
- *     files to grade
+ *     NOT_COMPILED, REFUSED if it is unreadable or breaks a rule, REVIEW if it is unclear which
+ *     files to grade, or INCOMPLETE if it has yet to be compiled
  * @param why the reasons for rejecting the submission
  * @param upload a hash of all sources that the student uploaded, graded or not; null if an earlier
  *     kit wrote the file
@@ -58,6 +58,10 @@ public record IntakeFile(
 
   public void write(Path folder) throws IOException {
     JsonFile.writeCompact(folder.resolve(NAME), this);
+  }
+
+  public boolean isPending() {
+    return status == Status.INCOMPLETE;
   }
 
   public boolean isRunnable() {
