@@ -177,6 +177,11 @@ public record Lab(
     return "/scripts/" + labPackage + "/choices.txt";
   }
 
+  /** Whether a part, or a test whose name ends in one, may need a Raft that persists its state. */
+  public static boolean requiresPersistence(String partOrTest) {
+    return !partOrTest.matches(".*3[AB]");
+  }
+
   public static boolean isContractTest(String test) {
     return test.startsWith("TestContract");
   }

@@ -39,8 +39,19 @@ class StableApiTest {
                     importer
                         .withImportOption(file -> !file.contains("ScriptTest"))
                         .importPackages("production", "labkit.labs.production")))
-        // Neither are the optional checks of Raft's guarantees.
-        .allMatch(use -> use.startsWith(Guarantees.class.getName() + "."));
+        // Neither are the optional checks of Raft's guarantees. Each member that a lab's tests call
+        // becomes a promise, so this list must not grow.
+        .extracting(use -> use.replace(Guarantees.class.getName(), "").replaceFirst("\\(.*", ""))
+        .containsOnly(
+            ".watch",
+            ".of",
+            ".checkCatchUp",
+            ".setMaxRaftState",
+            ".setVoters",
+            ".onKill",
+            ".onRemovalRequested",
+            ".onRemoved",
+            ".onPromoted");
   }
 
   @Test

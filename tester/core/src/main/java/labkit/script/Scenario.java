@@ -146,7 +146,7 @@ public record Scenario(
       name += "-stall-" + stallPoint;
     }
     all.addAll(lines);
-    return new ScriptFile(name, String.join("\n", all) + "\n");
+    return new ScriptFile(name, String.join("\n", all) + "\n", part);
   }
 
   /** The sentences that describe a scenario's script up to a line. */

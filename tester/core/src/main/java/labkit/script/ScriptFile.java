@@ -16,13 +16,15 @@ import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.SourceText;
 import org.apache.commons.lang3.Strings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The unparsed source of a script, a list of actions that drives a cluster.
  *
  * @param name the script's name in error messages
+ * @param part the latest part of the lab that it needs; null unless it is a {@link Scenario}'s
  */
-public record ScriptFile(String name, String text) {
+public record ScriptFile(String name, String text, @Nullable String part) {
 
   public static final String EXTENSION = ".play";
 
@@ -35,6 +37,10 @@ public record ScriptFile(String name, String text) {
   /** A script that was saved from a word processor or browser instead of as plain text. */
   private static final Pattern FORMATTED_DOCUMENT_NAME =
       Pattern.compile("(?is)[^.~].*\\.play\\.(rtf|docx?|odt|html?|pdf)");
+
+  public ScriptFile(String name, String text) {
+    this(name, text, null);
+  }
 
   /**
    * Reads a script file, or all scripts in a folder. A name without a folder may also refer to one

@@ -16,6 +16,7 @@ import labkit.Standalone;
 import labkit.events.Event;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 import labkit.simulator.hooks.DataRace;
+import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.InitializerHooks;
@@ -232,6 +233,16 @@ public final class Simulation {
   }
 
   // ---- Called by the kit on a simulated thread
+
+  /** Runs kit code whose locking must not order the solution's threads, and so hide a data race. */
+  public static <T> T withoutSynchronizing(Supplier<T> observation) {
+    HappensBeforeHooks.ignoreEdges();
+    try {
+      return observation.get();
+    } finally {
+      HappensBeforeHooks.stopIgnoringEdges();
+    }
+  }
 
   /** Sets the typical message latency for the rest of the run. */
   public static void setMessageLatency(Duration time) {

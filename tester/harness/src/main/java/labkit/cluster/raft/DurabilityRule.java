@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.Lab;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.ObservedGroup.Server;
+import labkit.script.ScriptFile;
 import labkit.simulator.SimulatedHost;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
@@ -28,8 +30,6 @@ import raft.StartResult;
  * the test only if they really do give the index to another command.
  */
 final class DurabilityRule {
-
-  private static final String TESTS_WITHOUT_PERSISTENCE = ".*3[AB]";
 
   /** Searching a larger state for every command would slow the test down. */
   private static final int MAX_SEARCHED_BYTES = 32_000;
@@ -66,7 +66,9 @@ final class DurabilityRule {
 
   DurabilityRule(ObservedGroup group) {
     this.group = group;
-    isPersistenceRequired = !group.cluster.run().name().matches(TESTS_WITHOUT_PERSISTENCE);
+    TestRun run = group.cluster.run();
+    isPersistenceRequired =
+        Lab.requiresPersistence(run.settings().script().map(ScriptFile::part).orElse(run.name()));
   }
 
   void onCommand(int server, int index, Object command) {
@@ -84,8 +86,7 @@ final class DurabilityRule {
     List<Integer> lacking = new ArrayList<>();
     int lackingVoters = 0;
     for (Server other : group.servers) {
-      if (other.disk.raftStateSize() <= MAX_SEARCHED_BYTES
-          && !json.isIn(other.disk.readRaftState())) {
+      if (other.raftStateSize() <= MAX_SEARCHED_BYTES && !json.isIn(other.readRaftState())) {
         lacking.add(other.number);
         lackingVoters += group.voters.contains(other.number) ? 1 : 0;
       }

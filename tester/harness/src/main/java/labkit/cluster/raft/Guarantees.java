@@ -30,7 +30,7 @@ import raft.RaftState;
 @API(status = MAINTAINED)
 public final class Guarantees {
 
-  /** Lab 6's torture tests are called TestRandom. */
+  /** Lab 6's torture tests are called TestRandom. docs/authors/test-api.md lists both prefixes. */
   private static final String TORTURE_TESTS = "Test(Torture|Random).*";
 
   private static final List<Duration> CLOSE_POLLS =
@@ -57,8 +57,6 @@ public final class Guarantees {
     boolean applies =
         Rules.OF_THIS_JVM != Rules.V1_2_0
             && Simulation.isRunning()
-            // Reading one server's disk on another's thread would hide data races.
-            && Simulation.raceDetectionOffReason().isPresent()
             && (run.settings().script().isPresent() || run.name().matches(TORTURE_TESTS));
     if (applies) {
       cluster.servers().setObserver(new Guarantees(cluster).new Observer());

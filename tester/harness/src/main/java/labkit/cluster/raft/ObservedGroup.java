@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.cluster.Cluster;
+import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
 import raft.RaftPeer;
@@ -49,6 +50,14 @@ final class ObservedGroup {
     private Server(int number, Persister disk) {
       this.number = number;
       this.disk = disk;
+    }
+
+    int raftStateSize() {
+      return Simulation.withoutSynchronizing(disk::raftStateSize);
+    }
+
+    byte[] readRaftState() {
+      return Simulation.withoutSynchronizing(disk::readRaftState);
     }
   }
 

@@ -38,11 +38,11 @@ final class SizeRule {
 
   void onCommand(Server server) {
     server.commandsOverLimit = isStillGrowing(server) ? server.commandsOverLimit + 1 : 0;
-    server.stateBytes = server.disk.raftStateSize();
+    server.stateBytes = server.raftStateSize();
   }
 
   private boolean isStillGrowing(Server server) {
-    int bytes = server.disk.raftStateSize();
+    int bytes = server.raftStateSize();
     return bytes > allowedBytes && bytes >= server.stateBytes;
   }
 
@@ -62,7 +62,7 @@ final class SizeRule {
             "S%d's Raft state has grown to %d bytes, although maxRaftState is %d; it has applied"
                 + " its last %d commands without compacting its log",
             server.number,
-            server.disk.raftStateSize(),
+            server.raftStateSize(),
             limit,
             server.commandsOverLimit);
       }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.Rules;
 import labkit.events.Notice;
 import labkit.events.Plurals;
@@ -50,8 +51,6 @@ final class Exploration {
 
   /** Extra stall points are many, so the scenarios that reach one take turns at trying it. */
   private static final int SCENARIOS_PER_EXTRA_STALL = 3;
-
-  private static final String FIRST_PART_WITH_PERSISTENCE = "3C";
 
   private static final int LINE_WIDTH = 104;
   private static final String INDENT = "    ";
@@ -204,7 +203,7 @@ final class Exploration {
     if (obstacle != null) {
       count(obstaclesByKind, Notice.warning("unreachable: " + obstacle), replay);
     }
-    boolean mustPersist = scenario.part().compareTo(FIRST_PART_WITH_PERSISTENCE) >= 0;
+    boolean mustPersist = Lab.requiresPersistence(scenario.part());
     Optional<String> violation =
         trial.violations.stream()
             .filter(it -> it.isSure() && (mustPersist || !it.isAboutPersistence()))

@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
@@ -73,7 +73,6 @@ record SimulatedReruns(
   /** Likewise for recording a full trace, which takes several times as long as the run did. */
   private static final Duration MAX_RUN_TO_TRACE = Duration.ofSeconds(20);
 
-  private static final Pattern TESTS_WITHOUT_PERSISTENCE = Pattern.compile(".*3[AB]");
   private static final String NONDETERMINISM_NOTE =
       "note: rerunning the same seed produced a different run; use -twice to see"
           + " where the two diverge";
@@ -151,7 +150,7 @@ record SimulatedReruns(
    */
   static List<Violation> attackableViolations(
       String test, boolean isUserScript, List<Violation> violations) {
-    return (isUserScript || TESTS_WITHOUT_PERSISTENCE.matcher(test).matches())
+    return (isUserScript || !Lab.requiresPersistence(test))
             && violations.stream().anyMatch(Violation::isAboutPersistence)
         ? List.of()
         : violations.stream()

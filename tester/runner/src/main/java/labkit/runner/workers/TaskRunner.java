@@ -190,12 +190,17 @@ final class TaskRunner {
     }
     TaskResult result = report.result(outcome);
     running = null;
-    // Under the old rules, an attacked scenario gets only the stall points that the attack reached.
     ThreadStall.Summary stalls =
-        Rules.OF_THIS_JVM == Rules.V1_2_0 && stallsOfRerun != null
-            ? stallsOfRerun
-            : outcome.stalls();
+        stallsToExplore(Rules.OF_THIS_JVM, outcome.stalls(), stallsOfRerun);
     return trialOf(result, report.evidence(), stalls, violations);
+  }
+
+  /**
+   * Under the old rules, an attacked scenario gets only the stall points that the attack reached.
+   */
+  static ThreadStall.Summary stallsToExplore(
+      Rules rules, ThreadStall.Summary ofRun, ThreadStall.@Nullable Summary ofRerun) {
+    return rules == Rules.V1_2_0 && ofRerun != null ? ofRerun : ofRun;
   }
 
   /** Exempts a user's script, which is not graded, and may well end before the first RPC. */

@@ -6,7 +6,9 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import labkit.Rules;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
@@ -20,6 +22,8 @@ import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
+import labkit.simulator.StallPoint;
+import labkit.simulator.ThreadStall;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +64,17 @@ class TaskRunnerTest {
     System.setErr(err);
     TestOutput.setKitStream(null);
     TestOutput.begin();
+  }
+
+  @Test
+  void onlyTheOldRulesExploreTheStallPointsOfAnAttack() {
+    ThreadStall.Summary ofRun = ThreadStall.Summary.NONE;
+    ThreadStall.Summary ofAttack =
+        new ThreadStall.Summary(
+            List.of(new StallPoint(1, StallPoint.Kind.BASIC, "Raft.java:1")), Optional.empty());
+
+    assertThat(TaskRunner.stallsToExplore(Rules.V1_2_0, ofRun, ofAttack)).isSameAs(ofAttack);
+    assertThat(TaskRunner.stallsToExplore(Rules.V1_3_0, ofRun, ofAttack)).isSameAs(ofRun);
   }
 
   private void stopSearch(WorkerMessage message) {
