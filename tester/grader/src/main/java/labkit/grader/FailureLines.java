@@ -39,7 +39,7 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
     report.notes().stream().limit(MAX_NOTES).forEach(note -> ending.addAll(detail(note)));
     String replay =
         details.size() < report.lines().size()
-            ? "" // RULES
+            ? course.plan().rules().makeVariable()
                 + variables(key)
                 + report.lines().get(details.size()).substring(SCENARIO_REPLAY.length())
             : Strings.CS.removeStart(replayCommand(key), "make ");
@@ -59,7 +59,7 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
   }
 
   private String replayCommand(RunKey key) {
-    return course.testList().replayCommand(/*RULES*/ variables(key), key.test(), key.seedNumber());
+    return course.testList().replayCommand(course.plan().rules(), variables(key), key.test(), key.seedNumber());
   }
 
   private String variables(RunKey key) {
