@@ -1,6 +1,6 @@
 # The benchmarks behind the figures in docs/contributors/performance.md. Their code is in tester/bench.
 
-BENCHMARKS := targets-bench start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
+BENCHMARKS := targets-bench grade-bench start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
   checker-bench model-bench words-bench parallel-bench serve-bench
 .PHONY: bench bench-classes $(BENCHMARKS)
 bench: $(filter-out $(if $(PORCUPINE),,model-bench),$(BENCHMARKS))
@@ -27,6 +27,11 @@ IN_EACH_LAB = $(foreach lab,$(filter-out extension%,$(COURSE)),$(call IN_LAB,$(l
 targets-bench:
 	@$(BENCH) bench.TargetsBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)') \
 	  $(N:%=-rounds %) $(if $(WITH),-only '$(WITH)')
+
+# A student's make grade after various edits, with the reference or with STUDENT=DIR. BASELINE=DIR first grades Lab 4
+# with another checkout.
+grade-bench:
+	@$(BENCH) bench.GradeBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)')
 
 # How long students wait for the first line of output. HANDOUTS lists the zips to compare, such as earlier releases.
 HANDOUTS ?= target/handout/raft-labs.zip

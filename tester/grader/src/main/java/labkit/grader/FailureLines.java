@@ -3,6 +3,8 @@ package labkit.grader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import labkit.Rules;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
@@ -37,13 +39,8 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
         report.lines().stream().takeWhile(line -> !line.startsWith(SCENARIO_REPLAY)).toList();
     List<String> ending = new ArrayList<>();
     report.notes().stream().limit(MAX_NOTES).forEach(note -> ending.addAll(detail(note)));
-    String replay =
-        details.size() < report.lines().size()
-            ? course.plan().rules().makeVariable()
-                + variables(key)
-                + report.lines().get(details.size()).substring(SCENARIO_REPLAY.length())
-            : Strings.CS.removeStart(replayCommand(key), "make ");
-    ending.add(INDENT + "replay: " + request.program() + " " + replay);
+    Optional<String> scenarioReplay = report.lines().stream().skip(details.size()).findFirst();
+    ending.add(INDENT + "replay: " + request.program() + " " + replay(key, scenarioReplay));
 
     List<String> rows = new ArrayList<>();
     for (int i = 0; i < details.size(); i++) {
@@ -58,15 +55,19 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
     return rows;
   }
 
-  private String replayCommand(RunKey key) {
-    return course.testList().replayCommand(course.plan().rules(), variables(key), key.test(), key.seedNumber());
-  }
-
-  private String variables(RunKey key) {
-    return request.variables()
-        + (key.raft() == RaftImplementation.GIVEN
-            ? "RAFT=" + request.project().givenJar("raft") + " "
-            : "");
+  /** The replay command's arguments. */
+  private String replay(RunKey key, Optional<String> scenarioReplay) {
+    Rules rules = course.plan().rules();
+    String solution =
+        request.variables()
+            + (key.raft() == RaftImplementation.GIVEN
+                ? "RAFT=" + request.project().givenJar("raft") + " "
+                : "");
+    if (scenarioReplay.isPresent()) {
+      return rules.makeVariable() + solution + scenarioReplay.get().replace(SCENARIO_REPLAY, "");
+    }
+    String command = course.testList().replayCommand(rules, solution, key.test(), key.seedNumber());
+    return Strings.CS.removeStart(command, "make ");
   }
 
   /** One line of text that the student's code may have influenced, as indented rows. */

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -51,6 +52,12 @@ public final class HandoutCommands implements HandoutGrader {
     try (SpareWorker spare = new SpareWorker()) {
       new GradingWatch(request, files, spare).run();
     }
+  }
+
+  @Override
+  public void train(Request request, Path scratch) throws IOException, InterruptedException {
+    requirePlan(request);
+    SelfGrading.train(request, scratch);
   }
 
   private static void requirePlan(Request request) {

@@ -29,6 +29,11 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
     }
   }
 
+  HandoutCourse withOneRun() {
+    String first = plan.tests().findFirst().orElseThrow().name();
+    return new HandoutCourse(plan.keepingTests(first::equals).withSeeds(1), testList, published);
+  }
+
   /** Without both a Raft of the student's and a compiled one, there is only one to test with. */
   Plan planFor(Submission submission) {
     boolean hasTwoRafts =

@@ -37,13 +37,11 @@ record LastFailures(List<Failed> runs) {
     JsonFile.writeCompact(file, this);
   }
 
-  /** Those in the first of these parts that has any. */
-  List<Failed> inFirstOf(List<LabPart> parts) {
+  /** Those in these parts, in the same order. */
+  List<Failed> in(List<LabPart> parts) {
     return parts.stream()
-        .map(part -> runs.stream().filter(run -> isIn(part, run.key)).toList())
-        .filter(failed -> !failed.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+        .flatMap(part -> runs.stream().filter(run -> isIn(part, run.key)))
+        .toList();
   }
 
   /** The plan may have changed since. */

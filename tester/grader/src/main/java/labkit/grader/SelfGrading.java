@@ -46,6 +46,7 @@ final class SelfGrading {
   private final Request request;
   private final SpareWorker spare;
   private final HandoutCourse course;
+  private final Path home; // holds the results
   private final Submission submission;
   private final GradingSettings settings;
   private final PartByPart order;
@@ -66,9 +67,15 @@ final class SelfGrading {
 
   /** Reads the student's files. Later edits do not affect this object's results. */
   SelfGrading(Request request, SpareWorker spare) throws IOException {
+    this(request, spare, HandoutCourse.read(request.project()), request.project().graderTarget());
+  }
+
+  private SelfGrading(Request request, SpareWorker spare, HandoutCourse course, Path home)
+      throws IOException {
     this.request = request;
     this.spare = spare;
-    course = HandoutCourse.read(request.project());
+    this.course = course;
+    this.home = home;
     PartSelection selection = PartSelection.of(course.plan(), request.selection());
     submission = readSolution();
     KitClasses kit = KitClasses.ofHandout(request.project());
@@ -78,7 +85,7 @@ final class SelfGrading {
         new GradingSettings(plan, course.testList(), kit, SeedKey.PUBLIC, Isolation.NONE, results);
     List<Failed> suspects =
         LastFailures.read(file(LastFailures.NAME))
-            .inFirstOf(
+            .in(
                 plan.parts().stream()
                     .filter(it -> selection.included().contains(it.name()))
                     .toList());
@@ -93,6 +100,18 @@ final class SelfGrading {
     lastQueue = new WorkQueue(this::newRunner, this::abort);
   }
 
+  /** Grades one run, and again from the cache, so that a JVM's startup cache gets these classes. */
+  static void train(Request request, Path scratch) throws IOException, InterruptedException {
+    HandoutCourse course = HandoutCourse.read(request.project()).withOneRun();
+    for (int i = 0; i < 2; i++) {
+      try (SpareWorker spare = new SpareWorker()) {
+        SelfGrading grading = new SelfGrading(request, spare, course, scratch);
+        grading.lastQueue.stop(); // an audit would take long
+        grading.run();
+      }
+    }
+  }
+
   private Submission readSolution() throws IOException {
     return HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
   }
@@ -105,7 +124,7 @@ final class SelfGrading {
   }
 
   private Path file(String name) {
-    return request.project().graderTarget().resolve(name);
+    return home.resolve(name);
   }
 
   /** Holds this version's sources and classes. */

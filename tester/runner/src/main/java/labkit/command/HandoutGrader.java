@@ -57,6 +57,9 @@ public interface HandoutGrader {
   /** Grades after each change to the files, until the user ends the process. */
   void watch(Request request, WatchedFiles files) throws IOException, InterruptedException;
 
+  /** Uses the classes that {@link #grade} needs, but keeps its results in a scratch folder. */
+  void train(Request request, Path scratch) throws IOException, InterruptedException;
+
   /** Checks the submission rules and writes the zip to upload. Returns the exit status. */
   int handIn(String target, Request request) throws IOException;
 }

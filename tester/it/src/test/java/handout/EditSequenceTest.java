@@ -1,0 +1,275 @@
+package handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import handout.HandoutCopy.Output;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import labkit.FileTree;
+import labkit.ProjectLayout;
+import mutants.Catalog;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** After any sequence of edits, {@code make grade} says what it would say with an empty cache. */
+@Tag("long")
+class EditSequenceTest {
+
+  /** TestTortureSubmits4A runs in a worker that also initializes the classes of kvraft. */
+  private static final String PLAN =
+      """
+      {"name": "edits", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+        {"name": "3A", "tests": [{"name": "TestContractKill3A", "points": 1}]},
+        {"name": "4A", "withFailures": 0.9, "tests": [
+          {"name": "TestBasic4A", "points": 2}, {"name": "TestTortureSubmits4A", "points": 1}]},
+        {"name": "4B", "withFailures": 0.9, "tests": [
+          {"name": "TestContractGet4B", "points": 2},
+          {"name": "TestContractVersions4B", "points": 2, "seeds": 2}]}]}
+      """;
+
+  /** Each fails one of the plan's tests. */
+  private static final List<String> MUTANTS =
+      List.of(
+          "leader-after-kill",
+          "whole-op-executed",
+          "given-up-means-done",
+          "clerk-returns-wrong-leader",
+          "any-later-version",
+          "missing-key-is-ok");
+
+  private static final String CLERK = "kvraft/Clerk.java";
+  private static final String HELPER = "util/Steps.java";
+  private static final String GRADE = "./lab J=1 grade";
+
+  /** A change to the sources, which are held by relative path. */
+  private record Edit(String name, Consumer<SortedMap<String, String>> change) {}
+
+  private static final Edit COMMENT =
+      new Edit("a comment", files -> files.replaceAll((_, text) -> "// Moved down.\n" + text));
+
+  private static final Edit CONSTANT =
+      new Edit("a constant", files -> replace(files, CLERK, "20_000_000", "30_000_000"));
+
+  private static final Edit RENAMED_FIELD =
+      new Edit("a field of a message", files -> renameOpId(files));
+
+  /** Moves a calculation into a package of its own. */
+  private static final Edit ADD_HELPER =
+      new Edit(
+          "a helper package",
+          files -> {
+            files.put(
+                HELPER,
+                "package util; public class Steps { public static int one(long i) { return 1; } }");
+            replace(files, CLERK, "(leader + 1)", "(leader + util.Steps.one(leader))");
+          });
+
+  /** Changes which method an untouched file calls. */
+  private static final Edit OVERLOAD =
+      new Edit(
+          "an overload",
+          files -> replace(files, HELPER, "} }", "} public static int one(int i) { return 2; } }"));
+
+  private static final Edit DELETED_FILE =
+      new Edit("a deleted file", files -> files.remove(HELPER));
+
+  @TempDir private static Path folder;
+
+  private static HandoutCopy original;
+
+  @BeforeAll
+  static void buildHandout() throws IOException {
+    Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
+    original = HandoutCopy.build("edits", "PARTS='3 4'", "PLAN='" + plan + "'").withReference();
+  }
+
+  @Test
+  void rerunsOnlyWhatAnEditCanAffect() throws IOException {
+    HandoutCopy handout = original.copy("edits-loop");
+    SortedMap<String, String> files = read(handout);
+    assertThat(handout.run(GRADE).status()).isZero();
+
+    assertThat(testsRunAfter(COMMENT, files, handout)).isEmpty();
+    assertThat(testsRunAfter(CONSTANT, files, handout))
+        .containsExactlyInAnyOrder("TestContractGet4B", "TestContractVersions4B");
+
+    SortedMap<String, String> buggy = new TreeMap<>(files);
+    replace(buggy, CLERK, "Err err = response.reply().err();", "Err err = Err.valueOf(key + 1);");
+    write(buggy, handout);
+    String line = clerkLineIn(handout.run(GRADE));
+    COMMENT.change.accept(buggy);
+    write(buggy, handout);
+    Output again = handout.run(GRADE);
+    assertThat(again.err()).contains("still fails");
+    assertThat(again.out()).anyMatch(row -> row.matches("4B +FAIL +at least 0 .*stopped early"));
+    assertThat(Integer.parseInt(clerkLineIn(again))).isEqualTo(Integer.parseInt(line) + 1);
+
+    write(files, handout);
+    Output fixed = handout.run(GRADE);
+    assertThat(fixed.err()).contains("now passes");
+    assertThat(fixed.status()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  @Tag("soak")
+  void theReportAlwaysEqualsACleanRun(long seed) throws IOException {
+    Random random = new Random(seed);
+    HandoutCopy handout = original.copy("edits-" + seed);
+    HandoutCopy clean = original.copy("edits-clean-" + seed);
+    List<Edit> edits = new ArrayList<>(List.of(ADD_HELPER, OVERLOAD, DELETED_FILE));
+    for (Edit edit : List.of(COMMENT, CONSTANT, RENAMED_FIELD)) {
+      edits.add(random.nextInt(edits.indexOf(DELETED_FILE) + 1), edit);
+    }
+    List<String> mutants = new ArrayList<>(MUTANTS);
+    Collections.shuffle(mutants, random);
+    String base = "";
+    List<Edit> applied = new ArrayList<>();
+    SortedMap<String, String> previous = read(handout);
+    handout.run(GRADE);
+
+    while (!edits.isEmpty()) {
+      // Either plants the next mutant, fixes the current one, or makes the next edit.
+      if (random.nextInt(3) == 0) {
+        base = base.isEmpty() && !mutants.isEmpty() ? mutants.removeLast() : "";
+      } else {
+        applied.add(edits.removeFirst());
+      }
+      SortedMap<String, String> files = base.isEmpty() ? read(original) : mutant(base);
+      applied.forEach(edit -> edit.change.accept(files));
+      if (random.nextInt(3) == 0) {
+        write(files, handout);
+        saveWhileGrading(previous, handout);
+      }
+      write(files, handout);
+      write(files, clean);
+      FileTree.delete(clean.folder().resolve("target/grader/runs"));
+      Files.deleteIfExists(clean.folder().resolve("target/grader/last-failures.json"));
+
+      String step =
+          "seed %d: %s %s".formatted(seed, base, applied.stream().map(Edit::name).toList());
+      assertThat(gradeToTheEnd(handout)).as(step).isEqualTo(gradeToTheEnd(clean));
+      // Two runs with the same fingerprint must have had the same events.
+      assertThat(runs(handout)).as(step).containsAll(runs(clean));
+      previous = files;
+    }
+  }
+
+  /** Replaces the sources once the command has read them. */
+  private static void saveWhileGrading(SortedMap<String, String> files, HandoutCopy handout)
+      throws IOException {
+    Path next = Files.createTempDirectory(folder, "save");
+    write(files, next);
+    handout.run(
+        "%s 2>&1 | { read -r compiling; cp -R '%s/.' src/main/java; cat; }".formatted(GRADE, next));
+  }
+
+  private static List<String> gradeToTheEnd(HandoutCopy handout) {
+    List<String> report = handout.run(GRADE).out();
+    return report.stream().anyMatch(row -> row.endsWith("stopped early"))
+        ? handout.run(GRADE).out()
+        : report;
+  }
+
+  private static Set<String> testsRunAfter(
+      Edit edit, SortedMap<String, String> files, HandoutCopy handout) throws IOException {
+    List<Run> before = runs(handout);
+    edit.change.accept(files);
+    write(files, handout);
+    assertThat(handout.run(GRADE).status()).isZero();
+    List<Run> added = new ArrayList<>(runs(handout));
+    before.forEach(added::remove);
+    return new HashSet<>(added.stream().map(Run::test).toList());
+  }
+
+  private static String clerkLineIn(Output graded) {
+    Matcher line = Pattern.compile("Clerk\\.java:(\\d+)").matcher(String.join("\n", graded.out()));
+    assertThat(line.find()).as("%s", graded).isTrue();
+    return line.group(1);
+  }
+
+  /** A stored run, without what it cost. */
+  private record Run(String test, JsonObject json) {}
+
+  private static List<Run> runs(HandoutCopy handout) throws IOException {
+    List<Run> runs = new ArrayList<>();
+    for (Path file : FileTree.files(handout.folder().resolve("target/grader/runs"))) {
+      if (file.toString().endsWith(".jsonl")) {
+        for (String line : Files.readAllLines(file)) {
+          JsonObject run = JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("run");
+          run.remove("cpuMs");
+          runs.add(new Run(run.getAsJsonObject("key").get("test").getAsString(), run));
+        }
+      }
+    }
+    return runs;
+  }
+
+  // ---- Sources
+
+  private static void renameOpId(SortedMap<String, String> files) {
+    replace(files, "rsm/Op.java", "long id", "long serial");
+    files.computeIfPresent("rsm/Rsm.java", (_, text) -> text.replace("op.id()", "op.serial()"));
+  }
+
+  private static void replace(
+      SortedMap<String, String> files, String name, String before, String after) {
+    assertThat(files.get(name)).contains(before);
+    files.computeIfPresent(name, (_, text) -> text.replace(before, after));
+  }
+
+  /** The handout's files, as the mutant has them. */
+  private static SortedMap<String, String> mutant(String title) throws IOException {
+    Path root = Files.createTempDirectory(folder, "mutant");
+    Catalog.mutant(title).write(root);
+    SortedMap<String, String> files = read(original);
+    read(root).forEach(files::replace);
+    return files;
+  }
+
+  private static Path sources(HandoutCopy handout) {
+    return handout.folder().resolve(ProjectLayout.DEFAULT_SOLUTION);
+  }
+
+  private static SortedMap<String, String> read(HandoutCopy handout) throws IOException {
+    return read(sources(handout));
+  }
+
+  private static SortedMap<String, String> read(Path root) throws IOException {
+    SortedMap<String, String> files = new TreeMap<>();
+    for (Path file : FileTree.files(root)) {
+      files.put(root.relativize(file).toString(), Files.readString(file));
+    }
+    return files;
+  }
+
+  private static void write(SortedMap<String, String> files, HandoutCopy handout)
+      throws IOException {
+    write(files, sources(handout));
+  }
+
+  private static void write(SortedMap<String, String> files, Path root) throws IOException {
+    FileTree.delete(root);
+    for (String name : files.keySet()) {
+      Files.writeString(FileTree.withParents(root.resolve(name)), files.get(name));
+    }
+  }
+}
