@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.util.concurrent.locks.LockSupport;
 
 /** Poses as a JVM that runs tests, but uses a thread, so that an IDE's debugger sees the tests. */
 final class InProcessWorker extends Process {
@@ -19,9 +20,18 @@ final class InProcessWorker extends Process {
   private void serve() {
     try {
       WorkerMain.serve(
-          Channels.newInputStream(requests.source()), Channels.newOutputStream(messages.sink()));
+          Channels.newInputStream(requests.source()),
+          Channels.newOutputStream(messages.sink()),
+          _ -> parkForever());
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  /** Takes the place of exiting, since this JVM has yet to print the worker's last message. */
+  private static void parkForever() {
+    while (true) {
+      LockSupport.park();
     }
   }
 

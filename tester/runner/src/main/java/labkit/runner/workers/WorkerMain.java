@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
 import labkit.runner.execution.JUnitTestExecutor;
@@ -49,29 +50,39 @@ public final class WorkerMain implements ExitDetector.Listener {
   private final BoundedLineReader in;
   private final OutputStream out;
   private final String linePrefix;
+  private final IntConsumer exit;
   private final BlockingQueue<Worker.Request> requests = new LinkedBlockingQueue<>();
   private volatile @Nullable TaskRunner runner;
 
   /** Once set, only {@link #abort} may send messages. Guarded by this. */
   private boolean isEnding;
 
-  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix) {
+  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix, IntConsumer exit) {
+    this.exit = exit;
     this.in = in;
     this.out = out;
     this.linePrefix = linePrefix;
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
+    serve(
+        new FileInputStream(FileDescriptor.in),
+        new FileOutputStream(FileDescriptor.out),
+        Runtime.getRuntime()::halt);
   }
 
-  /** Reads the prefix for its output lines and then the setup, and serves until it exits. */
-  static void serve(InputStream from, OutputStream to) throws IOException, InterruptedException {
+  /**
+   * Reads the prefix for its output lines and then the setup, and serves until it exits.
+   *
+   * @param exit ends the worker with a status, and never returns
+   */
+  static void serve(InputStream from, OutputStream to, IntConsumer exit)
+      throws IOException, InterruptedException {
     BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
     String linePrefix = in.readLine();
     String setup = in.readLine();
     if (linePrefix != null && setup != null) {
-      new WorkerMain(in, to, linePrefix).serve(GSON.fromJson(setup, WorkerSetup.class));
+      new WorkerMain(in, to, linePrefix, exit).serve(GSON.fromJson(setup, WorkerSetup.class));
     }
   }
 
@@ -92,7 +103,7 @@ public final class WorkerMain implements ExitDetector.Listener {
       serveRequests();
     } catch (RefusedException e) {
       sendUnlessEnding(WorkerMessage.refused(String.valueOf(e.getMessage())));
-      Runtime.getRuntime().halt(0);
+      exit.accept(0);
     }
   }
 
@@ -214,7 +225,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     } catch (IOException _) {
       // The parent has exited.
     }
-    Runtime.getRuntime().halt(0);
+    exit.accept(0);
   }
 
   private void sendKeepAlives() {
@@ -242,7 +253,7 @@ public final class WorkerMain implements ExitDetector.Listener {
       out.write((linePrefix + message.toJson() + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
     } catch (IOException _) { // the parent has exited
-      Runtime.getRuntime().halt(EXIT_ABORTED);
+      exit.accept(EXIT_ABORTED);
     }
   }
 
@@ -281,7 +292,7 @@ public final class WorkerMain implements ExitDetector.Listener {
                 : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
       send(withCpuTime(WorkerMessage.result(result)));
-      Runtime.getRuntime().halt(EXIT_ABORTED);
+      exit.accept(EXIT_ABORTED);
     }
   }
 }

@@ -1,0 +1,81 @@
+package handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import handout.HandoutCopy.Output;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Launches the editors' "Simulated test" configurations as the editors do. */
+@Tag("long")
+class RunConfigurationsTest {
+
+  private static final HandoutCopy HANDOUT = HandoutCopy.shared("4").copy("run-configurations");
+  private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+  private static final String ARGUMENTS = "-sim -seed 1 -run '^TestBasic4A$' rsm.RsmTest";
+
+  private static String mainClassPath = "";
+
+  /** Builds what an editor builds from pom.xml. */
+  @BeforeAll
+  static void compile() throws IOException {
+    HANDOUT.withReference();
+    mainClassPath =
+        find("pom.xml", "<systemPath>\\$\\{project.basedir}/(.*)</").stream()
+            .collect(Collectors.joining(":", "target/classes:", ""));
+    for (String scope : List.of("main", "test")) {
+      String output = scope.equals("main") ? "classes" : "test-classes";
+      Output compiled =
+          HANDOUT.run(
+              "'%s/javac' -J-XX:TieredStopAtLevel=1 -proc:none -parameters -cp %s -d target/%s $(find src/%s -name '*.java')"
+                  .formatted(BIN, mainClassPath, output, scope));
+      assertThat(compiled.status()).as(compiled.err()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ".vscode/launch.json, mainClass\": , vmArgs\": ",
+    ".run/simulated-test.run.xml, MAIN_CLASS_NAME\" value=, VM_PARAMETERS\" value="
+  })
+  void runsATest(String file, String mainKey, String optionsKey) throws IOException {
+    String value = " ?\"([^\"]*)\"";
+
+    Output output =
+        launch(find(file, optionsKey + value).getFirst(), find(file, mainKey + value).getFirst());
+
+    assertThat(output.out()).as(output.err()).contains("=== RUN   TestBasic4A", "PASS");
+    assertThat(output.status()).isZero();
+  }
+
+  @Test
+  void saysWhyAnEarlierReleasesConfigurationCannotRun() {
+    Output output = launch("@build/jvm.args @build/sim.args", "labkit.runner.Main");
+
+    assertThat(output.err()).contains("cannot find test class 'rsm.RsmTest'");
+    assertThat(output.status()).isEqualTo(2);
+  }
+
+  /** Both editors add the tests to the class path only if the main class is one of them. */
+  private static Output launch(String options, String mainClass) {
+    Path source = Path.of("src/test/java", mainClass.replace('.', '/') + ".java");
+    String tests = Files.exists(HANDOUT.folder().resolve(source)) ? "target/test-classes:" : "";
+    return HANDOUT.run(
+        "'%s/java' %s -cp %s %s %s"
+            .formatted(BIN, options, tests + mainClassPath, mainClass, ARGUMENTS));
+  }
+
+  private static List<String> find(String file, String regex) throws IOException {
+    String text = Files.readString(HANDOUT.folder().resolve(file));
+    return Pattern.compile(regex).matcher(text).results().map(it -> it.group(1)).toList();
+  }
+}
