@@ -8,7 +8,7 @@ $(foreach name,$(LAB_TYPED),$(eval override $(name) := $$(value $(name))))
 export LAB_TYPED $(LAB_TYPED)
 
 ifeq ($(wildcard build/labs),)
-$(error build/labs is missing. Unpack the archive again. If this is a clone, check that build/ was committed)
+$(error build/labs is missing. Unpack the archive into a new folder and copy it from there. If this is a clone, check that build/ was committed)
 endif
 LABS := $(shell LC_ALL=C sed -n 's/^\([a-z][a-z0-9_-]*\) .*/\1/p' build/labs | awk '!seen[$$0]++')
 # The kit's own repository defines its own test and grade targets, which test the kit and grade a class.

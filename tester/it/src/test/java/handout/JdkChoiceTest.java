@@ -87,6 +87,19 @@ class JdkChoiceTest {
   }
 
   @Test
+  void noticesThatALinkLeadsToAnotherJdk() throws IOException {
+    Path usual = createJdk("home/.jdks/usual", 900, HOTSPOT);
+    Path old = createJdk("old", 899, HOTSPOT);
+    Path current = folder.resolve("current");
+
+    for (Path linked : List.of(usual, old, usual)) {
+      Files.deleteIfExists(current);
+      Files.createSymbolicLink(current, linked);
+      assertThat(chosenJdk(current.toString())).isEqualTo(linked.equals(old) ? usual : current);
+    }
+  }
+
+  @Test
   void skipsAJdkWithoutHotspot() throws IOException {
     Path openj9 = createJdk("elsewhere", 900, OPENJ9);
     Path usual = createJdk("home/.jdks/usual", 900, HOTSPOT);

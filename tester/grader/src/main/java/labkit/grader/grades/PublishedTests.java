@@ -38,7 +38,9 @@ public record PublishedTests(
   public static PublishedTests read(ProjectLayout handout) throws IOException {
     byte[] json = Archive.read(archive(handout), ENTRY::equals).get(ENTRY);
     if (json == null) {
-      throw new UsageException(archive(handout) + " is damaged; unpack the handout again");
+      throw new UsageException(
+          archive(handout)
+              + " is damaged; unpack the handout into a new folder and copy it from there");
     }
     return new Gson().fromJson(new String(json, StandardCharsets.UTF_8), PublishedTests.class);
   }
