@@ -32,8 +32,9 @@ public record MemoryBudget(long totalMb, RunLimits limits) {
         : new RunLimits(limits.timeoutSeconds(), (int) maxHeapMb, limits.runsPerWorker());
   }
 
+  /** Each of the grader's threads keeps two workers; see {@link SubmissionRunner}. */
   public int maxParallelRuns() {
-    return (int) Math.clamp(workersThatFit(), 1, Integer.MAX_VALUE);
+    return (int) Math.clamp(workersThatFit() / 2, 1, Integer.MAX_VALUE);
   }
 
   boolean fitsOnlyOneWorker() {

@@ -14,8 +14,9 @@ class MemoryBudgetTest {
     "768,   1024, 1,  true,  320", // Gradescope's smallest container
     "768,   256,  1,  true,  256",
     "2048,  1024, 1,  true,  1024", // PrairieLearn's
-    "16384, 1024, 9,  false, 1024",
-    "16384, 256,  24, false, 256",
+    "4096,  1024, 1,  false, 1024", // two workers, for one thread
+    "16384, 1024, 4,  false, 1024",
+    "16384, 256,  12, false, 256",
     "256,   1024, 1,  true,  128"
   })
   void limitsRunsAndHeapToTheAvailableMemory(

@@ -3,8 +3,6 @@ package labkit.runner;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -14,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -22,6 +21,7 @@ import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.SystemUtils;
 
 /**
  * Writes the results as JUnit XML. The file is replaced atomically whenever a test starts or ends,
@@ -81,12 +81,9 @@ final class XmlReport {
     return file.resolveSibling(name.substring(0, dot) + "-" + number + name.substring(dot));
   }
 
+  /** From the environment, because asking the resolver can take many seconds on macOS. */
   private static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException _) {
-      return "unknown";
-    }
+    return Objects.requireNonNullElse(SystemUtils.getHostName(), "localhost");
   }
 
   void testStarted(Run run) {

@@ -1,15 +1,13 @@
 package labkit.grader.grades;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 
 /**
  * Appends finished test runs to this process's own {@link RunJournal} file. Each line is flushed to
@@ -24,29 +22,14 @@ public final class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Creates a new journal file in a submission's folder. An existing file is never reused, because
-   * an earlier process with the same pid may have left a partial line in it.
+   * Creates a new journal file in a submission's folder. Its name is random, because processes on
+   * several machines may share the folder, and looking up the host's name can take many seconds.
    */
   public static JournalWriter create(Path folder) throws IOException {
-    String name = RunJournal.PREFIX + host() + "-" + ProcessHandle.current().pid();
-    Files.createDirectories(folder);
-    for (int i = 1; ; i++) {
-      Path file = folder.resolve(name + (i == 1 ? "" : "." + i) + RunJournal.SUFFIX);
-      try {
-        return new JournalWriter(
-            FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
-      } catch (FileAlreadyExistsException _) {
-        // Try the next name.
-      }
-    }
-  }
-
-  private static String host() {
-    try {
-      return InetAddress.getLocalHost().getHostName().replaceAll("[^A-Za-z0-9.]", "_");
-    } catch (UnknownHostException _) {
-      return "host";
-    }
+    String name = RunJournal.PREFIX + UUID.randomUUID() + RunJournal.SUFFIX;
+    Path file = Files.createDirectories(folder).resolve(name);
+    return new JournalWriter(
+        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
   }
 
   /** Appends a run. If that fails, say because the disk is full, the run does not count. */

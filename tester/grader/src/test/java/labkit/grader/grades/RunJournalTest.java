@@ -192,7 +192,7 @@ class RunJournalTest {
   }
 
   @Test
-  void startsANewFileWhenAPidIsReused() throws IOException {
+  void eachWriterHasItsOwnFile() throws IOException {
     for (int i = 1; i <= 2; i++) {
       try (JournalWriter writer = JournalWriter.create(folder)) {
         writer.add(passed("TestX", i));
