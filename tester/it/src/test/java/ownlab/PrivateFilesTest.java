@@ -28,6 +28,7 @@ class PrivateFilesTest {
     KitCopy kit = KitCopy.create(folder);
     // This lab lists its contract and tests explicitly, as the first releases required.
     append("build/labs", "echo echo echo.EchoTest echo an echo server");
+    append("build/labs", "exam echo echo.SecretTest echo the Secret exam");
     append("build/kit-files", "echo/EchoService.java");
     append("build/lab-tests", "echo/EchoTest.java");
     append("src/main/java/echo/EchoService.java", "package echo; public interface EchoService {}");
@@ -64,10 +65,18 @@ class PrivateFilesTest {
     assertThat(refused.status()).isEqualTo(2);
     assertThat(made.status()).as(made.text()).isZero();
     assertThat(made.text())
-        .contains("SecretTest.java is left out", "echo/Echo.java is identical to");
+        .contains(
+            "SecretTest.java is left out",
+            "TestHelper.java is published although",
+            "echo/Echo.java is identical to");
     assertThat(folder.resolve("target/handout/raft-labs/docs/echo.md"))
         .content()
         .contains("(students/rpc.md#calls)");
+    for (String list : List.of("labs", "lab-tests", "usage")) {
+      assertThat(folder.resolve("target/handout/raft-labs/build/" + list))
+          .content()
+          .doesNotContain("Secret");
+    }
     assertThat(namesInHandout())
         .contains("src/test/java/echo/TestHelper.java", "echo/EchoService.class")
         .noneMatch(name -> name.contains("Secret"));

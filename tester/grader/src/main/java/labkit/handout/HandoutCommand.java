@@ -74,7 +74,7 @@ public final class HandoutCommand {
   }
 
   private static void run(
-      ProjectLayout project, List<Lab> labs, Optional<Path> plan, HandoutFolder destination)
+      ProjectLayout project, List<Lab> chosen, Optional<Path> plan, HandoutFolder destination)
       throws IOException, SolutionRejectedException {
     requireNoWork(destination);
     try {
@@ -87,6 +87,12 @@ public final class HandoutCommand {
       throw new UsageException(String.join("\n", leaks.errors()));
     }
     leaks.notes().forEach(HandoutWriter::printNote);
+    List<Lab> labs = leaks.publicLabs(chosen);
+    if (labs.isEmpty()) {
+      throw new UsageException(
+          "the handout would have no tests; add %s to build/lab-tests"
+              .formatted(chosen.getFirst().testClass().replace('.', '/') + ".java"));
+    }
     Optional<HandoutGrading> grading = prepareGrading(project, labs, plan);
 
     // Build it elsewhere first, so that a failure leaves the previous handout intact.

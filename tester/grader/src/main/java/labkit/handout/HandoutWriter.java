@@ -90,11 +90,12 @@ final class HandoutWriter {
         new HandoutLibraries(project, new ProjectLayout(folder).lib(), neededPackages);
     writeLibraries(libraries);
     copyFiles();
-    writeLabSpecificFiles();
+    writeLabSpecificFiles(leaks);
+
     // The starter code, and the contracts (interfaces and message types) that it implements.
     copyPackages(project.skeletons(), project.mainSources(), studentPackages, _ -> true);
     copyPackages(project.mainSources(), neededPackages, KitFiles::isContract);
-    copyTests(leaks.privateTests());
+    copyTests(leaks);
     copyImportedContracts();
     if (grading.isPresent()) {
       grading.get().write(new ProjectLayout(folder), studentPackages);
@@ -168,24 +169,44 @@ final class HandoutWriter {
     }
   }
 
-  private void copyTests(Set<Path> withheld) throws IOException {
+  private void copyTests(SolutionLeaks leaks) throws IOException {
+    Set<Path> withheld = leaks.privateTests();
     copyPackages(
         project.testSources(),
         neededPackages,
         file -> KitFiles.isLabTest(file) && !withheld.contains(file));
-    withheld.forEach(file ->
+    for (Path file : leaks.unlistedTests()) {
+      Path source = project.testSources().resolve(file);
+      if (withheld.contains(file)) {
+        printNote(source + " is left out of the handout, because build/lab-tests does not list it");
+      } else if (Files.exists(folder.resolve(source))) {
         printNote(
-            project.testSources().resolve(file)
-                + " is left out of the handout, because build/lab-tests does not list it"));
+            source
+                + " is published although build/lab-tests does not list it, because a published lab needs it");
+      }
+    }
+    if (Files.exists(project.buildFile("lab-tests"))) {
+      labs.stream()
+          .map(Lab::testPackage)
+          .distinct()
+          .filter(name -> !leaks.packagesWithListedTests().contains(name))
+          .forEach(name ->
+              printNote(
+                  "build/lab-tests lists no test of the package %s, so all of them are published"
+                      .formatted(name)));
+    }
   }
 
   /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
-  private void writeLabSpecificFiles() throws IOException {
-    writeText(project.labList(), filteredLabList());
+  private void writeLabSpecificFiles(SolutionLeaks leaks) throws IOException {
+    writeText(project.labList(), filteredLabList(leaks));
     writeText(RULES, LabTexts.replacePackageTable(Files.readString(folder.resolve(RULES)), labs));
+    Set<Path> withheld = leaks.privateTests();
     Stream<String> tests =
         KitFiles.labTestSources(project).stream()
-            .map(file -> project.testSources().relativize(file) + "\n");
+            .map(project.testSources()::relativize)
+            .filter(file -> !withheld.contains(file))
+            .map(file -> file + "\n");
     writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
     Path flags = project.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
@@ -215,9 +236,9 @@ final class HandoutWriter {
   }
 
   /** The contents of build/labs, with only the chosen labs and the labs that they need. */
-  private String filteredLabList() throws IOException {
+  private String filteredLabList(SolutionLeaks leaks) throws IOException {
     Set<String> names =
-        Lab.all(project).stream()
+        leaks.publicLabs(Lab.all(project)).stream()
             .filter(lab -> neededPackages.contains(lab.testPackage()))
             .map(Lab::name)
             .collect(Collectors.toSet());

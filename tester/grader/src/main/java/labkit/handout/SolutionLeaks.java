@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -80,36 +82,60 @@ final class SolutionLeaks {
 
   /**
    * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests},
-   * unless a public test uses them. A package from which that file lists no test is entirely
-   * public. Paths are relative to the source root.
+   * unless a public test uses them. Paths are relative to the source root.
    */
   Set<Path> privateTests() throws IOException {
-    List<Path> tests =
-        KitFiles.labTestSources(project).stream().map(project.testSources()::relativize).toList();
-    Set<String> packagesWithList =
-        tests.stream()
-            .filter(KitFiles::isListedTest)
-            .map(KitFiles::labPackageOf)
-            .collect(Collectors.toSet());
+    Set<Path> unlisted = unlistedTests();
     List<String> publicSources = new ArrayList<>();
-    // Each lab's own test classes are always public. Adding their names makes them count as used.
+    // A public lab's scripts and folder jobs need these classes, so their names count as a use.
     for (Lab lab : Lab.all(project)) {
-      publicSources.add(lab.testClass());
-      lab.withScriptTestClass().ifPresent(scripts -> publicSources.add(scripts.testClass()));
-      lab.withFolderTestClass().ifPresent(folder -> publicSources.add(folder.testClass()));
+      if (!unlisted.contains(testFile(lab))) {
+        lab.withScriptTestClass().ifPresent(scripts -> publicSources.add(scripts.testClass()));
+        lab.withFolderTestClass().ifPresent(folder -> publicSources.add(folder.testClass()));
+      }
     }
-    Map<Path, String> unlisted = new HashMap<>();
-    for (Path file : tests) {
+    Map<Path, String> candidates = new HashMap<>();
+    for (Path file : allTests()) {
       String text = text(project.testSources().resolve(file));
-      if (packagesWithList.contains(KitFiles.labPackageOf(file))
-          && !KitFiles.isListedTest(file)
-          && !file.endsWith("package-info.java")) {
-        unlisted.put(file, text);
+      if (unlisted.contains(file)) {
+        candidates.put(file, text);
       } else {
         publicSources.add(text);
       }
     }
-    return SourceUses.unused(publicSources, unlisted);
+    return SourceUses.unused(publicSources, candidates);
+  }
+
+  /** The labs whose tests students may have. */
+  List<Lab> publicLabs(List<Lab> labs) throws IOException {
+    Set<Path> withheld = privateTests();
+    return labs.stream().filter(lab -> !withheld.contains(testFile(lab))).toList();
+  }
+
+  /** A package from which {@code build/lab-tests} lists no test is entirely public. */
+  SortedSet<Path> unlistedTests() {
+    Set<String> packagesWithList = packagesWithListedTests();
+    return allTests().stream()
+        .filter(file -> packagesWithList.contains(KitFiles.labPackageOf(file)))
+        .filter(file -> !KitFiles.isListedTest(file) && !file.endsWith("package-info.java"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  Set<String> packagesWithListedTests() {
+    return allTests().stream()
+        .filter(KitFiles::isListedTest)
+        .map(KitFiles::labPackageOf)
+        .collect(Collectors.toSet());
+  }
+
+  private List<Path> allTests() {
+    return KitFiles.labTestSources(project).stream()
+        .map(project.testSources()::relativize)
+        .toList();
+  }
+
+  private Path testFile(Lab lab) {
+    return project.testSources().relativize(project.testSource(lab.testClass()));
   }
 
   /** A note for each file of a finished handout that is identical to a file of the solution. */
