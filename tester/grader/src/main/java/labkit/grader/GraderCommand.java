@@ -67,6 +67,9 @@ public final class GraderCommand {
   /** Runs are missing, or an I/O error occurred. Rerunning the command resumes grading. */
   static final int EXIT_INCOMPLETE = 3;
 
+  private static final String MAKE_GRADE_HINT =
+      "; to grade a class, run make grade SUBMISSIONS=FOLDER. Students run make grade in a handout, which make handout writes";
+
   static final String HELP_EXIT_OK = "0:success";
   static final String HELP_EXIT_USAGE =
       "2:invalid arguments, plan or stored file, or the sandbox does not work";
@@ -148,7 +151,7 @@ public final class GraderCommand {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     String hint = "; see " + command + " --help";
     if (MakeVariables.invokedByMake()) {
-      hint = e instanceof MissingParameterException ? "; run make grade SUBMISSIONS=FOLDER" : "";
+      hint = e instanceof MissingParameterException ? MAKE_GRADE_HINT : "";
     }
     System.err.println(MakeVariables.translateOptions(describeError(e)) + hint);
     return EXIT_USAGE;

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import labkit.KitJar;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.runner.FlagParser;
@@ -33,6 +36,8 @@ record TargetCheck(
     List<String> commands,
     Supplier<List<String>> makeTargets,
     String program) {
+
+  private static final Pattern HAND_IN_TARGET = Pattern.compile("lab(\\d)[a-e]?");
 
   /** Asks make for the targets that it does not pass to {@code ./lab}; none if that fails. */
   static List<String> askMake() {
@@ -66,6 +71,7 @@ record TargetCheck(
     List<Lab> requested = labs.stream().filter(lab -> words.contains(lab.name())).toList();
     return Typos.pastedCharacterHint(word)
         .or(() -> settingHint(word))
+        .or(() -> handInHint(word, labs))
         .or(() -> requested.isEmpty() ? partHint(word, labs) : testHint(word, requested))
         .or(() -> similarTarget(word, labs).map("did you mean %s?"::formatted))
         .or(() -> pathHint(word))
@@ -82,6 +88,18 @@ record TargetCheck(
     return variable
         .filter(it -> it != Variable.RAFT || word.equals("RAFT")) // "raft" means the lab
         .map("to set a variable, write %s=VALUE without spaces"::formatted);
+  }
+
+  /** For "lab4" or "lab4a" in the kit's repository. */
+  private static Optional<String> handInHint(String word, List<Lab> labs) {
+    Matcher target = HAND_IN_TARGET.matcher(word);
+    if (KitJar.isInHandout() || !target.matches()) {
+      return Optional.empty();
+    }
+    String part = target.group(1);
+    String advice =
+        " Students run %s in a handout, which make handout PARTS=%s writes".formatted(word, part);
+    return partHint(part, labs).map(tests -> tests + advice);
   }
 
   /** For a word such as "lab4" or "4". */

@@ -46,7 +46,8 @@ class TargetCheckTest {
           make  | SIM raft1           | write SIM=VALUE
           make  | raft                | did you mean raft1?
           make  | RSM1                | did you mean rsm1?
-          make  | lab4                | did you mean rsm1 or kvraft1?
+          make  | 4                   | did you mean rsm1 or kvraft1?
+          make  | lab4a               | did you mean rsm1 or kvraft1? Students run lab4a in a handout, which make handout PARTS=4 writes
           ./lab | lnit                | did you mean lint?
           make  | raft1 vote.play     | SCRIPT=vote.play
           make  | raft1 src/main/java | SOLUTION=
