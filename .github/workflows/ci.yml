@@ -26,7 +26,7 @@ jobs:
           cache: maven
       - run: .ci/run ${{ matrix.stage }}
 
-  # The handout on Windows, where students have neither make nor a shell: the skeleton's tests run, and fail.
+  # The jobs below use a handout as a student does: the skeleton fails, and the reference solution is graded and packed.
   handout:
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -37,16 +37,20 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - run: make handout
+      - run: make handout PARTS=4
+      - run: tar -cf target/handout/solution.tar src/main/java/rsm src/main/java/kvraft
       - uses: actions/upload-artifact@v7
         with:
           name: raft-labs
-          path: target/handout/raft-labs.zip
+          path: |
+            target/handout/raft-labs.zip
+            target/handout/solution.tar
 
-  windows:
+  macos:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     needs: handout
-    runs-on: windows-latest
-    timeout-minutes: 20
+    runs-on: macos-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/download-artifact@v8
         with:
@@ -55,11 +59,50 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
-      - shell: cmd
+      - run: unzip -q raft-labs.zip -d 'My labs'
+      - name: The skeleton fails
+        working-directory: My labs/raft-labs
         run: |
-          tar -xf raft-labs.zip
-          cd raft-labs
-          call lab SIM=1 SEED=1 rsm1 -run TestBasic4A > out.txt 2>&1
-          if not %ERRORLEVEL% == 1 exit /b 2
+          make grade >out.txt || true
+          cat out.txt
+          grep -q '^4A  *FAIL' out.txt
+      - name: The solution is graded and packed
+        working-directory: My labs/raft-labs
+        run: |
+          tar -xf ../../solution.tar
+          make grade
+          make lab4
+          test -s target/handin/lab4.zip
+
+  # Students on Windows have neither make nor a shell.
+  windows:
+    needs: handout
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: cmd
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: raft-labs
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: '25'
+      - run: mkdir "My labs" && tar -xf raft-labs.zip -C "My labs"
+      - name: The skeleton fails
+        working-directory: My labs/raft-labs
+        run: |
+          call lab.cmd SIM=1 SEED=1 rsm1 -run TestBasic4A > out.txt 2>&1
+          set STATUS=%ERRORLEVEL%
           type out.txt
+          if not %STATUS% == 1 exit /b 2
           findstr /c:"expected 0 instead of 0" out.txt
+      - name: The solution is graded and packed
+        working-directory: My labs/raft-labs
+        run: |
+          tar -xf ..\..\solution.tar || exit /b 2
+          call lab.cmd grade || exit /b 1
+          call lab.cmd lab4 || exit /b 1
+          if not exist target\handin\lab4.zip exit /b 1
