@@ -142,7 +142,7 @@ public final class UserCode {
     if (classUrl == null || !classUrl.getProtocol().equals("jar")) {
       return PrecompiledRaft.IN_USE.files.contains(file) ? PrecompiledRaft.IN_USE.jarName : "";
     }
-    String jar = classUrl.getPath().substring(0, classUrl.getPath().indexOf('!'));
+    String jar = classUrl.getPath().substring(0, classUrl.getPath().indexOf("!/"));
     String name = jar.substring(jar.lastIndexOf('/') + 1);
     return name.equals(KIT_JAR) ? "" : name;
   }

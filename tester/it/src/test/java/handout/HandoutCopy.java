@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
 
@@ -115,6 +116,26 @@ final class HandoutCopy {
   /** Replaces the skeletons with a mutant from the catalog. */
   HandoutCopy withMutant(String title) throws IOException {
     SolutionSources.writeMutant(title, folder.resolve(CURRENT.mainSources()));
+    return this;
+  }
+
+  /** Replaces the handout's plan with one that runs one seed of TestBasic4A, without an audit. */
+  HandoutCopy withQuickPlan(int heapMb) throws IOException {
+    Files.writeString(
+        folder.resolve("build/plan.json"),
+        """
+        {"name": "quick", "seeds": 1, "isolation": "none", "audit": "none", "rules": "1.3.0",
+         "limits": {"patienceSeconds": 20, "heapMb": %d, "runsPerWorker": 50},
+         "parts": [{"name": "4A", "tests": [{"name": "TestBasic4A", "points": 2}]}]}
+        """
+            .formatted(heapMb));
+    return this;
+  }
+
+  /** Adds or replaces a file in src/main/java. */
+  HandoutCopy withSource(String file, String text) throws IOException {
+    Files.writeString(
+        FileTree.withParents(folder.resolve(CURRENT.mainSources()).resolve(file)), text);
     return this;
   }
 

@@ -38,11 +38,14 @@ public record Compilation(
     List<Path> libraries,
     List<String> flags) {
 
-  /**
-   * The Java release that the kit was built for, which is its class file version minus 44. On any
-   * other JDK we pass {@code --release}, so that it accepts the same code.
-   */
+  /** The Java release that the kit was built for, which is its class file version minus 44. */
   private static final int RELEASE = classFileMajorVersion() - 44;
+
+  /** Every compilation needs these, so that all JDKs accept the same language and API. */
+  public static final List<String> RELEASE_FLAGS =
+      Runtime.version().feature() == RELEASE
+          ? List.of()
+          : List.of("--release", Integer.toString(RELEASE));
 
   public static final List<String> FLAGS = flags("-g");
 
@@ -50,10 +53,7 @@ public record Compilation(
   static final List<String> FLAGS_FOR_HANDOUT = flags("-g:source,lines");
 
   private static List<String> flags(String debugFlag) {
-    List<String> flags = new ArrayList<>();
-    if (Runtime.version().feature() != RELEASE) {
-      flags.addAll(List.of("--release", Integer.toString(RELEASE)));
-    }
+    List<String> flags = new ArrayList<>(RELEASE_FLAGS);
     flags.addAll(List.of(debugFlag, "-parameters", "-proc:none", "-encoding", "UTF-8"));
     return List.copyOf(flags);
   }
@@ -133,7 +133,8 @@ public record Compilation(
   /** Compiles without printing; returns the compiler's output if there were errors. */
   public static Optional<String> compileSilently(
       List<Path> files, List<Path> libraries, List<String> options) {
-    List<String> arguments = new ArrayList<>(options);
+    List<String> arguments = new ArrayList<>(RELEASE_FLAGS);
+    arguments.addAll(options);
     arguments.addAll(List.of("-cp", classPath(libraries)));
     files.forEach(file -> arguments.add(file.toString()));
     ByteArrayOutputStream output = new ByteArrayOutputStream();

@@ -24,12 +24,28 @@ public final class CompilerErrors {
   /** Javac reports the missing class in {@code Clerk::new} as a variable. */
   private static final Pattern TYPE = Pattern.compile("(?:class|variable) ([A-Z]\\w*)");
 
+  /** An error about a package that a library could have, followed by the line of code. */
+  private static final Pattern UNKNOWN_PACKAGE =
+      Pattern.compile("error: package ([a-z]\\w*)(\\S*) does not exist\\R(\\s*import )?");
+
   private CompilerErrors() {}
 
   /** Says in one sentence why a solution does not compile. */
   public static String summarizeForSolution(String messages, Set<String> labPackages) {
     // Report a missing file only in a lab's package, because other unknown classes may be typos.
-    return summarize(messages, error -> namedPackage(error).filter(labPackages::contains));
+    String summary =
+        summarize(messages, error -> namedPackage(error).filter(labPackages::contains));
+    return UNKNOWN_PACKAGE
+        .matcher(messages)
+        .results()
+        // In other code, a single name is more likely a misspelled variable.
+        .filter(error -> error.group(3) != null || !error.group(2).isEmpty())
+        .filter(error -> !labPackages.contains(error.group(1)) && !error.group(1).equals("java"))
+        .findFirst()
+        .map(error ->
+            "%s; if %s is a library's package, note that the grader uses no jars from lib/ or LIBS"
+                .formatted(summary, error.group(1) + error.group(2)))
+        .orElse(summary);
   }
 
   /** Says in one sentence why a lab's tests do not compile against a solution. */

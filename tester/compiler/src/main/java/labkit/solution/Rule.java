@@ -135,7 +135,9 @@ public enum Rule {
       "all servers and clerks in a test would share it, but real machines share no memory",
       "give each server or clerk its own"),
   KIT("it is internal to the kit", "use only the interfaces described in the lab's documentation"),
-  UNRESOLVED("it does not exist in the JDK or the kit", "compile against this version of the kit"),
+  UNRESOLVED(
+      "it does not exist in the JDK or the kit",
+      "compile against this version of the kit, without libraries"),
   NOT_ALLOWLISTED("submissions may use only approved APIs", "build/allowed lists them");
 
   final String reason;

@@ -1,11 +1,16 @@
 package labkit.solution;
 
 import java.io.IOException;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -57,6 +62,36 @@ final class SolutionLibraries {
       extract(courseJar, folder, List.of());
     }
     return libraries.notes;
+  }
+
+  /** Returns a note for each jar that the compiled classes need, since the grader has none. */
+  static List<String> describeUse(List<Path> jars, Path classes)
+      throws SolutionRejectedException, IOException {
+    List<String> notes = new ArrayList<>();
+    for (Path jar : jars) {
+      Set<String> entries = Set.copyOf(entries(jar));
+      SolutionClasses.readAll(classes).stream()
+          .filter(model -> usesAny(model, entries))
+          .map(Verifier::fileOf)
+          .min(Comparator.naturalOrder())
+          .map(file ->
+              ("note: %s uses %s, but the grader uses no jars, so this code will not compile there;"
+                      + " see docs/students/submission-rules.md")
+                  .formatted(file, jar))
+          .ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  private static boolean usesAny(ClassModel model, Set<String> jarEntries) {
+    for (PoolEntry entry : model.constantPool()) {
+      if (entry instanceof ClassEntry used
+          && jarEntries.contains(used.asInternalName() + CLASS_SUFFIX)
+          && !KitFiles.hasClass(used.asInternalName().replace('/', '.'))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A Raft jar may bundle an older kit, so its classes in kit packages get only a note. */

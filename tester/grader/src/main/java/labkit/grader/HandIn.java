@@ -28,6 +28,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestList.Part;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.MachineException;
@@ -75,26 +76,57 @@ final class HandIn {
             .filter(it -> List.of(handInTarget(it.name()), handInTarget(it.lab())).contains(target))
             .findFirst()
             .orElseThrow();
-    List<Lab> needed = labsOf(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
+    List<Lab> needed =
+        neededLabs(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
     // One upload serves the whole plan, so it needs the plan's earlier labs too.
     List<String> order = course.testList().parts().stream().map(Part::lab).toList();
-    List<Lab> packed =
-        Stream.of(needed, labsOf(part.lab()), course.plan().labs(course.testList()))
-            .flatMap(List::stream)
+    List<Lab> graded =
+        union(needed, course.plan().labs(course.testList())).stream()
             .filter(lab -> order.indexOf(lab.part()) <= order.indexOf(part.lab()))
-            .distinct()
             .toList();
-    Submission submission = HandoutCourse.readSolution(request.solution(), packed);
-    if (!isAccepted(submission, packed, needed)) {
+    Submission submission = HandoutCourse.readSolution(request.solution(), graded);
+    KitClasses kit = KitClasses.ofHandout(request.project());
+    if (!isAccepted(kit, submission, graded, needed)) {
       System.out.println(
           Files.exists(zip)
               ? "No zip was written, so %s still holds an earlier version.".formatted(zip)
               : "No zip was written.");
       return EXIT_FAILED;
     }
-    write(submission.files());
-    describe(submission.files().keySet());
+    // The course's secret tests may need the rest of the lab, but it is no reason to refuse.
+    Submission wholeLab =
+        HandoutCourse.readSolution(request.solution(), union(graded, labsOf(part.lab())));
+    SortedMap<String, byte[]> files = (wholeLab.isRefused() ? submission : wholeLab).files();
+    write(files);
+    describe(files.keySet());
+    conclude(
+        needed.stream()
+            .map(Lab::testPackage)
+            .distinct()
+            .filter(name -> kit.isStarterCode(submission, name))
+            .toList());
     return 0;
+  }
+
+  /**
+   * The labs that have to compile: those that the course grades this lab or part with, or else the
+   * default ones. Torture tests do not count, because they can need a later part's package.
+   */
+  private List<Lab> neededLabs(String labOrPart) {
+    TestList tests = course.testList();
+    List<Lab> planned =
+        course
+            .plan()
+            .keepingTests(test ->
+                List.of(tests.part(test).name(), tests.part(test).lab()).contains(labOrPart))
+            .labs(tests);
+    List<Lab> all = planned.isEmpty() ? labsOf(labOrPart) : planned;
+    List<Lab> ordinary = all.stream().filter(lab -> !lab.isTorture()).toList();
+    return ordinary.isEmpty() ? all : ordinary;
+  }
+
+  private static List<Lab> union(List<Lab> some, List<Lab> others) {
+    return Stream.concat(some.stream(), others.stream()).distinct().toList();
   }
 
   private List<Lab> labsOf(String labOrPart) {
@@ -102,16 +134,16 @@ final class HandIn {
   }
 
   /** Prints the grader's notes, and its objections if it has any. */
-  private boolean isAccepted(Submission submission, List<Lab> packed, List<Lab> needed)
+  private boolean isAccepted(
+      KitClasses kit, Submission submission, List<Lab> graded, List<Lab> needed)
       throws IOException, MachineException {
-    KitClasses kit = KitClasses.ofHandout(request.project());
     Set<RaftImplementation> rafts = EnumSet.noneOf(RaftImplementation.class);
-    packed.forEach(lab -> rafts.addAll(course.planFor(submission).rafts(lab)));
+    graded.forEach(lab -> rafts.addAll(course.planFor(submission).rafts(lab)));
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE)) {
       Path folder = sandbox.newFolder();
       IntakeFile intake =
           new SubmissionPreparation(kit, sandbox, rafts)
-              .prepare(submission, folder, List.of(), packed);
+              .prepare(submission, folder, List.of(), graded);
       AboutFile.read(folder).stream()
           .flatMap(about -> about.notes().stream())
           .forEach(note -> System.out.println("note: " + note));
@@ -176,6 +208,14 @@ final class HandIn {
     System.out.printf("Wrote %s with %s:%n", zip, Plurals.of(files.size(), "file", "files"));
     String names = String.join(" ", files);
     System.out.println("    " + WordUtils.wrap(names, WIDTH, "\n    ", false));
+  }
+
+  private void conclude(List<String> untouchedPackages) {
+    if (!untouchedPackages.isEmpty()) {
+      System.out.printf(
+          "warning: in %s, the code in %s is still the starter code. Is your work saved, and in this folder?%n",
+          request.solution(), String.join(" and ", untouchedPackages));
+    }
     System.out.printf(
         "It follows the submission rules, so you can upload it. To see your points, run %s %sgrade%n",
         request.program(), request.variables());

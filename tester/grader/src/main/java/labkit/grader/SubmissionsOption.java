@@ -26,6 +26,7 @@ final class SubmissionsOption {
 
   /** Finds each student's row in the results; throws if there are no submissions. */
   Batch assignRows(ProjectLayout project, ResultsFolder results) throws IOException {
+    KitClasses.requireUsableOnClassPath(results.path());
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
     }
@@ -53,6 +54,11 @@ final class SubmissionsOption {
     List<Submission> all = reader.read(kit.project(), results.roster(), batch, ids);
     for (String message : reader.messages()) {
       results.announce(message);
+    }
+    for (Submission submission : all) {
+      if (submission.isOnlyStarterCode()) {
+        results.announce(submission.id() + ": " + Submission.STARTER_CODE_NOTE);
+      }
     }
     return all.stream()
         .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))

@@ -99,6 +99,14 @@ final class HandoutGrading {
     }
     PlanFile.write(PublishedTests.planFile(handout), plan);
     Map<String, byte[]> entries = compiledTests(handout);
+    for (String name : studentPackages) {
+      Path skeletons = project.skeletons().resolve(name);
+      for (Path file :
+          Files.exists(skeletons) ? HandoutWriter.filesIn(skeletons) : List.<Path>of()) {
+        String path = Archive.entryName(project.skeletons(), file);
+        entries.put(KitClasses.STARTER_CODE + "/" + path, Files.readAllBytes(file));
+      }
+    }
     entries.put(PublishedTests.ENTRY, new PublishedTests(labNumbers(), tests, withheld).toBytes());
     Archive.write(PublishedTests.archive(handout), entries);
   }

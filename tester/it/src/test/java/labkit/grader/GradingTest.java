@@ -58,9 +58,9 @@ class GradingTest extends GradingTestBase {
 
     assertThat(output.err().lines().filter(line -> !line.matches("\\d+ of 4 submissions.*")))
         .as("besides its progress")
-        .singleElement()
-        .asString()
-        .contains("not audited");
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).contains("not audited"),
+            line -> assertThat(line).startsWith("skeleton: ").contains("unchanged starter code"));
     assertThat(output.status()).isEqualTo(1); // one submission is refused
     assertThat(result("skeleton").points()).hasValue(0);
     assertThat(result("reference").points()).hasValue(10);

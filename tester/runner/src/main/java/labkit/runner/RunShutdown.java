@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import labkit.runner.execution.Failure;
+import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.ExitDetector;
 import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +52,9 @@ final class RunShutdown implements ExitDetector.Listener {
   /** Starts the time limit for the whole command; zero means none. */
   void startTimeout(Duration timeout) {
     if (!timeout.isZero()) {
-      Thread.ofPlatform()
-          .daemon()
-          .name("runner-timeout")
-          .start(() -> {
-            ThreadUtils.sleepQuietly(timeout);
+      AwakeClock.SYSTEM.schedule(
+          timeout,
+          () -> {
             String limit = timeout.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
             Failure reason = Failure.of(Failure.Kind.PANIC, "test timed out after " + limit);
             stop(new Stop(reason, EXIT_TIMEOUT));

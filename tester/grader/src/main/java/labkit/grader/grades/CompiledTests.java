@@ -1,5 +1,6 @@
 package labkit.grader.grades;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -117,7 +118,7 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
     if (errors.isPresent()) {
       throw new UsageException(
           "the labs' tests do not compile against the solution in src/main/java:\n"
-              + errors.get().replace(copies + "/", "").strip());
+              + errors.get().replace(copies + File.separator, "").strip());
     }
     FileTree.delete(copies);
     Files.write(into.resolve(USED_SOURCES), sourcesOfClasses(into, tests.keySet()));

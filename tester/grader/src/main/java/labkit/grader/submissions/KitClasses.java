@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import labkit.solution.AllowList;
 import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
 import labkit.solution.TaskInstrumenter;
+import org.apache.commons.lang3.SystemUtils;
 
 /**
  * The labs' compiled tests, which every submission runs against. They are compiled once per version
@@ -37,16 +39,33 @@ public final class KitClasses {
 
   public static final String TEST_SOURCES = "test-sources";
 
+  /** The subfolder that holds the skeletons, in a handout only. */
+  public static final String STARTER_CODE = "starter-code";
+
   private final ProjectLayout project;
   private final String hash;
   private final Submission reference;
   private final Path folder;
 
   private KitClasses(ProjectLayout project, String hash, Submission reference, Path folder) {
+    requireUsableOnClassPath(project.root());
     this.project = project;
     this.hash = hash;
     this.reference = reference;
     this.folder = folder;
+  }
+
+  /** Otherwise the JVM would split the path, and a correct solution would seem to lack files. */
+  public static void requireUsableOnClassPath(Path folder) {
+    Path absolute = folder.toAbsolutePath().normalize();
+    if (absolute.toString().contains(File.pathSeparator)) {
+      throw new UsageException(
+          "Java cannot load classes from below a folder whose name contains '%s'%s; rename or move %s"
+              .formatted(
+                  File.pathSeparator,
+                  SystemUtils.IS_OS_MAC ? ", which Finder shows as '/'" : "",
+                  absolute));
+    }
   }
 
   /** Opens the kit in a project, compiling the tests if necessary. */
@@ -80,6 +99,12 @@ public final class KitClasses {
       throw new IOException(String.join("; ", submission.refusals()));
     }
     return submission;
+  }
+
+  /** In a handout, whether one of a submission's packages is still exactly as it was handed out. */
+  public boolean isStarterCode(Submission submission, String packageName) {
+    return StarterCode.isUntouched(
+        folder.resolve(STARTER_CODE), FileNames.filesUnder(packageName, submission.files()));
   }
 
   /** The starter code, as a submission. */

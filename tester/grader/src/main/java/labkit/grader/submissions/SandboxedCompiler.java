@@ -15,6 +15,7 @@ import labkit.FileTree;
 import labkit.KitJar;
 import labkit.grader.submissions.SandboxedProgram.Result;
 import labkit.packaging.Archive;
+import labkit.solution.Compilation;
 
 /**
  * Compiles a submission in a sandbox, with only the kit and JSpecify on the class path. Javac sees
@@ -100,6 +101,7 @@ public final class SandboxedCompiler {
     Files.write(files, sources);
     ReadableFiles.setPermissions(files, "r--r--r--");
     List<String> arguments = new ArrayList<>(List.of("com.sun.tools.javac.Main"));
+    arguments.addAll(Compilation.RELEASE_FLAGS);
     arguments.addAll(OPTIONS);
     arguments.addAll(
         List.of(

@@ -71,7 +71,9 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
   Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
     List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    // A sandbox can always read kit.jar, but not a folder of classes that stands in for it.
+    String classPath = System.getProperty("java.class.path") + File.pathSeparator + Sandbox.KIT_JAR;
+    command.addAll(List.of("-cp", classPath));
     command.addAll(OwnCpuTime.limited(cpuLimit));
     command.addAll(arguments);
     for (int attempt = 1; ; attempt++) {

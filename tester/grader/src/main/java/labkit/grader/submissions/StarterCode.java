@@ -2,6 +2,7 @@ package labkit.grader.submissions;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import labkit.KitJar;
 import labkit.SourceText;
 import labkit.solution.SourceFingerprint;
@@ -19,8 +20,25 @@ final class StarterCode {
   }
 
   static boolean isUntouched(String path, String text) {
-    return has(path)
+    return isUntouched(ROOT, path, text);
+  }
+
+  /** Whether there are files, and all of them are unchanged except for comments and formatting. */
+  static boolean isUntouched(Map<String, byte[]> files) {
+    return isUntouched(ROOT, files);
+  }
+
+  /** The same, for the skeletons below another root. */
+  static boolean isUntouched(Path root, Map<String, byte[]> files) {
+    return !files.isEmpty()
+        && files.entrySet().stream()
+            .allMatch(it -> isUntouched(root, it.getKey(), SourceText.of(it.getValue()).text()));
+  }
+
+  private static boolean isUntouched(Path root, String path, String text) {
+    return KitCopies.isPlainPath(path)
+        && Files.isRegularFile(root.resolve(path))
         && SourceFingerprint.of(text)
-            .equals(SourceFingerprint.of(SourceText.of(ROOT.resolve(path)).text()));
+            .equals(SourceFingerprint.of(SourceText.of(root.resolve(path)).text()));
   }
 }

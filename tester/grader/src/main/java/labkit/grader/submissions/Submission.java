@@ -47,6 +47,9 @@ public record Submission(
 
   static final String LATE_NOTE = "the LMS marked this submission as late";
 
+  public static final String STARTER_CODE_NOTE =
+      "the submission is the unchanged starter code, so the wrong files may have been uploaded";
+
   public Submission {
     students = List.copyOf(students);
     files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
@@ -141,6 +144,10 @@ public record Submission(
   }
 
   // ---- Files
+
+  public boolean isOnlyStarterCode() {
+    return StarterCode.isUntouched(files);
+  }
 
   public boolean isRefused() {
     return !refusals.isEmpty();

@@ -76,6 +76,9 @@ final class SubmissionReader {
       unused.note().ifPresent(notes::add);
       notes.addAll(ledger.notes(selection.selected(), fates()));
       selection.selected().forEach(it -> files.put(it.path(), toUtf8(it.source(), notes)));
+      if (StarterCode.isUntouched(files)) {
+        notes.add(Submission.STARTER_CODE_NOTE);
+      }
     }
     Sha256 uploadHash = new Sha256();
     uploads.stream().map(it -> it.contents().hash()).distinct().sorted().forEach(uploadHash::add);

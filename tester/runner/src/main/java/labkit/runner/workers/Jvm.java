@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.KitJar;
 
@@ -35,7 +36,17 @@ public final class Jvm {
     }
   }
 
+  private static final Set<String> OPTION_VARIABLES =
+      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
   private Jvm() {}
+
+  /** Ignores JVM options in the environment, since an agent or a collector would change runs. */
+  public static ProcessBuilder processBuilder(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().keySet().removeAll(OPTION_VARIABLES);
+    return builder;
+  }
 
   public static List<String> command(List<String> options, String classPath, Class<?> main) {
     return command(options, List.of("-cp", classPath, main.getName()));

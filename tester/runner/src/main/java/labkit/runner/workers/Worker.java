@@ -90,10 +90,6 @@ public final class Worker implements AutoCloseable {
 
   private static final int SIGKILL_STATUS = 137;
 
-  /** Removed from the environment: an agent or garbage collector set there would change runs. */
-  private static final Set<String> JVM_OPTION_VARIABLES =
-      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
   private final Process process;
@@ -142,10 +138,8 @@ public final class Worker implements AutoCloseable {
 
   /** Starts a worker process, which then waits for its setup. */
   public static Process startProcess(List<String> command) throws NotStartedException {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().keySet().removeAll(JVM_OPTION_VARIABLES);
     try {
-      return builder.start();
+      return Jvm.processBuilder(command).redirectErrorStream(true).start();
     } catch (IOException e) {
       throw new NotStartedException("could not start the test process: " + e.getMessage());
     }

@@ -58,7 +58,7 @@ public final class CodeUnderTest {
     String location = String.valueOf(file);
     return isSimulatedLocation(
         location.startsWith(JAR_SCHEME)
-            ? location.substring(JAR_SCHEME.length(), location.indexOf('!'))
+            ? location.substring(JAR_SCHEME.length(), location.indexOf("!/"))
             : location);
   }
 

@@ -1,0 +1,93 @@
+package handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import handout.HandoutCopy.Output;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.FileTree;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a student is told does not depend on the folder, the locale, the JDK or the machine. */
+@Tag("long")
+class OwnMachineTest {
+
+  private static final int HEAP_MB = 256;
+
+  private static HandoutCopy handout(String name) {
+    return HandoutCopy.shared("4").copy(name);
+  }
+
+  @Test
+  void gradesInAnOddFolderWithALocaleThatIsNotInstalled() throws IOException {
+    HandoutCopy handout = handout("odd-folder").withReference().withQuickPlan(HEAP_MB);
+
+    Output graded =
+        handout.run(
+            """
+            cd .. && odd=$(printf '\\303\\234bung! 100%% #1; "a\\047s"') && mv raft-labs "$odd" &&
+            (cd "$odd" && unset LC_ALL && LANG=xx_XX.UTF-8 LC_CTYPE=C.UTF-8 make grade)
+            status=$? && mv "$odd" raft-labs && exit $status
+            """);
+
+    assertThat(graded.out()).as(graded.err()).anyMatch(line -> line.matches("4A +PASS.*"));
+    assertThat(graded.status()).isZero();
+  }
+
+  @Test
+  void asksToRenameAFolderWithAColon() {
+    HandoutCopy handout = handout("2026:27");
+
+    for (String target : List.of("grade", "lab4")) {
+      Output refused = handout.run("./lab " + target);
+      assertThat(refused.err()).hasLineCount(1).contains("':'", "rename");
+      assertThat(refused.status()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void storesNoFailureThatTheMachineMayHaveCaused() throws IOException {
+    // No machine has this much memory, so the skeleton fails with a reduced heap.
+    HandoutCopy handout = handout("small-machine").withQuickPlan(100_000_000);
+
+    assertThat(handout.run("./lab grade").out()).anyMatch(line -> line.matches("4A +FAIL.*"));
+    assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
+        .filteredOn(file -> file.toString().endsWith(".jsonl"))
+        .isNotEmpty()
+        .allSatisfy(journal -> assertThat(journal).isEmptyFile());
+  }
+
+  /** Stands in for a newer JDK, by making the kit believe that it was built for Java 24. */
+  @Test
+  void refusesAnApiThatIsNewerThanTheCoursesJava() throws IOException {
+    HandoutCopy handout =
+        handout("newer-jdk")
+            .withSource(
+                "rsm/New.java",
+                "package rsm; class New { void f(CharSequence s) { s.getChars(0, 0, null, 0); } }");
+    try (FileSystem jar = FileSystems.newFileSystem(handout.folder().resolve("lib/kit.jar"))) {
+      Path file = jar.getPath("labkit/solution/Compilation.class");
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[7] = 68; // the major version
+      Files.write(file, bytes);
+    }
+
+    Output refused = handout.run("./lab lab4a");
+
+    assertThat(String.join("\n", refused.out())).contains("rsm/New.java:1", "getChars");
+    assertThat(refused.status()).isEqualTo(1);
+  }
+
+  @Test
+  void neverAdvisesDeletingTarget() {
+    Output refused = handout("unwritable").run("rm -rf target && touch target && ./lab lab4");
+
+    assertThat(refused.err()).contains("target/").doesNotContainIgnoringCase("delete");
+    assertThat(refused.status()).isEqualTo(2);
+  }
+}
