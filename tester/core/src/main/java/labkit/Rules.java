@@ -16,9 +16,14 @@ public enum Rules {
    * the audit gives code with a static field fewer attempts. Scripts, explorations and torture
    * tests are also judged by Raft's general guarantees.
    */
-  V1_3_0;
+  V1_3_0,
+  /**
+   * The monitors read a snapshot's index from nested fields, and assume nothing about a log after a
+   * snapshot that they cannot read. Lab 5's tests fail at any join or leave that has no effect.
+   */
+  V1_4_0;
 
-  public static final Rules LATEST = V1_3_0;
+  public static final Rules LATEST = V1_4_0;
 
   private static final String PROPERTY = "lab.rules";
 
@@ -41,6 +46,10 @@ public enum Rules {
    */
   public String makeVariable() {
     return this == LATEST ? "" : "RULES=" + this + " ";
+  }
+
+  public boolean isAtLeast(Rules version) {
+    return compareTo(version) >= 0;
   }
 
   /** The option that makes a worker JVM follow these rules. */
