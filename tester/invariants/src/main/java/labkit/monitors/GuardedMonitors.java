@@ -43,8 +43,7 @@ public final class GuardedMonitors implements EventListener {
   }
 
   public static String formatNote(String disabledMonitors, Throwable thrown) {
-    return ("%s%s for the rest of this run after an internal error, which does not affect"
-            + " the result: %s")
+    return "%s%s for the rest of this run after an internal error, so a bug may go unreported: %s"
         .formatted(NOTE_PREFIX, disabledMonitors, OneLine.of(thrown.toString()));
   }
 
