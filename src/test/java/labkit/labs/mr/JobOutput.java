@@ -24,6 +24,11 @@ public record JobOutput(ServersFolder folder, Map<String, String> input, int red
     return name.matches(NAME + "\\d+");
   }
 
+  /** Whether one of the reduce tasks must produce a file with exactly this name. */
+  static boolean isOutputName(String name, int reduceTasks) {
+    return IntStream.range(0, reduceTasks).anyMatch(task -> name.equals(NAME + task));
+  }
+
   /** A file that has the output prefix but is not an output file. */
   Optional<String> unfinished() {
     return folder.names().stream()

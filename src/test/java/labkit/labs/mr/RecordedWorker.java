@@ -192,9 +192,13 @@ final class RecordedWorker {
       job.cluster
           .run()
           .breaksRule(
-              ("S%d writes directly to %s, so others can see a partial file; write to a"
-                      + " temporary name, and rename the file once it is complete")
-                  .formatted(me, name));
+              JobOutput.isOutputName(name, job.reduceTasks)
+                  ? ("S%d writes directly to %s, so others can see a partial file; write to a"
+                          + " temporary name, and rename the file once it is complete")
+                      .formatted(me, name)
+                  : ("S%d writes %s, which is not one of the job's output files; the names of"
+                          + " other files must not start with %s")
+                      .formatted(me, name, JobOutput.NAME));
     }
     job.folder.write(name, contents);
   }
