@@ -110,7 +110,7 @@ class ShardKvTest extends AbstractShardTest {
   @Test
   void TestJoinLeaveBasic5A() throws InterruptedException {
     ShardSteps steps = withKeys(Net.RELIABLE, "Test (5A): basic groups join/leave ...");
-    steps.join(SECOND);
+    steps.expectJoin(SECOND);
     steps.shutDownWhileReading(FIRST_GROUP);
     steps.checkAll();
     check(
@@ -121,7 +121,9 @@ class ShardKvTest extends AbstractShardTest {
     first.crashAll();
     steps.checkAll();
     first.startAll();
-    ShardSteps.joinStarted(steps.controller(), FIRST_GROUP);
+    steps.expectChange(
+        ShardSteps.joinStarted(steps.controller(), FIRST_GROUP),
+        "group 1 is not in the configuration");
     steps.checkAll();
     steps.shutDownWhileReading(SECOND);
     end(steps);
@@ -141,12 +143,12 @@ class ShardKvTest extends AbstractShardTest {
   private void manyJoinLeave(Net net) throws InterruptedException {
     ShardSteps steps = withKeys(net, "Test (5A): many groups join/leave ...");
     for (int group : groups(SECOND, LAST)) {
-      steps.join(group);
+      steps.expectJoin(group);
     }
     steps.shutDownWhileReading(SECOND);
     steps.checkAll();
     for (int group : groups(SECOND, LAST)) {
-      steps.leave(group);
+      steps.expectLeave(group);
     }
     steps.checkAll();
     end(steps);
@@ -156,8 +158,8 @@ class ShardKvTest extends AbstractShardTest {
   @Test
   void TestShutdown5A() throws InterruptedException {
     ShardSteps steps = withKeys(Net.RELIABLE, "Test (5A): shutdown ...");
-    steps.join(SECOND);
-    steps.join(SECOND + 1);
+    steps.expectJoin(SECOND);
+    steps.expectJoin(SECOND + 1);
     steps.shutDownWhileReading(SECOND);
     steps.checkAll();
     List<ServerGroup> all =
@@ -187,7 +189,7 @@ class ShardKvTest extends AbstractShardTest {
   private ShardSteps withFiveGroups() throws InterruptedException {
     ShardSteps steps = withKeys(Net.RELIABLE, "Test (5A): progress ...");
     for (int group : groups(SECOND, 5)) {
-      steps.join(group);
+      steps.expectJoin(group);
     }
     return steps;
   }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
+import labkit.Rules;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.clients.RecordedStore;
 import labkit.labs.shardkv.ShardCluster.TestController;
@@ -176,6 +177,27 @@ public final class ShardSteps {
           "%s: changeConfigTo() returned, but group %d is still in the configuration",
           otherwise, group);
     }
+  }
+
+  /** Like {@link #mustJoin}, where the course's test has no message of its own. */
+  public void expectJoin(int group) throws InterruptedException {
+    expectChange(join(group), "group %d is not in the configuration".formatted(group));
+  }
+
+  public void expectLeave(int group) throws InterruptedException {
+    expectChange(leave(group), "group %d is still in the configuration".formatted(group));
+  }
+
+  /** Under earlier rules the test goes on, and this only explains whatever fails later. */
+  public void expectChange(boolean hasChanged, String otherwise) {
+    if (hasChanged) {
+      return;
+    }
+    String message = "changeConfigTo() returned, but " + otherwise;
+    if (Rules.OF_THIS_JVM.isAtLeast(Rules.V1_4_0)) {
+      CheckFailedError.fatal("%s", message);
+    }
+    cluster.cluster().run().breaksRule(message);
   }
 
   /** Like {@link #join}, for a group that is already running. */
