@@ -11,6 +11,7 @@ import labkit.events.Event;
 import labkit.events.EventListener;
 import labkit.events.ExpiredWait;
 import labkit.events.Harm;
+import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
 import labkit.events.ThreadPosition;
 import labkit.events.Violation;
@@ -27,6 +28,7 @@ public final class Advisor implements EventListener {
   private final Pace pace;
   private final Consumer<String> noteSink;
   private final Map<Integer, GroupAdvice> groups = new TreeMap<>();
+  private final Findings findings = new Findings();
   private final GuardedMonitors monitors;
   private final WaitingCalls calls;
   private long nowNanos;
@@ -46,7 +48,7 @@ public final class Advisor implements EventListener {
   }
 
   private List<Monitor> addGroup(int number) {
-    GroupAdvice group = new GroupAdvice(pace);
+    GroupAdvice group = new GroupAdvice(pace, findings);
     groups.put(number, group);
     return group.monitors();
   }
@@ -79,8 +81,28 @@ public final class Advisor implements EventListener {
   @Override
   public Optional<Violation> account(
       long atNanos, @Nullable Harm harm, List<ThreadPosition> threads) {
-    return guarded(
-        () -> holdup(atNanos, harm, threads).map(it -> it.toViolation(atNanos, threads)));
+    return guarded(() ->
+        holdup(atNanos, harm, threads)
+            .map(holdup -> {
+              Violation account = holdup.toViolation(atNanos, threads);
+              findings.ask(account, holdup.question(account));
+              return account;
+            }));
+  }
+
+  @Override
+  public List<Violation> explanatoryViolations() {
+    return findings.violations();
+  }
+
+  @Override
+  public Optional<OpenQuestion> questionAbout(Violation violation) {
+    return findings.questionAbout(violation);
+  }
+
+  @Override
+  public Optional<String> describeDivergence() {
+    return findings.divergence();
   }
 
   private Optional<Holdup> holdup(long atNanos, @Nullable Harm harm, List<ThreadPosition> threads) {
@@ -91,6 +113,7 @@ public final class Advisor implements EventListener {
     return groups.values().stream()
         .flatMap(group -> group.stuck(atNanos, threads).stream())
         .findFirst()
+        .or(() -> calls.submitAfterKill(atNanos))
         .or(() ->
             only.flatMap(it -> it.settledLeader(atNanos))
                 .flatMap(it -> calls.stuckClerk(it, atNanos)))

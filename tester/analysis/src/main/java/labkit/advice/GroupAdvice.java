@@ -25,7 +25,7 @@ final class GroupAdvice {
   private final Operations operations;
   private final List<Monitor> monitors;
 
-  GroupAdvice(Pace pace) {
+  GroupAdvice(Pace pace, Findings findings) {
     raft = new RaftProgress(pace);
     elections = new Elections(raft);
     operations = new Operations(raft, times);
@@ -35,6 +35,9 @@ final class GroupAdvice {
                 elections,
                 raft,
                 operations,
+                new UnwonTerms(findings).assuming(RAFT, FIXED_MEMBERSHIP),
+                new SnapshotLabels(findings).assuming(RAFT),
+                new ReplicaResults(findings),
                 new ServerHints.RepeatedTasks(),
                 new HeartbeatPace().assuming(RAFT, REGULAR_TIMING),
                 new ServerHints.FailedLookups().assuming(RAFT),

@@ -5,13 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Caller;
+import labkit.events.Harm;
+import labkit.events.OpenQuestion;
 import labkit.events.ThreadPosition;
 import labkit.events.ThreadPosition.Activity;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 
 /**
@@ -61,8 +65,18 @@ record Holdup(Evidence evidence, Predicate<ThreadPosition> threads) {
   }
 
   Violation toViolation(long nowNanos, List<ThreadPosition> all) {
-    describe(all.stream().filter(ThreadPosition::isEditable).filter(threads)).forEach(this::plus);
+    // Where a thread happens to be at the end says nothing about an average.
+    if (evidence.kind != ViolationKind.SLOW_STAGE) {
+      describe(all.stream().filter(ThreadPosition::isEditable).filter(threads)).forEach(this::plus);
+    }
     return evidence.observedAt(nowNanos);
+  }
+
+  /** What a rerun could add to the account that {@link #toViolation} has made of this. */
+  OpenQuestion question(Violation account) {
+    return account.harm() == Harm.TIME
+        ? new OpenQuestion.Slow(threads)
+        : new OpenQuestion.Stuck(Optional.of(account), threads);
   }
 
   /** Threads at the same place share a line. Those that hold or want a lock come first. */

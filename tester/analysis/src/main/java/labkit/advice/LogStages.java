@@ -207,6 +207,36 @@ final class LogStages {
   }
 
   private Optional<Holdup> apply(ServerFacts server) {
+    return applySnapshot(server).or(() -> applyEntry(server));
+  }
+
+  /** A follower that already has the snapshot's entries may apply those instead. */
+  private Optional<Holdup> applySnapshot(ServerFacts server) {
+    return server
+        .latestSnapshot()
+        .filter(it -> it.isInstalled() && it.eventNumber() > server.startEventNumber())
+        .filter(it -> it.index() > server.lastApplied() && !isSending(server))
+        .filter(it -> raft.isOverdue(it.save().nanos(), nowNanos) && !hasJustApplied(server))
+        .map(it ->
+            Holdup.inRaft(
+                server.id,
+                Evidence.of(ViolationKind.SNAPSHOT_NOT_APPLIED, server, it.index())
+                    .since(it.save().nanos())
+                    .because(
+                        "it has had that snapshot for %s", seconds(nowNanos - it.save().nanos()))));
+  }
+
+  private boolean hasJustApplied(ServerFacts server) {
+    long lastApplyNanos = raft.server(server.id).applied.passedAt(server.lastApplied() - 1);
+    return lastApplyNanos != Watermark.NEVER && nowNanos - lastApplyNanos < SECOND;
+  }
+
+  private boolean isSending(ServerFacts server) {
+    return threads.stream()
+        .anyMatch(it -> it.server() == server.id && it.activity() == Activity.SENDING);
+  }
+
+  private Optional<Holdup> applyEntry(ServerFacts server) {
     // A restarted server resumes after its snapshot, whose last index no event reveals.
     int applied = server.lastApplied() == 0 ? server.maxCompactableIndex() : server.lastApplied();
     Watermark known = raft.server(server.id).knownCommit;
@@ -214,13 +244,10 @@ final class LogStages {
     if (!facts.areIndicesOneBased() || !raft.isOverdue(since, nowNanos)) {
       return Optional.empty();
     }
-    long lastApplyNanos = raft.server(server.id).applied.passedAt(server.lastApplied() - 1);
-    if (lastApplyNanos != Watermark.NEVER && nowNanos - lastApplyNanos < SECOND) {
+    if (hasJustApplied(server)) {
       return Optional.empty(); // it is behind, but not stuck
     }
-    boolean isSending =
-        threads.stream()
-            .anyMatch(it -> it.server() == server.id && it.activity() == Activity.SENDING);
+    boolean isSending = isSending(server);
     Evidence evidence =
         Evidence.of(
                 isSending ? ViolationKind.ENTRY_NOT_RECEIVED : ViolationKind.COMMITTED_NOT_APPLIED,

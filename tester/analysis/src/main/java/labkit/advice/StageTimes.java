@@ -109,11 +109,12 @@ final class StageTimes {
   private Holdup describe(Stage stage, Total total) {
     long meanMs = Math.round((double) total.nanos / count / MILLISECOND);
     Holdup holdup =
-        Holdup.withoutThreads(
+        new Holdup(
             Evidence.of(ViolationKind.SLOW_STAGE, meanMs, total.from.text, stage.text)
                 .involving(total.server)
                 .harms(Harm.TIME)
-                .because("the mean of %d operations", count));
+                .because("the mean of %d operations", count),
+            it -> canEnd(stage, total.server, it));
     total.waitByPlace.values().stream()
         .filter(
             it -> 3 * total.nanosByPlace.getOrDefault(it.thread().place(), 0L) > 2 * total.nanos)

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.Plurals;
+import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.ViolationKind;
@@ -61,6 +62,7 @@ final class WaitingCalls {
   private final Map<Integer, Map<Integer, ClientExchange>> lastRequests = new HashMap<>();
 
   private final Map<Integer, Reach> reachByClient = new HashMap<>();
+  private final Map<Integer, Long> stopNanosByServer = new HashMap<>();
 
   private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
   private final RunningServers servers = new RunningServers();
@@ -79,6 +81,7 @@ final class WaitingCalls {
       case Event.Called called ->
           calls.put(called.operation(), new Call(called, recorded.nanos(), new TreeMap<>()));
       case Event.Returned returned -> calls.remove(returned.operation());
+      case Event.Crashed(int server) -> stopNanosByServer.put(server, recorded.nanos());
       case Event.Abandoned(int operation) -> calls.remove(operation);
       case Event.Arrived _, Event.Lost _ -> request.ifPresent(this::count);
       case Event.Sent _ ->
@@ -161,6 +164,25 @@ final class WaitingCalls {
         .filter(call -> nowNanos - reachOf(call).sinceNanos > NANOS_PER_SECOND)
         .findFirst()
         .map(call -> describeClerk(call, leader));
+  }
+
+  /** A crash cancels the test's calls to a server, so only kill() can leave one waiting. */
+  Optional<Holdup> submitAfterKill(long nowNanos) {
+    for (Call call : calls.values()) {
+      int server = call.event.target().orElse(-1);
+      long stoppedNanos = stopNanosByServer.getOrDefault(server, -1L);
+      if (call.event.request() instanceof RecordValue
+          && call.nanos <= stoppedNanos
+          && nowNanos - stoppedNanos > BLOCKED_NANOS) {
+        return Optional.of(
+            Holdup.inService(
+                server,
+                Evidence.of(ViolationKind.NO_REPLY_AFTER_KILL, server)
+                    .since(stoppedNanos)
+                    .because("the test stopped it %s ago", formatTime(nowNanos - stoppedNanos))));
+      }
+    }
+    return Optional.empty();
   }
 
   private Holdup describeClerk(Call call, int leader) {

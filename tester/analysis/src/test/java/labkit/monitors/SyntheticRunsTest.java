@@ -130,6 +130,7 @@ class SyntheticRunsTest {
     Timeline timeline = synthetic.timeline();
     return switch (question) {
       case "?" -> violations(synthetic.monitors());
+      case "what explains it?" -> explanations(synthetic.monitors());
       case "what is stuck?" -> account(synthetic, Pace.STEADY);
       case "with pauses?" -> account(synthetic, Pace.MAY_PAUSE);
       case "the entry's history?" ->
@@ -172,16 +173,30 @@ class SyntheticRunsTest {
         .orElse(List.of("nothing"));
   }
 
+  private static List<String> explanations(Advisor advisor) {
+    return advisor
+        .describeDivergence()
+        .map(List::of)
+        .orElseGet(() -> describe(advisor.explanatoryViolations()));
+  }
+
   private static List<String> violations(Advisor monitors) {
+    return describe(monitors.violations());
+  }
+
+  private static List<String> describe(List<Violation> violations) {
     List<String> found =
-        monitors.violations().stream()
-            .map(it ->
-                "%.3f s [%s] %s%s"
-                    .formatted(
-                        it.sinceNanos() / 1e9,
-                        it.kind(),
-                        it.isSure() ? "" : "suspicious: ",
-                        it.text()))
+        violations.stream()
+            .flatMap(it ->
+                Stream.concat(
+                    Stream.of(
+                        "%.3f s [%s] %s%s"
+                            .formatted(
+                                it.sinceNanos() / 1e9,
+                                it.kind(),
+                                it.isSure() ? "" : "suspicious: ",
+                                it.text())),
+                    it.moreEvidence().stream().map("  "::concat)))
             .toList();
     return found.isEmpty() ? List.of("nothing is wrong") : found;
   }

@@ -44,4 +44,19 @@ public interface EventListener {
   }
 
   List<Violation> violations();
+
+  /** Violations that only explain a failure. Unlike {@link #violations}, they aim no faults. */
+  default List<Violation> explanatoryViolations() {
+    return List.of();
+  }
+
+  /** What a rerun could add to one of this listener's violations or accounts. */
+  default Optional<OpenQuestion> questionAbout(Violation violation) {
+    return Optional.empty();
+  }
+
+  /** Describes the first operation that has different results on two replicas, if any has. */
+  default Optional<String> describeDivergence() {
+    return Optional.empty();
+  }
 }

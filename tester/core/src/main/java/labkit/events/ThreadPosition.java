@@ -20,6 +20,8 @@ public record ThreadPosition(
     boolean isInService,
     boolean holdsWantedLock) {
 
+  private static final String CALLER_SEPARATOR = ", called from ";
+
   /** Those that say most about a hang come first. */
   public enum Activity {
     LEAKED_LOCK("holds a lock, but is no longer in the solution's code"),
@@ -55,7 +57,7 @@ public record ThreadPosition(
             new ThreadPosition(
                 server,
                 activity,
-                String.join(", called from ", places),
+                String.join(CALLER_SEPARATOR, places),
                 frames.stream().anyMatch(UserCode::isRaftFrame),
                 !frames.stream().allMatch(UserCode::isRaftFrame),
                 holdsWantedLock))
@@ -75,6 +77,11 @@ public record ThreadPosition(
   /** Whether a report may point to it. Nobody can change precompiled code. */
   public boolean isEditable() {
     return !place.isEmpty() || activity == Activity.EXITED || activity == Activity.LEAKED_LOCK;
+  }
+
+  /** The {@link #place} without its callers. */
+  public String innermostPlace() {
+    return place.split(CALLER_SEPARATOR, 2)[0];
   }
 
   public boolean isInLockConflict() {

@@ -5,6 +5,8 @@ import static labkit.messages.MessageFields.UNKNOWN;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import labkit.Rules;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
 import labkit.events.Plurals;
@@ -20,6 +22,7 @@ public class RaftMessage {
   public static final int MAX_JSON_LENGTH = 60;
   static final int MAX_VALUE_LENGTH = 40;
   private static final int MAX_NAME_LENGTH = 30;
+  private static final int MAX_NESTING = 3;
   private static final String RAFT_SERVICE = "raft";
 
   /** Matches the method's name if a solution sends its replies as separate requests. */
@@ -47,6 +50,30 @@ public class RaftMessage {
 
     Kind(String paperName) {
       this.paperName = paperName;
+    }
+  }
+
+  /** An entry's index and term, from the two fields whose names start with the same prefix. */
+  private record Position(int index, int term) {
+
+    static Position read(MessageFields fields, String prefix) {
+      return new Position(fields.number(prefix + "index"), fields.number(prefix + "term"));
+    }
+
+    /** A snapshot may be an object of its own, with its position in a further object. */
+    static Optional<Position> findNested(MessageFields outer, int depthLeft) {
+      return outer
+          .names()
+          .filter(_ -> depthLeft > 0)
+          .flatMap(name -> outer.nested(name).stream())
+          .flatMap(inner ->
+              Stream.of("lastincluded", "last", "")
+                  .map(prefix -> read(inner, prefix))
+                  .filter(it -> it.index >= 0 && it.term >= 0)
+                  .findFirst()
+                  .or(() -> findNested(inner, depthLeft - 1))
+                  .stream())
+          .findFirst();
     }
   }
 
@@ -97,8 +124,12 @@ public class RaftMessage {
     prevLogTerm = fields.number("prevlogterm");
     leaderCommit = fields.number("leadercommit");
     String prefix = isSnapshot() || isSnapshotChunk() ? "lastincluded" : "lastlog";
-    lastIndex = fields.number(prefix + "index");
-    lastTerm = fields.number(prefix + "term");
+    Position last = Position.read(fields, prefix);
+    if (isSnapshot() && last.index < 0 && Rules.OF_THIS_JVM.isAtLeast(Rules.V1_4_0)) {
+      last = Position.findNested(fields, MAX_NESTING).orElse(last);
+    }
+    lastIndex = last.index;
+    lastTerm = last.term;
     entryTerms = fields.entryTerms();
     commandHashes = fields.commandHashes();
     hasAllEntries = fields.hasAllEntries();

@@ -309,6 +309,7 @@ final class VoteRules {
           lastIndexKnownBefore(rpc.firstVoteRequest().deliveryEventNumber(), receiver.log);
       int lastTerm = receiver.log.termAt(lastIndex);
       if (lastIndex > 0 && rpc.isCandidateBehind(lastIndex, lastTerm)) {
+        String doubt = whyEntryMayBeGone(receiver, lastIndex);
         Evidence evidence =
             new EntryTrace(receiver, lastIndex)
                 .blameDelivery()
@@ -316,10 +317,30 @@ final class VoteRules {
                 .orElseGet(() ->
                     diagnose(rpc, receiver, lastIndex)
                         .because(
-                            "S%d's last entry is at index %d in term %d, but %s has an entry at index %d in term %d",
-                            rpc.from, rpc.lastIndex, rpc.lastTerm, receiver, lastIndex, lastTerm));
+                            "S%d's last entry is at index %d in term %d, but %s %s an entry at index %d in term %d%s",
+                            rpc.from,
+                            rpc.lastIndex,
+                            rpc.lastTerm,
+                            receiver,
+                            doubt.isEmpty() ? "has" : "had",
+                            lastIndex,
+                            lastTerm,
+                            doubt));
         reportViolation(evidence).involvingEntries(lastIndex, rpc.lastIndex);
       }
+    }
+
+    /** A clause such as {@code " before it restarted"}; empty if the entry must still be there. */
+    private static String whyEntryMayBeGone(ServerFacts voter, int index) {
+      RaftExchange install = voter.lastInstallSnapshot();
+      if (install != null
+          && install.lastIndex < 0
+          && voter.log.hadEntryBefore(index, install.deliveryEventNumber())) {
+        return " before it received a snapshot that the kit could not read";
+      }
+      return voter.log.hadEntryBefore(index, voter.crashEventNumber())
+          ? " before it restarted"
+          : "";
     }
 
     /** Picks the likely bug: the voter may have compared logs correctly but lost entries. */

@@ -137,7 +137,7 @@ final class SimulatedMonitors {
     return requireOwned(object).waiting.stream().filter(waiter -> !waiter.notified).toList();
   }
 
-  private static void wake(Waiter waiter) {
+  static void wake(Waiter waiter) {
     waiter.notified = true;
     LockSupport.unpark(waiter.thread.thread());
   }

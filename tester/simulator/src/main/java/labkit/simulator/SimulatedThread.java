@@ -6,9 +6,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import labkit.UserCode;
 import labkit.events.Caller;
 import labkit.events.ThreadSentence.ServerThread;
+import labkit.simulator.fields.ThreadPath;
 import labkit.simulator.hooks.HeldLocks;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
@@ -53,6 +55,9 @@ final class SimulatedThread extends RunQueue.Entry
 
   /** Created by the first {@link #join}. */
   private @Nullable CountDownLatch terminationLatch;
+
+  /** Created on first use, because only a run that records fields needs it. */
+  private @Nullable ThreadPath path;
 
   private @Nullable Runnable continuation;
   private boolean isTakingStackTrace;
@@ -149,6 +154,11 @@ final class SimulatedThread extends RunQueue.Entry
       terminationLatch.countDown();
     }
     lastRanNanos = scheduler.timers.nowNanos();
+  }
+
+  ThreadPath path() {
+    path = path == null ? new ThreadPath() : path;
+    return path;
   }
 
   long lastRanNanos() {
@@ -250,7 +260,16 @@ final class SimulatedThread extends RunQueue.Entry
 
   @Override
   public String locationSuffix() {
-    return " at " + userCodeLocation();
+    return UserCode.innermostLine(stackTrace()).map(" at "::concat).orElse("");
+  }
+
+  @Override
+  public String methodSuffix() {
+    return UserCode.solutionFrames(stackTrace()).stream()
+        .limit(1)
+        .filter(frame -> !frame.getMethodName().contains("$")) // a lambda has no name
+        .map(frame -> " in " + frame.getMethodName() + "()")
+        .collect(Collectors.joining());
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
@@ -81,6 +82,7 @@ public final class Simulation {
 
   private static @Nullable StaticState preparedStaticState;
   private static volatile @Nullable Scheduler current;
+  private static OptionalLong cpuDeadlineNanos = OptionalLong.empty();
 
   static final HaltGate HALT_GATE = new HaltGate();
 
@@ -142,6 +144,14 @@ public final class Simulation {
     return run(seed, options, RunLog.hashing(), List.of(), body);
   }
 
+  /** Abandons every run once the calling thread has used this much more CPU time; null for none. */
+  static void setCpuLimit(@Nullable Duration limit) {
+    cpuDeadlineNanos =
+        limit == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(Scheduler.cpuNanos() + limit.toNanos());
+  }
+
   /** Repeats a run to collect stack traces for the races that it found. */
   public static Outcome rerunForRaceStacks(
       long seed, SimulationOptions options, Outcome earlier, Body body) {
@@ -192,7 +202,7 @@ public final class Simulation {
     try {
       Thread mainThread = JdkInternals.newThread("main", () -> runCapturingFailure(failure, body));
       mainThread.start();
-      if (!scheduler.run(mainThread)) {
+      if (!scheduler.run(mainThread, cpuDeadlineNanos)) {
         failure.set(new DeadlockException());
       }
     } finally {

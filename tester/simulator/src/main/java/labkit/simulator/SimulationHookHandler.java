@@ -235,10 +235,17 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void onOwnerChanged(Object lock, @Nullable Thread owner) {
     SimulatedThread me = scheduler.runningOrNull();
+    LockOrigins origins = scheduler.lockOrigins;
     if (me != null && owner == null) {
       me.heldLocks.remove(lock);
+      if (origins != null) {
+        origins.onReleased(lock);
+      }
     } else if (me != null && owner == me.thread()) {
       me.heldLocks.add(lock);
+      if (origins != null) {
+        origins.onAcquired(lock, me);
+      }
     }
   }
 

@@ -82,6 +82,18 @@ public final class ThreadPositions {
         serverOf(thread), activityOf(Thread.State.TIMED_WAITING, stack), stack, false);
   }
 
+  /**
+   * Empty unless the thread is in a solution's code, and blocked on something other than a lock.
+   */
+  static Optional<ThreadPosition> ofWaiter(SimulatedThread thread) {
+    if (!thread.isWaitingForResult()) {
+      return Optional.empty();
+    }
+    StackTraceElement[] stack = thread.stackTrace();
+    return ThreadPosition.of(
+        serverOf(thread), activityOf(thread.thread().getState(), stack), stack, false);
+  }
+
   private static int serverOf(SimulatedThread thread) {
     return thread.server().orElse(Caller.TESTER);
   }

@@ -26,6 +26,11 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
     /** A phrase to append to its name, such as {@code " at Raft.java:120"}; may be empty. */
     String locationSuffix();
+
+    /** Likewise for the method at that location, such as {@code " in snapshot()"}. */
+    default String methodSuffix() {
+      return "";
+    }
   }
 
   /** What a thread waits for. */
@@ -88,7 +93,10 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
   /** Describes a cycle in one sentence, with a detail for each thread. */
   public static <T extends Node> Event.Warned describeDeadlock(List<Wait<T>> cycle) {
-    T first = cycle.getFirst().waiter;
+    // The likeliest culprit is a thread that blocks while it holds a lock.
+    Wait<T> forLock =
+        cycle.stream().filter(it -> it.resource.isLock()).findFirst().orElse(cycle.getLast());
+    T holder = cycle.get((cycle.indexOf(forLock) + 1) % cycle.size()).waiter;
     List<ThreadSentence> details = new ArrayList<>();
     for (int i = 0; i < cycle.size(); i++) {
       T next = cycle.get((i + 1) % cycle.size()).waiter;
@@ -98,8 +106,16 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         Event.Warning.DEADLOCK,
         ThreadSentence.of(
             "deadlock: ",
-            first.asServerThread(),
-            first.locationSuffix() + " is part of a cycle of threads that wait for each other"),
+            holder.asServerThread(),
+            holder.locationSuffix()
+                + holder.methodSuffix()
+                + (forLock.resource.isLock()
+                    ? " is blocked while it holds a lock, which "
+                    : " is in a cycle of waiting threads, and "),
+            forLock.waiter.asServerThread(),
+            (forLock.resource.isLock() ? " needs" : " waits for it")
+                + forLock.waiter.locationSuffix()
+                + forLock.waiter.methodSuffix()),
         details);
   }
 

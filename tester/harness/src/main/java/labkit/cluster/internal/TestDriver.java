@@ -146,6 +146,7 @@ public final class TestDriver {
       Optional<Event.Warned> named =
           failure instanceof CheckFailedError ? mode.blamed() : Optional.empty();
       Simulation.blockers().stream()
+          .filter(_ -> parts.verdict().mayBeHang())
           .filter(it -> !mode.isDeadlockBlamed() && !named.equals(Optional.of(it)))
           .forEach(finding -> TestOutput.print("note: " + finding.summary().text()));
       throw failure;

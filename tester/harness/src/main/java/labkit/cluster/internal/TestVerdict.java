@@ -19,6 +19,7 @@ import labkit.cluster.environment.ClusterControl;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
+import labkit.simulator.Investigation;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,10 @@ public final class TestVerdict {
   private final Queue<UnaryOperator<String>> diagnoses = new ConcurrentLinkedQueue<>();
   private final Queue<UnaryOperator<String>> explanations = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Throwable firstFailure;
+
+  /** False if a check has rejected what a server did, rather than what it failed to do. */
+  private volatile boolean mayBeHang = true;
+
   private volatile String messagePrefix = "";
   private volatile @Nullable CommonCause commonCause;
 
@@ -53,6 +58,10 @@ public final class TestVerdict {
     this.mode = mode;
     this.control = control;
     this.threads = threads;
+  }
+
+  boolean mayBeHang() {
+    return mayBeHang;
   }
 
   public boolean isDecided() {
@@ -105,7 +114,7 @@ public final class TestVerdict {
       outcome.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return null;
     } catch (ExecutionException e) {
-      Optional<String> deadlock = mode.blameDeadlockIfAny(events);
+      Optional<String> deadlock = mayBeHang ? mode.blameDeadlockIfAny(events) : Optional.empty();
       return e.getCause() instanceof CheckFailedError check && deadlock.isPresent()
           ? check.withMessage(check.getMessage() + "; " + deadlock.get())
           : e.getCause();
@@ -136,6 +145,9 @@ public final class TestVerdict {
       threads.addOrigin(printable);
     }
     firstFailure = printable;
+    mayBeHang =
+        !(failure instanceof CheckFailedError check
+            && (check.isSafetyViolation() || Ownership.currentOwner() instanceof ServerInstance));
     Throwable explained = withExplanation(printable);
     Optional.ofNullable(commonCause).ifPresent(explained::addSuppressed);
     recordFinalEvents(explained);
@@ -196,8 +208,9 @@ public final class TestVerdict {
     if (failure instanceof DeadlockError) {
       events.markBlockedThreadsKnown();
     }
-    if (events.hasListener()) {
+    if (events.hasListener() && mayBeHang) {
       events.setThreadsAtFailure(ServerThreads.positions(test));
+      Investigation.beforeFailure(events);
     }
     mode.warnings().forEach(events::add);
     String why =

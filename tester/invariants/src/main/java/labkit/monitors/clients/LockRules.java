@@ -29,7 +29,10 @@ public final class LockRules extends Monitor {
     private final long firstCallEventNumber = facts.eventNumber();
 
     boolean isAcquiring;
-    private boolean isStarvationReported;
+
+    /** The write that its starvation has been blamed on, if any. */
+    private @Nullable Write blamedWrite;
+
     String lock = "";
     long calledNanos;
 
@@ -123,7 +126,7 @@ public final class LockRules extends Monitor {
     if (called.request() instanceof Request.Lock call) {
       Client client = client(called.client());
       client.isAcquiring = call.isAcquire();
-      client.isStarvationReported = false;
+      client.blamedWrite = null;
       client.lock = call.lock();
       client.calledNanos = facts.nowNanos();
       client.lastPut = null;
@@ -233,22 +236,24 @@ public final class LockRules extends Monitor {
     }
   }
 
+  /** While the lock's key keeps changing, a waiting client may only be losing the race for it. */
   private void checkStarvation(int clientId, Client client) {
-    boolean isStarved =
-        client.isAcquiring
-            && !client.isStarvationReported
-            && !holderByLock.containsKey(client.lock)
-            && facts.nowNanos() - client.calledNanos > ACQUIRE_TIMEOUT_NANOS;
-    Write lastWrite = isStarved ? lastWriteByKey.get(client.lastReadKey) : null;
-    Evidence cause =
-        lastWrite == null
-            ? null
-            : LockStarvation.explain(clientId, client, lastWrite, client(lastWrite.client));
+    Write lastWrite = lastWriteByKey.get(client.lastReadKey);
+    if (!client.isAcquiring
+        || holderByLock.containsKey(client.lock)
+        || lastWrite == null
+        || lastWrite.equals(client.blamedWrite)
+        || facts.nowNanos() - Math.max(client.calledNanos, lastWrite.executedNanos)
+            <= ACQUIRE_TIMEOUT_NANOS) {
+      return;
+    }
+    Evidence cause = LockStarvation.explain(clientId, client, lastWrite, client(lastWrite.client));
     if (cause != null) {
-      client.isStarvationReported = true;
+      client.blamedWrite = lastWrite;
       long sinceNanos = client.calledNanos;
       reportSuspicion(cause)
-          .lastsWhile(() -> client.isAcquiring && client.calledNanos == sinceNanos);
+          .lastsWhile(() -> client.isAcquiring && client.calledNanos == sinceNanos)
+          .withdrawnIf(() -> !lastWrite.equals(lastWriteByKey.get(lastWrite.put.key())));
     }
   }
 }

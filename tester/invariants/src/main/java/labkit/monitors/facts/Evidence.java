@@ -69,18 +69,23 @@ public final class Evidence {
 
   /** This evidence as an ongoing {@link Certainty#OBSERVED} lack of progress or of speed. */
   public Violation observedAt(long nanos) {
+    return toViolation(Certainty.OBSERVED, RuleId.STAGES, nanos);
+  }
+
+  /** This evidence as an ongoing violation that bypasses the {@link ViolationLog}. */
+  public Violation toViolation(Certainty certainty, RuleId rule, long nanos) {
     return new Violation(
         nanos,
         sinceNanos < 0 ? nanos : sinceNanos,
-        Certainty.OBSERVED,
-        RuleId.STAGES,
+        certainty,
+        rule,
         kind,
         headline,
         details,
         servers,
         subjects,
         shard,
-        harm == null ? Harm.PROGRESS : harm,
+        harm == null ? certainty.defaultHarm() : harm,
         Violation.ONGOING,
         eventNumber);
   }

@@ -3,6 +3,7 @@ package labkit.monitors.facts;
 import static labkit.events.Assumption.FIXED_MEMBERSHIP;
 
 import java.util.HashSet;
+import labkit.Rules;
 import labkit.events.Plurals;
 import labkit.monitors.facts.Monitor.ServerTerm;
 
@@ -187,6 +188,9 @@ final class FactsFromMessages {
     rpc.hasNewEntries = rpc.lastIndex > receiver.legalCommitIndex;
     receiver.maxSnapshotReceived =
         rpc.lastIndex < 0 ? ANY_INDEX : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
+    if (rpc.lastIndex < 0 && Rules.OF_THIS_JVM.isAtLeast(Rules.V1_4_0)) {
+      receiver.log.forgetFrom(1); // the snapshot may replace any of it
+    }
     if (rpc.lastIndex >= 0 && receiver.log.termAt(rpc.lastIndex) != rpc.lastTerm) {
       rpc.replacesLog =
           receiver.log.termAt(rpc.lastIndex) > 0

@@ -77,6 +77,11 @@ public final class BackgroundMonitors implements EventListener {
   }
 
   @Override
+  public List<Violation> explanatoryViolations() {
+    return query(monitors::explanatoryViolations).orElse(List.of());
+  }
+
+  @Override
   public List<RecordedEvent> eventsToRetain() {
     return query(monitors::eventsToRetain).orElse(List.of());
   }

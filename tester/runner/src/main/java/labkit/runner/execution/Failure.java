@@ -2,6 +2,7 @@ package labkit.runner.execution;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError.Cause;
@@ -110,6 +111,19 @@ public record Failure(
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
     return new Failure(
         kind, reason, location, newLines, briefLines, first.title(), first.kind(), cause);
+  }
+
+  /** A copy whose report has more evidence, below the violation's lines or else the message. */
+  public Failure withLinesBelow(Optional<Violation> violation, List<String> more) {
+    int end =
+        violation
+            .map(Failure::linesOf)
+            .filter(own -> lines.contains(own.getFirst()))
+            .map(own -> lines.indexOf(own.getFirst()) + own.size())
+            .orElse(1);
+    List<String> newLines = new ArrayList<>(lines);
+    newLines.addAll(end, more.stream().map(INDENT::concat).toList());
+    return withLines(newLines);
   }
 
   private static List<String> linesOf(Violation violation) {

@@ -45,7 +45,12 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
 
   /** Describes what the run threw, together with the violation that best explains it. */
   public Failure describeFailure(Throwable thrown) {
-    return FailureText.of(thrown, explainingViolations());
+    List<Violation> violations = explainingViolations();
+    Failure failure = FailureText.of(thrown, violations);
+    return log()
+        .flatMap(EventLog::describeDivergence)
+        .map(it -> failure.withLinesBelow(violations.stream().findFirst(), List.of("also: " + it)))
+        .orElse(failure);
   }
 
   public RunEvidence withNote(String note) {

@@ -140,6 +140,15 @@ record SimulatedReruns(
         .ifPresent(log -> log.setFieldHistory(FieldRecording.record(() -> executor.repeat(log))));
   }
 
+  /** Repeats the run that the report describes, to find the lines behind a hang or slowdown. */
+  void investigate(TaskReport report) {
+    report
+        .evidence()
+        .log()
+        .ifPresent(
+            log -> report.amendFailure(it -> FailureInvestigation.explain(it, log, executor)));
+  }
+
   // ---- Attacks
 
   /**

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.Screen;
@@ -115,6 +116,14 @@ final class TaskReport {
 
   void fail(Failure cause) {
     failure = cause;
+  }
+
+  /** Does nothing unless the task has failed. An interrupted amendment loses only itself. */
+  void amendFailure(UnaryOperator<Failure> amendment) {
+    if (failure != null) {
+      saveFailure(failure);
+      failure = amendment.apply(failure);
+    }
   }
 
   /** Keeps the described run's failure, in case the user interrupts the reruns that analyze it. */

@@ -187,6 +187,8 @@ final class TaskRunner {
     }
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
+    } else if (setup.investigatesFailures()) {
+      reruns.ifPresent(it -> it.investigate(report));
     }
     TaskResult result = report.result(outcome);
     running = null;

@@ -233,6 +233,14 @@ public record WorkerSetup(
         scripts);
   }
 
+  /** Whether a failure is worth a {@link FailureInvestigation}. Sweeps and grading skip that. */
+  boolean investigatesFailures() {
+    return traces == TraceLevel.FULL
+        && simulation != null
+        && simulation.raceDetection == RaceDetection.OFF
+        && artifacts.timelinePolicy() != FailureArtifacts.TimelinePolicy.PLAYGROUND_JSON;
+  }
+
   /** Whether to skip full tracing at first, and rerun a test with it only if it fails. */
   boolean rerunsForTraces() {
     return traces == TraceLevel.FULL

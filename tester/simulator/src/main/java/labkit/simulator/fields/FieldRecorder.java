@@ -42,6 +42,9 @@ public final class FieldRecorder implements ChangeHooks.Listener {
   private final List<RecordedEvent> lifecycle = new ArrayList<>();
   private final List<String> notes;
 
+  /** Whether each {@link Variable} learns of its writes, even after its server's kill(). */
+  private boolean tracksLatestWrites;
+
   private @Nullable EventLog log;
   private long lastEvent;
   private long nowNanos;
@@ -59,6 +62,33 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     objects = new RecordedObjects(mirrors);
   }
 
+  /** A recorder for a {@link PathRecorder} to consult. */
+  public static FieldRecorder forLatestWrites(
+      FieldSelection selection, Supplier<RunningThread> runningThread) {
+    FieldRecorder recorder = new FieldRecorder(selection, runningThread, List.of());
+    recorder.tracksLatestWrites = true;
+    return recorder;
+  }
+
+  /** False if recording has stopped early, so that the latest values are unknown. */
+  public boolean isComplete() {
+    return stoppedAtNanos.isEmpty();
+  }
+
+  /** None if the object is not recorded. */
+  List<RecordedField> fieldsOf(@Nullable Object object) {
+    List<RecordedField> fields = object == null ? null : objects.peek(object);
+    return fields == null ? List.of() : fields;
+  }
+
+  int changeCount() {
+    return changeCount;
+  }
+
+  long nowNanos() {
+    return log == null ? 0 : log.nowNanos();
+  }
+
   /** Called on the thread that records the event. */
   public void onEvent(EventLog source, RecordedEvent entry) {
     log = source;
@@ -69,7 +99,9 @@ public final class FieldRecorder implements ChangeHooks.Listener {
       lifecycle.add(entry);
     } else if (event instanceof Event.Crashed || event instanceof Event.Exited) {
       lifecycle.add(entry);
-      objects.onServerStopped(event.laneServer().orElseThrow());
+      if (!tracksLatestWrites) {
+        objects.onServerStopped(event.laneServer().orElseThrow());
+      }
     }
   }
 
@@ -143,17 +175,22 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     budget.spend(Budget.PER_CHANGE);
     List<StackFrame> stack =
         STACK.walk(frames -> frames.filter(this::isInSolution).limit(MAX_FRAMES_SEARCHED).toList());
-    add(kind, field, difference, stack, thread);
+    FieldChange change = add(kind, field, difference, stack, thread);
+    if (tracksLatestWrites && !stack.isEmpty() && !difference.endsWith(SET_EARLIER)) {
+      Write write = new Write(change, stack, thread.path());
+      field.onWrite(write);
+      thread.path().onWrite(field.variableAt(Variable.WHOLE_FIELD), write);
+    }
     reach(Stop.Kind.CHANGE, changeCount);
   }
 
-  private void add(
+  private FieldChange add(
       Kind kind,
       RecordedField field,
       String difference,
       List<StackFrame> stack,
       RunningThread thread) {
-    changes.add(
+    FieldChange change =
         new FieldChange(
             kind,
             kind == Kind.DEFAULT_VALUE ? 0 : ++changeCount,
@@ -164,7 +201,9 @@ public final class FieldRecorder implements ChangeHooks.Listener {
             difference,
             field.valueText(),
             describe(stack).intern(),
-            rpcs.describe(thread, stack)));
+            rpcs.describe(thread, stack));
+    changes.add(change);
+    return change;
   }
 
   private boolean isInSolution(StackFrame frame) {

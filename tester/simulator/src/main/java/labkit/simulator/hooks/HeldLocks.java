@@ -67,7 +67,7 @@ public final class HeldLocks {
   }
 
   /** Whether this is the synchronizer inside a ReentrantLock or ReentrantReadWriteLock. */
-  static boolean isReentrantSync(Object lock) {
+  public static boolean isReentrantSync(Object lock) {
     Class<?> type = lock.getClass().getEnclosingClass();
     return type == ReentrantLock.class || type == ReentrantReadWriteLock.class;
   }

@@ -23,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,13 @@ public final class JdkInternals {
   /** The owner of a java.util.concurrent lock; null if it is free. */
   public static @Nullable Thread ownerOf(AbstractOwnableSynchronizer lock) {
     return call(() -> (Thread) EXCLUSIVE_OWNER.invoke(lock));
+  }
+
+  /** The synchronizer of the lock that a condition belongs to. */
+  public static AbstractQueuedSynchronizer lockOf(
+      AbstractQueuedSynchronizer.ConditionObject condition) {
+    return call(
+        () -> (AbstractQueuedSynchronizer) field(condition.getClass(), "this$0").get(condition));
   }
 
   /** The pool that a platform thread works for, if any. */

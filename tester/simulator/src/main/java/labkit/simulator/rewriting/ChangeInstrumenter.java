@@ -28,6 +28,7 @@ import labkit.MethodReferenceRewriter;
 import labkit.simulator.fields.FieldSelection;
 import labkit.simulator.hooks.ChangeHooks;
 import labkit.simulator.hooks.KitMethod;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the {@link ChangeHooks} to one of the solution's methods. It runs after {@link
@@ -40,7 +41,7 @@ public final class ChangeInstrumenter implements CodeTransform {
 
   private final FieldSelection selection;
   private final ClassFiles classes;
-  private final MethodReferenceRewriter references;
+  private final @Nullable MethodReferenceRewriter references;
   private final CodeAttribute original;
   private final MethodModel method;
   private final String owner;
@@ -57,7 +58,7 @@ public final class ChangeInstrumenter implements CodeTransform {
   private ChangeInstrumenter(
       FieldSelection selection,
       ClassFiles classes,
-      MethodReferenceRewriter references,
+      @Nullable MethodReferenceRewriter references,
       CodeAttribute original) {
     this.selection = selection;
     this.classes = classes;
@@ -76,21 +77,36 @@ public final class ChangeInstrumenter implements CodeTransform {
   public static byte[] instrument(byte[] bytes, ClassLoader loader, FieldSelection selection) {
     ClassFile classFile = ClassFiles.parserFor(loader);
     ClassModel model = classFile.parse(bytes);
-    ClassFiles classes = new ClassFiles(loader);
     MethodReferenceRewriter references = new MethodReferenceRewriter(model, "$fields$call$");
-    ClassTransform addHooks =
-        ClassTransform.transformingMethods((builder, element) -> {
-          if (element instanceof CodeAttribute code) {
-            builder.transformCode(
-                code,
-                CodeTransform.ofStateful(
-                    () -> new ChangeInstrumenter(selection, classes, references, code)));
-          } else {
-            builder.with(element);
-          }
-        });
     return classFile.transformClass(
-        model, addHooks.andThen(ClassTransform.endHandler(references::addBridgeMethods)));
+        model,
+        addingHooks(loader, selection, references)
+            .andThen(ClassTransform.endHandler(references::addBridgeMethods)));
+  }
+
+  /**
+   * Likewise for a class that may be loaded already, and so cannot gain methods. A change through a
+   * method reference, such as {@code log::add}, goes unnoticed until the next one.
+   */
+  public static byte[] instrumentInPlace(
+      byte[] bytes, ClassLoader loader, FieldSelection selection) {
+    ClassFile classFile = ClassFiles.parserFor(loader);
+    return classFile.transformClass(classFile.parse(bytes), addingHooks(loader, selection, null));
+  }
+
+  private static ClassTransform addingHooks(
+      ClassLoader loader, FieldSelection selection, @Nullable MethodReferenceRewriter references) {
+    ClassFiles classes = new ClassFiles(loader);
+    return ClassTransform.transformingMethods((builder, element) -> {
+      if (element instanceof CodeAttribute code) {
+        builder.transformCode(
+            code,
+            CodeTransform.ofStateful(
+                () -> new ChangeInstrumenter(selection, classes, references, code)));
+      } else {
+        builder.with(element);
+      }
+    });
   }
 
   @Override
@@ -125,7 +141,7 @@ public final class ChangeInstrumenter implements CodeTransform {
       }
       case InvokeInstruction call -> emitCall(code, call, freeSlot);
       case InvokeDynamicInstruction lambda
-          when lambda.bootstrapMethod().methodName().equals("metafactory") ->
+          when references != null && lambda.bootstrapMethod().methodName().equals("metafactory") ->
           references.emitRedirected(code, lambda, line, this::hookedBody);
       case ReturnInstruction _ when isConstructor && selection.hasFieldsOf(owner) -> {
         emitHook(code.aload(0), "afterConstruction");

@@ -13,6 +13,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.LineNumber;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
@@ -190,6 +191,8 @@ public final class ClassRewriter implements ClassTransform {
 
   /** Replaces the synchronized modifier with hooks that exit the monitor on every path. */
   private void rewriteSynchronizedBody(CodeBuilder code, CodeModel original, MethodModel method) {
+    // As in a real JVM, a thread that waits to enter the method is at its first line.
+    original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
     if (!type.isKit()) {
       HookEmitter.call(loadMonitor(code, method), "maybeYieldBeforeMonitor");
     }

@@ -36,6 +36,7 @@ import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.ObjectHooks;
+import labkit.simulator.hooks.PathHooks;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.hooks.WakeupHooks;
 
@@ -59,6 +60,7 @@ final class HookEmitter {
           MapHooks.class,
           MessageHooks.class,
           ObjectHooks.class,
+          PathHooks.class,
           RandomHooks.class,
           WakeupHooks.class);
 

@@ -1,0 +1,47 @@
+package labkit.advice;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import labkit.events.OpenQuestion;
+import labkit.events.Violation;
+
+/**
+ * What this package has found in one run. It is kept apart from the monitors' violations, which aim
+ * faults, so that a new finding can never change a verdict.
+ */
+final class Findings {
+
+  private final List<Violation> violations = new ArrayList<>();
+  private final Map<Violation, OpenQuestion> questions = new HashMap<>();
+  private Optional<String> divergence = Optional.empty();
+
+  /** Keeps only the first violation of each kind. */
+  void add(Violation violation) {
+    if (violations.stream().noneMatch(it -> it.kind() == violation.kind())) {
+      violations.add(violation);
+    }
+  }
+
+  List<Violation> violations() {
+    return List.copyOf(violations);
+  }
+
+  void ask(Violation violation, OpenQuestion question) {
+    questions.put(violation, question);
+  }
+
+  Optional<OpenQuestion> questionAbout(Violation violation) {
+    return Optional.ofNullable(questions.get(violation));
+  }
+
+  Optional<String> divergence() {
+    return divergence;
+  }
+
+  void setDivergence(String description) {
+    divergence = Optional.of(description);
+  }
+}

@@ -1,0 +1,154 @@
+package labkit.simulator.rewriting;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.util.HashSet;
+import java.util.Set;
+import labkit.simulator.fields.CodeSites;
+import labkit.simulator.fields.FieldSelection;
+import labkit.simulator.hooks.ChangeHooks;
+import labkit.simulator.hooks.PathHooks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the {@link PathHooks} to one of the solution's methods. It runs after {@link
+ * ChangeInstrumenter}, so that the recorder knows an object by the time its field is read.
+ */
+public final class PathInstrumenter implements CodeTransform {
+
+  private static final String CHANGE_HOOKS = ChangeHooks.class.getName().replace('.', '/');
+
+  private final FieldSelection selection;
+  private final CodeSites sites;
+  private final ClassFiles classes;
+  private final MethodModel method;
+  private final Set<Integer> conditionLines = new HashSet<>();
+  private boolean hasLoop;
+
+  private @Nullable Instruction previous;
+  private int line;
+
+  private PathInstrumenter(
+      FieldSelection selection, CodeSites sites, ClassFiles classes, CodeAttribute original) {
+    this.selection = selection;
+    this.sites = sites;
+    this.classes = classes;
+    method = original.parent().orElseThrow();
+    Set<Label> seenLabels = new HashSet<>();
+    for (CodeElement element : original) {
+      if (element instanceof LabelTarget target) {
+        seenLabels.add(target.label());
+      } else if (element instanceof BranchInstruction jump) {
+        hasLoop |= seenLabels.contains(jump.target());
+        if (isCondition(jump)) {
+          conditionLines.add(line);
+        }
+      }
+      advance(element);
+    }
+    line = 0;
+  }
+
+  /** Throws an IllegalArgumentException if a method becomes too large. */
+  public static byte[] instrument(
+      byte[] bytes, ClassLoader loader, FieldSelection selection, CodeSites sites) {
+    ClassFile classFile = ClassFiles.parserFor(loader);
+    ClassFiles classes = new ClassFiles(loader);
+    return classFile.transformClass(
+        classFile.parse(bytes),
+        ClassTransform.transformingMethods((builder, element) -> {
+          if (element instanceof CodeAttribute code) {
+            builder.transformCode(
+                code,
+                CodeTransform.ofStateful(
+                    () -> new PathInstrumenter(selection, sites, classes, code)));
+          } else {
+            builder.with(element);
+          }
+        }));
+  }
+
+  private void advance(CodeElement element) {
+    if (element instanceof LineNumber number) {
+      line = number.line();
+    } else if (element instanceof Instruction instruction) {
+      previous = instruction;
+    }
+  }
+
+  /** The branch after one of the {@link ChangeHooks} is not the solution's. */
+  private boolean isCondition(BranchInstruction jump) {
+    return jump.opcode() != Opcode.GOTO
+        && jump.opcode() != Opcode.GOTO_W
+        && !(previous instanceof InvokeInstruction call
+            && call.owner().asInternalName().equals(CHANGE_HOOKS));
+  }
+
+  @Override
+  public void atStart(CodeBuilder code) {
+    if (hasLoop) {
+      HookEmitter.call(code, "onLoopMethodEntry", newSite(""));
+    }
+  }
+
+  @Override
+  public void accept(CodeBuilder code, CodeElement element) {
+    switch (element) {
+      case LineNumber number when conditionLines.contains(number.line()) ->
+          HookEmitter.call(code.with(number), "onConditionLine");
+      case FieldInstruction field when isRecordedRead(field) -> {
+        HookEmitter.call(code.dup(), "onPathFieldRead", newSite(field.name().stringValue()));
+        code.with(field);
+      }
+      case ArrayLoadInstruction _ -> {
+        HookEmitter.call(code.dup2(), "onPathElementRead");
+        code.with(element);
+      }
+      case BranchInstruction jump when isCondition(jump) -> {
+        HookEmitter.call(code, "onBranch", newSite(""));
+        HookEmitter.call(code.with(jump), "onFallThrough");
+      }
+      case ReturnInstruction _ when hasLoop -> {
+        HookEmitter.call(code, "onLoopMethodReturn", newSite(""));
+        code.with(element);
+      }
+      default -> code.with(element);
+    }
+    advance(element);
+  }
+
+  private boolean isRecordedRead(FieldInstruction field) {
+    return field.opcode() == Opcode.GETFIELD
+        && !selection
+            .selectorsOf(classes.simulatedOwnerOf(field).orElse(""), field.name().stringValue())
+            .isEmpty();
+  }
+
+  private int newSite(String field) {
+    ClassModel type = method.parent().orElseThrow();
+    String file =
+        type.findAttribute(Attributes.sourceFile())
+            .map(it -> it.sourceFile().stringValue())
+            .orElse("");
+    String name = type.thisClass().asInternalName().replace('/', '.');
+    return sites.add(
+        new StackTraceElement(name, method.methodName().stringValue(), file, line), field);
+  }
+}

@@ -1,0 +1,166 @@
+package simulated;
+
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Servers that hang. Each has a worker that should call {@code done} after {@code offer()}. */
+public final class HangSamples {
+
+  private HangSamples() {}
+
+  public interface Server {
+    void work(Runnable done) throws InterruptedException;
+
+    void offer();
+  }
+
+  public static final class NoNotify implements Server {
+    private int offered;
+    private int taken;
+
+    @Override
+    public synchronized void work(Runnable done) throws InterruptedException {
+      while (true) {
+        while (taken == offered) {
+          wait();
+        }
+        taken++;
+        done.run();
+      }
+    }
+
+    @Override
+    public synchronized void offer() {
+      offered++;
+    }
+  }
+
+  /** Its timeout hides the missing signal, so it is only slow. */
+  public static final class NoSignal implements Server {
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private boolean hasWork;
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      lock.lock();
+      try {
+        while (true) {
+          while (!hasWork) {
+            long _ = changed.awaitNanos(60_000_000_000L);
+          }
+          hasWork = false;
+          done.run();
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    @Override
+    public void offer() {
+      lock.lock();
+      try {
+        hasWork = true;
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  /** Signals correctly, but never gives the worker anything to do. */
+  public static final class WrongCondition implements Server {
+    private int offered;
+
+    @Override
+    public synchronized void work(Runnable done) throws InterruptedException {
+      while (offered < 100) {
+        wait();
+      }
+      done.run();
+    }
+
+    @Override
+    public synchronized void offer() {
+      offered++;
+      notifyAll();
+    }
+  }
+
+  /** The second peer's flag keeps changing, and must not hide the first one's. */
+  public static final class StuckFlag implements Server {
+    private final boolean[] busy = new boolean[2];
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      while (true) {
+        for (int peer = 0; peer < busy.length; peer++) {
+          if (!busy[peer]) {
+            busy[peer] = true;
+            busy[peer] = false;
+          }
+        }
+        Thread.sleep(10);
+      }
+    }
+
+    @Override
+    public void offer() {
+      busy[0] = true;
+    }
+  }
+
+  public static final class EarlyReturn implements Server {
+    private volatile boolean hasWork;
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      while (true) {
+        if (hasWork) {
+          return;
+        }
+        Thread.sleep(10);
+      }
+    }
+
+    @Override
+    public void offer() {
+      hasWork = true;
+    }
+  }
+
+  public static final class LeakedLock implements Server {
+    public int passes;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      while (true) {
+        lock.lock();
+        try {
+          passes++;
+        } finally {
+          lock.unlock();
+        }
+        Thread.sleep(10);
+      }
+    }
+
+    @Override
+    @SuppressWarnings("LockNotBeforeTry") // the bug
+    public void offer() {
+      lock.lock();
+    }
+  }
+
+  /** Starts the worker on the calling thread's machine. */
+  public static void startWorker(Server server, Runnable done) {
+    Thread.startVirtualThread(() -> {
+      try {
+        server.work(done);
+      } catch (InterruptedException _) {
+        // Nobody interrupts it.
+      }
+    });
+  }
+}
