@@ -21,6 +21,7 @@ import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.HashSet;
@@ -177,8 +178,13 @@ final class CompiledClass {
           classes.contains(field.owner().asInternalName())
               && !field.owner().asInternalName().equals(name());
       case ConstantInstruction constant ->
-          !(constant.constantValue() instanceof Number
-              || constant.constantValue() instanceof String);
+          switch (constant.constantValue()) {
+            case Number _, String _ -> false;
+            // Whoever gets a class can run its code by reflection.
+            case ClassDesc type ->
+                type.isArray() || classes.contains(type.descriptorString().replaceAll("^L|;$", ""));
+            default -> true;
+          };
       case InvokeDynamicInstruction _ -> true;
       default -> false;
     };

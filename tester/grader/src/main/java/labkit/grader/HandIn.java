@@ -28,7 +28,6 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestList.Part;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.MachineException;
@@ -77,7 +76,7 @@ final class HandIn {
             .findFirst()
             .orElseThrow();
     List<Lab> needed =
-        neededLabs(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
+        course.neededLabs(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
     // One upload serves the whole plan, so it needs the plan's earlier labs too.
     List<String> order = course.testList().parts().stream().map(Part::lab).toList();
     List<Lab> graded =
@@ -106,23 +105,6 @@ final class HandIn {
             .filter(name -> kit.isStarterCode(submission, name))
             .toList());
     return 0;
-  }
-
-  /**
-   * The labs that have to compile: those that the course grades this lab or part with, or else the
-   * default ones. Torture tests do not count, because they can need a later part's package.
-   */
-  private List<Lab> neededLabs(String labOrPart) {
-    TestList tests = course.testList();
-    List<Lab> planned =
-        course
-            .plan()
-            .keepingTests(test ->
-                List.of(tests.part(test).name(), tests.part(test).lab()).contains(labOrPart))
-            .labs(tests);
-    List<Lab> all = planned.isEmpty() ? labsOf(labOrPart) : planned;
-    List<Lab> ordinary = all.stream().filter(lab -> !lab.isTorture()).toList();
-    return ordinary.isEmpty() ? all : ordinary;
   }
 
   private static List<Lab> union(List<Lab> some, List<Lab> others) {

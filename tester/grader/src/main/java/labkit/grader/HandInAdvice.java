@@ -8,14 +8,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.Lab;
-import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestList.Part;
 
-/** Chooses the {@link HandIn} target that {@code make grade} recommends. */
-record HandInAdvice(TestList testList, Predicate<Lab> isCompiled) {
+/**
+ * Chooses the {@link HandIn} target that {@code make grade} recommends.
+ *
+ * @param compiles whether the code that a lab's or a part's target insists on compiles
+ */
+record HandInAdvice(TestList testList, Predicate<String> compiles) {
 
   /**
    * A target whose zip holds all of these parts. Each target of a lab packs that lab and the
@@ -40,11 +42,6 @@ record HandInAdvice(TestList testList, Predicate<Lab> isCompiled) {
             .flatMap(names -> names)
             .toList();
     return handInTarget(
-        bestFirst.stream().filter(this::compiles).findFirst().orElse(bestFirst.getFirst()));
-  }
-
-  private boolean compiles(String labOrPart) {
-    return DefaultPlan.of(testList, List.of(labOrPart)).labs(testList).stream()
-        .allMatch(lab -> lab.isTorture() || isCompiled.test(lab));
+        bestFirst.stream().filter(compiles).findFirst().orElse(bestFirst.getFirst()));
   }
 }

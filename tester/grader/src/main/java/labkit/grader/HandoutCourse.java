@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftSetting;
@@ -32,6 +33,21 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
   HandoutCourse withOneRun() {
     String first = plan.tests().findFirst().orElseThrow().name();
     return new HandoutCourse(plan.keepingTests(first::equals).withSeeds(1), testList, published);
+  }
+
+  /**
+   * The labs that have to compile: those that the course grades this lab or part with, or else the
+   * default ones. Torture tests do not count, because they can need a later part's package.
+   */
+  List<Lab> neededLabs(String labOrPart) {
+    List<Lab> planned =
+        plan.keepingTests(test ->
+                List.of(testList.part(test).name(), testList.part(test).lab()).contains(labOrPart))
+            .labs(testList);
+    List<Lab> all =
+        planned.isEmpty() ? DefaultPlan.of(testList, List.of(labOrPart)).labs(testList) : planned;
+    List<Lab> ordinary = all.stream().filter(lab -> !lab.isTorture()).toList();
+    return ordinary.isEmpty() ? all : ordinary;
   }
 
   /** Without both a Raft of the student's and a compiled one, there is only one to test with. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.runner.ProgressLine;
@@ -36,48 +37,44 @@ final class LiveReport {
     progress.clear();
   }
 
-  /** Says at once that the run which failed last time has passed, if its test has more to do. */
-  synchronized void acknowledge(CompletedRun run, List<PartProgress> parts) {
-    if (run.hasPassed()
-        && order.suspects().indexOf(run.key()) == 0
-        && order.suspectTests(parts).stream()
-            .limit(1)
-            .anyMatch(test -> !test.isFinished() && test.failure().isEmpty())) {
-      print(
-          "%s now passes with seed %d, which failed last time. Trying its other seeds."
-              .formatted(run.key().test(), run.key().seedNumber()));
+  /** Says whether what failed last time is fixed, as soon as that is known. */
+  synchronized void reportOnLastFailure(Optional<CompletedRun> latest, List<PartProgress> parts) {
+    Optional<TestProgress> suspect = undecidedSuspect(parts);
+    if (suspect.isEmpty()) {
+      return;
     }
-  }
-
-  synchronized void update(List<PartProgress> parts) {
-    Optional<TestProgress> suspect = order.suspectTests(parts).stream().findFirst();
-    if (suspect.isPresent() && !hasReportedSuspect) {
-      reportSuspect(suspect.get());
-    }
-    order
-        .current(parts)
-        .ifPresent(part -> {
-          // Otherwise an earlier part may yet fail, which would matter more.
-          reportFailure(order.stopsEarly() ? List.of(part) : parts);
-          if (suspect.filter(test -> !test.isFinished() && !hasReportedSuspect).isPresent()) {
-            progress.show(suspect.get().name() + ", which failed last time");
-          } else {
-            showProgress(part);
-          }
-        });
-  }
-
-  private void reportSuspect(TestProgress test) {
+    TestProgress test = suspect.get();
+    RunKey failed = order.suspects().getFirst();
+    hasReportedSuspect = test.failure().isPresent() || test.isFinished();
     if (test.failure().isPresent()) {
-      hasReportedSuspect = true;
       if (order.stopsEarly()) {
         print(test.name() + " still fails.");
       }
     } else if (test.isFinished()) {
-      hasReportedSuspect = true;
       if (test.runs().stream().anyMatch(CompletedRun::hasPassed)) {
         print(test.name() + " now passes.");
       }
+    } else if (latest.filter(run -> run.key().equals(failed) && run.hasPassed()).isPresent()) {
+      print(
+          "%s now passes with seed %d, which failed last time. Trying its other seeds."
+              .formatted(test.name(), failed.seedNumber()));
+    }
+  }
+
+  private Optional<TestProgress> undecidedSuspect(List<PartProgress> parts) {
+    return hasReportedSuspect ? Optional.empty() : order.suspectTests(parts).stream().findFirst();
+  }
+
+  /** Shows the first failure, unless the table is about to, and the progress. */
+  synchronized void update(List<PartProgress> parts) {
+    Optional<PartProgress> current = order.current(parts);
+    if (current.isPresent()) {
+      // A failure in a later part can wait, because the current one may yet fail.
+      reportFailure(order.stopsEarly() ? List.of(current.get()) : parts);
+      progress.show(
+          undecidedSuspect(parts)
+              .map(test -> "trying " + test.name() + ", which failed last time")
+              .orElseGet(() -> describe(current.get())));
     }
   }
 
@@ -95,12 +92,11 @@ final class LiveReport {
     }
   }
 
-  private void showProgress(PartProgress part) {
+  private static String describe(PartProgress part) {
     long finished = part.tests().stream().filter(TestProgress::isFinished).count();
     int runs = part.tests().stream().mapToInt(test -> test.runs().size()).sum();
-    progress.show(
-        "%s: %d runs, %d of %d tests finished"
-            .formatted(part.part().name(), runs, finished, part.tests().size()));
+    return "%s: %d runs, %d of %d tests finished"
+        .formatted(part.part().name(), runs, finished, part.tests().size());
   }
 
   private void print(String line) {

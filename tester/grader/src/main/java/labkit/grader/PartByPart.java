@@ -27,7 +27,7 @@ record PartByPart(PartSelection selection, List<RunKey> suspects, boolean stopsE
     int base = 0;
     for (PartProgress part : wanted(parts)) {
       for (TestProgress test : part.tests()) {
-        boolean isOpener = test.equals(part.tests().getFirst()) && test.runs().isEmpty();
+        boolean isOpener = test.runs().isEmpty() && test.equals(part.tests().getFirst());
         ranks.put(test.name(), isOpener ? base : base + 1 + Stage.of(test).ordinal());
       }
       base += 1 + Stage.values().length;

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import labkit.FileTree;
 import labkit.Lab;
@@ -42,7 +41,6 @@ final class RunCache implements SubmissionGrader.RunStore, AutoCloseable {
   private final Path root;
   private final Path versionFolder;
   private final Map<RunKey, FailureReport> reports = new ConcurrentHashMap<>();
-  private final AtomicBoolean hasSeenFailure = new AtomicBoolean();
 
   // Guarded by this.
   private final Map<RaftImplementation, CodeFingerprints> codeByRaft = new HashMap<>();
@@ -141,9 +139,7 @@ final class RunCache implements SubmissionGrader.RunStore, AutoCloseable {
       reports.put(run.key(), report.withTraces(Optional.empty()));
       return;
     }
-    // The first failure is shown at once. Of the others, at most one will be.
-    boolean isFirst = !hasSeenFailure.getAndSet(true);
-    put(isFirst && report.lacksTraces() ? report.withTraces(runner.repeatWithTraces()) : report);
+    put(report);
     append(run, Place::byText);
   }
 

@@ -16,7 +16,10 @@ import labkit.grader.grades.PartProgress.TestProgress;
 @FunctionalInterface
 interface RunOrder {
 
-  /** Ranks the tests by name. The lowest rank runs first, and a test without one does not run. */
+  /**
+   * Ranks the tests by name. The lowest rank runs first, and a test without one does not run. A
+   * negative rank means that the test is expected to fail.
+   */
   Map<String, Integer> rank(List<PartProgress> parts);
 
   /** The seed to try before the test's others, which go in order. */

@@ -11,8 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import labkit.FileTree;
@@ -55,6 +57,7 @@ final class SelfGrading {
   private final SubmissionGrader grader;
   private final LiveReport live;
   private final AtomicReference<@Nullable Exception> error = new AtomicReference<>();
+  private final AtomicBoolean hasSeenFailure = new AtomicBoolean();
 
   /**
    * Separate, because stopping a queue is final, and a rerun or the audit may follow an early stop.
@@ -177,6 +180,7 @@ final class SelfGrading {
           try (Sandbox tools = Sandbox.forOwnCode()) {
             grader.prepare(tools, cache);
           }
+          live.reportOnLastFailure(Optional.empty(), grader.progress());
           live.update(grader.progress());
           // A JVM that is warming up keeps two cores busy, so the first verdict comes sooner if
           // the other workers wait for it.
@@ -233,8 +237,12 @@ final class SelfGrading {
     spare.start(settings);
   }
 
-  private void onRun(CompletedRun run) {
-    live.acknowledge(run, grader.progress());
+  private void onRun(CompletedRun run, SubmissionRunner runner) throws IOException {
+    live.reportOnLastFailure(Optional.of(run), grader.progress());
+    // The first failure is shown at once. Of the others, at most one will be.
+    if (run.hasFailed() && !hasSeenFailure.getAndSet(true) && cache.reportOn(run).lacksTraces()) {
+      cache.put(cache.reportOn(run).withTraces(runner.repeatWithTraces()));
+    }
     live.update(grader.progress());
     if (order.current(grader.progress()).isEmpty()) {
       runQueue.stop(); // another thread may have gone ahead to a part that no longer matters
@@ -274,13 +282,13 @@ final class SelfGrading {
   private void deleteOldResults() throws IOException {
     Files.setLastModifiedTime(Files.createDirectories(folder()), FileTime.from(Instant.now()));
     FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
-    for (Path parent : List.of(file("own"), Files.createDirectories(file("runs")))) {
-      try (Stream<Path> folders = Files.list(parent)) {
-        for (Path old : folders.filter(Files::isDirectory).toList()) {
-          if (Files.getLastModifiedTime(old).compareTo(cutoff) < 0) {
-            FileTree.delete(old);
-          }
-        }
+    List<Path> folders = new ArrayList<>(settings.resultsFolder().rowFolders().values());
+    try (Stream<Path> runs = Files.list(Files.createDirectories(file("runs")))) {
+      runs.forEach(folders::add);
+    }
+    for (Path folder : folders) {
+      if (Files.getLastModifiedTime(folder).compareTo(cutoff) < 0) {
+        FileTree.delete(folder);
       }
     }
   }

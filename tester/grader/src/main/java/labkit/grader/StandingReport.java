@@ -5,6 +5,7 @@ import static labkit.grader.FailureLines.INDENT;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import labkit.Lab;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
@@ -260,8 +261,9 @@ final class StandingReport {
     List<LabPart> passed =
         standing.parts().stream().filter(standing::hasPassed).map(PartProgress::part).toList();
     boolean isEverything = passed.size() == standing.parts().size();
-    String handIn =
-        command(new HandInAdvice(course.testList(), standing::isCompiled).targetFor(passed));
+    Predicate<String> compiles =
+        labOrPart -> course.neededLabs(labOrPart).stream().allMatch(standing::isCompiled);
+    String handIn = command(new HandInAdvice(course.testList(), compiles).targetFor(passed));
     lines.add(
         isEverything
             ? "Next: everything passes, so pack your work for upload with " + handIn

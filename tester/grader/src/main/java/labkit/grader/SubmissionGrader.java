@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,7 +65,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final GradingSettings settings;
   private final Submission submission;
   private final Optional<RunOrder> order; // empty if every test runs to its end anyway
-  private final Consumer<CompletedRun> onRunFinished;
+  private final RunListener onRunFinished;
   private final int expectedThreads; // how many will probably share this submission
   private final Path folder;
   private final GradingIdentity inputHashes;
@@ -88,7 +87,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       GradingSettings settings,
       Submission submission,
       Optional<RunOrder> order,
-      Consumer<CompletedRun> onRunFinished,
+      RunListener onRunFinished,
       int expectedThreads) {
     this.expectedThreads = expectedThreads;
     this.settings = settings;
@@ -106,6 +105,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private static final class Claims {
     private int threads;
     private final Set<Integer> seedNumbers = new HashSet<>();
+  }
+
+  /** Called on the runner's thread, once the run has been recorded. */
+  interface RunListener {
+    void accept(CompletedRun run, SubmissionRunner runner) throws IOException;
   }
 
   /** Where a submission's runs are kept between commands. */
@@ -260,6 +264,14 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     }
   }
 
+  /** The same, but cheaper, after a run of this test. */
+  private void updateRanks(PlannedTest test) {
+    if (order.isPresent()) {
+      progress = progress.stream().map(it -> it.updated(test, settings.scorer(), journal)).toList();
+      ranks = order.get().rank(progress);
+    }
+  }
+
   private synchronized int rank(SeedBatch batch) {
     return order.isEmpty() ? 0 : ranks.getOrDefault(batch.test().name(), UNWANTED);
   }
@@ -336,9 +348,9 @@ final class SubmissionGrader implements WorkQueue.JobSource {
         journal.add(run);
         claims(batch).seedNumbers.remove(key.seedNumber());
         failedRunNanos += run.hasFailed() ? AwakeClock.SYSTEM.now().minus(start).toNanos() : 0;
-        updateRanks();
+        updateRanks(batch.test());
       }
-      onRunFinished.accept(run);
+      onRunFinished.accept(run, runner);
       seedNumber =
           failedRunTime().compareTo(yieldAtFailedTime) < 0 && rank(batch) == rank
               ? claimSeedNumber(batch)
@@ -356,6 +368,9 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private synchronized Jit jitFor(SeedBatch batch) {
+    if (rank(batch) < 0) {
+      return Jit.QUICK; // a student is waiting, and grading may end with this test
+    }
     long cost =
         Stream.concat(Stream.of(batch), waiting.stream().filter(it -> rank(it) != UNWANTED))
             .mapToLong(it ->

@@ -12,7 +12,8 @@
  * memory. {@link labkit.grader.EditGuard} keeps commands from replacing an instructor's edits.
  *
  * <p>In a handout, {@link labkit.grader.SelfGrading} and {@link labkit.grader.HandIn} apply the
- * same steps to a student's own work.
+ * same steps to a student's own work. Only there does a run outlive an edit: {@link
+ * labkit.grader.RunCache} files it under the {@link labkit.grader.CodeFingerprints} of its test.
  */
 @NullMarked
 package labkit.grader;

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -29,18 +28,18 @@ class HandInAdviceTest {
 
   @Test
   void avoidsATargetThatNeedsCodeThatDoesNotCompile() throws IOException {
-    Predicate<Lab> isCompiled = lab -> !lab.packages().contains("kvraft");
+    Predicate<String> compiles = "4A"::equals;
 
-    assertThat(target(isCompiled, "TestBasic4A", "TestSnapshot4C")).isEqualTo("lab4a");
-    assertThat(target(isCompiled, "TestSnapshot4C")).isEqualTo("lab4a");
+    assertThat(target(compiles, "TestBasic4A", "TestSnapshot4C")).isEqualTo("lab4a");
+    assertThat(target(compiles, "TestSnapshot4C")).isEqualTo("lab4a");
   }
 
-  private static String target(Predicate<Lab> isCompiled, String... passedTests)
+  private static String target(Predicate<String> compiles, String... passedTests)
       throws IOException {
     List<LabPart> passed =
         Stream.of(passedTests)
             .map(test -> new LabPart(test, List.of(), 0.9, List.of(new PlannedTest(test, 1, 1, 0))))
             .toList();
-    return new HandInAdvice(TestList.read(ProjectLayout.CURRENT), isCompiled).targetFor(passed);
+    return new HandInAdvice(TestList.read(ProjectLayout.CURRENT), compiles).targetFor(passed);
   }
 }

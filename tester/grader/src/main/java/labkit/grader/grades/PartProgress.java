@@ -58,6 +58,15 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
     return new TestProgress(test, runs, scorer.nextRaftToRun(test, journal).isEmpty(), failure);
   }
 
+  /** This part after more runs of one test, which may belong to another part. */
+  public PartProgress updated(PlannedTest test, Scorer scorer, RunJournal journal) {
+    return new PartProgress(
+        part,
+        tests.stream()
+            .map(it -> it.name().equals(test.name()) ? of(test, scorer, journal) : it)
+            .toList());
+  }
+
   public boolean isFinished() {
     return tests.stream().allMatch(TestProgress::isFinished);
   }

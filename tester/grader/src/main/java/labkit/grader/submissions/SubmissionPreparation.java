@@ -104,11 +104,6 @@ public final class SubmissionPreparation {
     return Files.exists(file) && Files.readString(file).equals(stamp(labs));
   }
 
-  /** Whether a runnable submission may lack some labs only because the compiler did not finish. */
-  public static boolean wasCutShort(Path folder) {
-    return !Files.exists(folder.resolve(STAMP));
-  }
-
   private static String stamp(List<Lab> labs) throws IOException {
     // The sandboxed verifier runs in the kit's home, so that is the list it reads.
     ShortHash hash = new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed")));
