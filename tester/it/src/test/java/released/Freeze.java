@@ -19,9 +19,12 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitVersion;
 import labkit.Lab;
+import labkit.Rules;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
 import labkit.solution.ReleasedContracts;
+import mutants.RunHashes;
+import mutants.RunHashes.Run;
 import mutants.SolutionSources;
 import ownlab.PageStep;
 
@@ -64,7 +67,10 @@ final class Freeze {
     Release lab6 = new Release(Files.createDirectory(scratch.resolve("lab6")));
     FileTree.copy(CURRENT.separateSolutions().resolve("production"), lab6.file("java"));
     freezePlans(lab6, "6");
+    FrozenRuns runs =
+        new FrozenRuns(arguments[0], Rules.LATEST, Runtime.version().feature(), runs());
     release.pack(archive);
+    runs.write();
     lab6.pack(Release.lab6Archive(arguments[0]));
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();
@@ -73,6 +79,14 @@ final class Freeze {
     Files.write(MakeNames.RELEASED, MakeNames.promised());
     GradedFiles.of(Path.of(""), KitVersion.number()).write(GradedFiles.RELEASED);
     System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
+  }
+
+  private static List<Run> runs() throws IOException, InterruptedException {
+    List<Run> runs = new ArrayList<>();
+    for (Lab lab : RunHashes.labs()) {
+      runs.addAll(RunHashes.run(lab, Pattern.compile(""), /* lastSeed= */ 1));
+    }
+    return runs;
   }
 
   /** Rewrites the list that {@link ReleasedContracts} reads, from the archives of all releases. */

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.KitVersion;
+import mutants.SolutionSources;
 
 /**
  * The frozen files of a release. They are stored in an archive named after the release's commit,
@@ -101,6 +103,17 @@ public record Release(Path folder) {
 
   public Path file(String name) {
     return folder.resolve(name);
+  }
+
+  /** The class folder of the solution for a test class, compiled against today's contracts. */
+  Path compiledFor(String testClass) throws IOException {
+    Path sources =
+        testClass.startsWith("production.")
+            ? unpacked(lab6Archive(toString()), UNPACKED.resolve("lab6")).file("java")
+            : file("java");
+    Path classes = sources.resolveSibling("classes-" + KitVersion.number());
+    FileTree.createOnce(classes, fresh -> SolutionSources.compile(sources, fresh));
+    return classes.resolve("classes");
   }
 
   List<String> lines(String name) {

@@ -115,6 +115,10 @@ public record PatchedSolution(
 
   /** Compiles files that {@link #write} has written, and returns the class folder. */
   Path compileFiles(List<Path> sourceFiles, Path copy) throws IOException {
+    return compileFiles(title, sourceFiles, copy);
+  }
+
+  static Path compileFiles(String title, List<Path> sourceFiles, Path copy) throws IOException {
     Path classes = copy.resolve("classes");
     StringWriter messages = new StringWriter();
     List<String> options =

@@ -8,21 +8,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.runner.ShellCommand;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code make hashes}: prints the hash of each simulated run of the reference. If a refactoring
- * leaves this output unchanged, users' saved replay commands still work. Exits with status 1 unless
- * every run passes.
+ * {@code make hashes}: prints the hash of each simulated run and exploration of the reference. If a
+ * refactoring leaves this output unchanged, users' saved replay commands still work. Exits with
+ * status 1 unless every run passes.
  */
-final class RunHashes {
+public final class RunHashes {
 
   private static final int LAST_SEED = 1;
 
@@ -33,21 +37,50 @@ final class RunHashes {
   }
 
   /** One line of the output. */
-  record Run(String testClass, String test, int seed, TaskResult.Kind kind, @Nullable String hash) {
+  public record Run(
+      String testClass, String test, int seed, TaskResult.Kind kind, @Nullable String hash) {
+
+    private static final Pattern LINE = Pattern.compile("(\\S+) (\\S+) seed (\\d+): (\\w+) (\\w+)");
+
+    public static Run parse(String line) {
+      Matcher words = LINE.matcher(line);
+      Validate.isTrue(words.matches(), "not a line of make hashes: %s", line);
+      return new Run(
+          words.group(1),
+          words.group(2),
+          Integer.parseInt(words.group(3)),
+          TaskResult.Kind.valueOf(words.group(4)),
+          words.group(5));
+    }
+
+    /** Identifies the run, whatever its outcome. */
+    public String name() {
+      return "%s %s seed %d".formatted(testClass, test, seed);
+    }
+
     @Override
     public String toString() {
-      return "%s %s seed %d: %s %s".formatted(testClass, test, seed, kind, hash);
+      return "%s: %s %s".formatted(name(), kind, hash);
     }
+  }
+
+  /** One lab for each test class, followed by those of the explorations. */
+  public static List<Lab> labs() throws IOException {
+    List<Lab> all = Lab.all(ProjectLayout.CURRENT);
+    Map<String, Lab> byTestClass = new LinkedHashMap<>();
+    Stream.concat(
+            all.stream(),
+            Lab.explorable(all).stream().flatMap(lab -> lab.withScriptTestClass().stream()))
+        .forEach(lab -> byTestClass.putIfAbsent(lab.testClass(), lab));
+    return List.copyOf(byTestClass.values());
   }
 
   static int print(TableOptions options) throws Exception {
     int lastSeed = options.lastSeedOr(LAST_SEED);
     Pattern tests = Pattern.compile(options.tests.orElse(""));
-    Map<String, Lab> byTestClass = new LinkedHashMap<>();
-    Lab.all(ProjectLayout.CURRENT).forEach(lab -> byTestClass.putIfAbsent(lab.testClass(), lab));
     List<List<Run>> runs =
         options.printRows(
-            options.inShard(List.copyOf(byTestClass.values())),
+            options.inShard(labs()),
             lab -> run(lab, tests, lastSeed),
             ofLab -> StringUtils.join(ofLab, "\n"));
     return exitStatus(runs.stream().flatMap(List::stream).toList());
@@ -63,15 +96,33 @@ final class RunHashes {
             .toList());
   }
 
-  /** Runs each matching test with each seed. */
-  static List<Run> run(Lab lab, Pattern tests, int lastSeed)
+  /** Runs each matching test of the reference with each seed. */
+  public static List<Run> run(Lab lab, Pattern tests, int lastSeed)
       throws IOException, InterruptedException {
+    Predicate<String> isOwn = // a script class's other tests also belong to the lab's main class
+        test -> !Lab.isScriptClass(lab.testClass()) || Lab.isExplorationTest(test);
+    return run(
+        separateClasses(lab),
+        lab.testClass(),
+        Rules.OF_THIS_JVM,
+        isOwn.and(tests.asPredicate()),
+        lastSeed);
+  }
+
+  /** Likewise for a solution's class folder, which is empty for the reference. */
+  public static List<Run> run(
+      Optional<Path> classes,
+      String testClass,
+      Rules rules,
+      Predicate<String> tests,
+      int lastSeed) {
     List<Run> runs = new ArrayList<>();
-    try (SimulationWorker process = new SimulationWorker(separateClasses(lab), lab.testClass())) {
-      for (String test : process.tests().stream().filter(tests.asPredicate()).toList()) {
-        for (int seed = 1; seed <= lastSeed; seed++) {
+    try (SimulationWorker process = new SimulationWorker(classes, testClass, rules)) {
+      for (String test : process.tests().stream().filter(tests).toList()) {
+        // An exploration chooses its own seeds.
+        for (int seed = 1; seed <= (Lab.isExplorationTest(test) ? 1 : lastSeed); seed++) {
           TaskResult result = process.run(test, seed);
-          runs.add(new Run(lab.testClass(), test, seed, result.kind(), result.hash()));
+          runs.add(new Run(testClass, test, seed, result.kind(), result.hash()));
         }
       }
     }

@@ -2,7 +2,6 @@ package mutants;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,7 +58,14 @@ final class SimulationWorker implements AutoCloseable {
    * @param classes the solution's class folder; empty for the reference
    */
   SimulationWorker(Optional<Path> classes, String testClass) {
-    this(classes, testClass, simulation(RaceDetection.OFF, "", Minimization.NONE));
+    this(classes, testClass, Rules.OF_THIS_JVM);
+  }
+
+  SimulationWorker(Optional<Path> classes, String testClass, Rules rules) {
+    this(
+        command(classes, RaceDetection.OFF, rules),
+        testClass,
+        simulation(RaceDetection.OFF, "", Minimization.NONE));
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, SimulationSetup simulation) {
@@ -94,12 +100,12 @@ final class SimulationWorker implements AutoCloseable {
 
   /** The JVM command that a sweep uses, with these classes in place of the reference. */
   static List<String> command(Optional<Path> classes, RaceDetection races) {
-    List<String> command =
-        new ArrayList<>(
-            WorkerCommand.forSweep(
-                races, classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS)));
-    command.add(1, Rules.OF_THIS_JVM.jvmOption()); // a worker ignores JAVA_TOOL_OPTIONS
-    return command;
+    return command(classes, races, Rules.OF_THIS_JVM);
+  }
+
+  static List<String> command(Optional<Path> classes, RaceDetection races, Rules rules) {
+    String classPath = classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS);
+    return WorkerCommand.withRules(rules, WorkerCommand.forSweep(races, classPath));
   }
 
   private Worker start() {

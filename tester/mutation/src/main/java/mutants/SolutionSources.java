@@ -34,6 +34,16 @@ public final class SolutionSources {
         sourceRoot);
   }
 
+  /** Compiles and instruments a solution's own files, into the subfolder {@code classes}. */
+  public static void compile(Path sourceRoot, Path into) throws IOException {
+    List<Path> files =
+        FileTree.files(sourceRoot).stream()
+            .filter(file -> file.toString().endsWith(".java"))
+            .filter(file -> !KitFiles.isContract(sourceRoot.relativize(file)))
+            .toList();
+    PatchedSolution.instrument(PatchedSolution.compileFiles(sourceRoot.toString(), files, into));
+  }
+
   private static void copy(List<Path> files, Path sourceRoot) throws IOException {
     for (Path file : files) {
       FileTree.copy(

@@ -1,0 +1,76 @@
+package mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import labkit.ProjectLayout;
+import labkit.Rules;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.TaskResult.Kind;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.script.ScriptFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Solutions that tell the versions of the {@link Rules} apart. The frozen hashes cannot, where a
+ * newer check leaves the reference's runs as they were.
+ */
+@Tag("long")
+class EarlierRulesTest {
+
+  @Test
+  void theGuaranteesFailARunOnlyUnderTheNewerRules() {
+    Path classes = Catalog.mutant("index-read-after-unlock").compile();
+
+    assertThat(run(classes, "raft.TortureTest", "TestTortureStarts3B", Rules.V1_2_0).kind())
+        .isEqualTo(Kind.PASSED);
+    assertThat(run(classes, "raft.TortureTest", "TestTortureStarts3B", Rules.V1_3_0).kind())
+        .isEqualTo(Kind.FAILED);
+  }
+
+  @Test
+  void scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules() {
+    Path classes =
+        PatchedSolution.ofReference(
+                "put-renamed",
+                List.of(
+                    new Patch("kvraft/Clerk.java", "\"KvServer.put\"", "\"KvServer.store\""),
+                    new Patch(
+                        "kvraft/KvServer.java",
+                        "public PutReply put(PutArgs args) {",
+                        "public PutReply put(PutArgs args) { return store(args); }\n"
+                            + "public PutReply store(PutArgs args) {")))
+            .compile();
+
+    assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_2_0).kind())
+        .isEqualTo(Kind.SKIPPED);
+    assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_3_0).kind())
+        .isEqualTo(Kind.PASSED);
+  }
+
+  @Test
+  void raceDetectionKeepsTheGuarantees() throws Exception {
+    Path classes = Catalog.mutant("follower-persists-on-commit").compile();
+    ScriptFile scenario =
+        ScriptFile.find(ProjectLayout.CURRENT, Path.of("followers-2"), "raft").getFirst();
+    try (SimulationWorker worker =
+        new SimulationWorker(
+            Optional.of(classes),
+            "raft.ScriptTest",
+            SimulationWorker.simulation(RaceDetection.ON, "", Minimization.NONE))) {
+
+      assertThat(worker.run(scenario, 2).requireFailure().reason())
+          .contains("before a majority had persisted it");
+    }
+  }
+
+  private static TaskResult run(Path classes, String testClass, String test, Rules rules) {
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), testClass, rules)) {
+      return worker.run(test, 1);
+    }
+  }
+}
