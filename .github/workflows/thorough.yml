@@ -12,6 +12,7 @@ jobs:
       fail-fast: false
       matrix:
         stage: ['mutants:1/4', 'mutants:2/4', 'mutants:3/4', 'mutants:4/4', races,
+          'causes:1/2', 'causes:2/2',
           'mechanical:1/4', 'mechanical:2/4', 'mechanical:3/4', 'mechanical:4/4',
           'soak:1/4', 'soak:2/4', 'soak:3/4', 'soak:4/4']
     runs-on: ubuntu-latest

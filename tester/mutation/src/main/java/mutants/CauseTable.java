@@ -49,7 +49,11 @@ final class CauseTable {
             .filter(search -> findInMinimization(search.detection(), FEW_FAULTS).isPresent())
             .count(),
         failed.stream().collect(Collectors.groupingBy(MutantSearch::label, Collectors.counting())));
-    return MutantTable.reportMissed(searches, options.lastSeedOr(MutantSearch.LAST_SEED));
+    return Math.max(
+        MutantTable.reportMissed(searches, options.lastSeedOr(MutantSearch.LAST_SEED)),
+        MutantTable.reportMislabeled(
+            searches,
+            it -> options.useCompleteSolutions ? it.labels() : List.of(it.labels().getFirst())));
   }
 
   private static MutantSearch findFailure(PatchedSolution mutant, TableOptions options) {

@@ -95,6 +95,11 @@ record Detector(Symptom symptom, Lab lab, String test, int seed, List<LabelRule>
         .findFirst();
   }
 
+  /** The labels in the catalog's order. The first is for the report that a student would get. */
+  List<Label> labels() {
+    return labelRules.stream().map(LabelRule::label).toList();
+  }
+
   boolean failsWithoutRaceDetection() {
     return symptom == Symptom.FAILURE && !test.isEmpty();
   }

@@ -1,12 +1,15 @@
 package mutants;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.runner.workers.WorkerSetup.Minimization;
+import mutants.Detector.Label;
 import mutants.Detector.Symptom;
 
 /**
@@ -41,7 +44,24 @@ final class MutantTable {
       searches.forEach(
           search -> search.detection().ifPresent(found -> show(search.mutant(), found)));
     }
-    return reportMissed(searches, lastSeed);
+    // Other tests than a mutant's own may rightly report something else.
+    int mislabeled = options.tests.isEmpty() ? reportMislabeled(searches, Detector::labels) : 0;
+    return Math.max(reportMissed(searches, lastSeed), mislabeled);
+  }
+
+  /** It is a regression if a report's first line has none of the labels that are expected. */
+  static int reportMislabeled(
+      List<MutantSearch> searches, Function<Detector, List<Label>> expected) {
+    List<String> mislabeled = new ArrayList<>();
+    for (MutantSearch search : searches) {
+      Detector detector = search.mutant().detector();
+      search
+          .detection()
+          .map(found -> detector.labelOf(found.firstLine()))
+          .filter(label -> label.filter(expected.apply(detector)::contains).isEmpty())
+          .ifPresent(_ -> mislabeled.add(search.mutant().title()));
+    }
+    return TableOptions.reportFailures("not labeled as in the catalog", mislabeled);
   }
 
   /** It is a regression if a mutant survives although its known seed was among those tried. */

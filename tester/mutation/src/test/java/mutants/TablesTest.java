@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import labkit.runner.workers.TaskResult;
+import mutants.Detector.Label;
+import mutants.Detector.LabelRule;
 import mutants.RunHashes.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +49,28 @@ class TablesTest {
 
     assertThat(MutantTable.reportMissed(missed, mutant.detector().seed())).isOne();
     assertThat(MutantTable.reportMissed(missed, mutant.detector().seed() - 1)).isZero();
+  }
+
+  @Test
+  void aReportMustHaveTheLabelThatIsExpected() {
+    Detector detector =
+        Detector.NONE
+            .with(LabelRule.parse(Label.NAMES, "the cause"))
+            .with(LabelRule.parse(Label.NEAR, "a symptom"));
+    PatchedSolution mutant = Catalog.nonRaceMutants().getFirst().with(detector);
+    Function<String, List<MutantSearch>> caught =
+        line ->
+            List.of(
+                new MutantSearch(
+                    mutant,
+                    Optional.of(new MutantSearch.Detection("TestX", 1, line, List.of())),
+                    Duration.ZERO,
+                    Optional.empty()));
+
+    assertThat(MutantTable.reportMislabeled(caught.apply("a symptom"), Detector::labels)).isZero();
+    assertThat(MutantTable.reportMislabeled(caught.apply("neither"), Detector::labels)).isOne();
+    assertThat(MutantTable.reportMislabeled(caught.apply("a symptom"), _ -> List.of(Label.NAMES)))
+        .isOne();
   }
 
   @Test
