@@ -65,8 +65,8 @@ final class SlurmCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--memory",
       paramLabel = "SIZE",
-      defaultValue = "4G",
-      description = "Memory per job; default: ${DEFAULT-VALUE}.")
+      defaultValue = "8G",
+      description = "Memory per job, ideally 4G per CPU; default: ${DEFAULT-VALUE}.")
   private String memory = "";
 
   @Option(
