@@ -15,17 +15,17 @@ final class GradingWatch {
 
   private final Request request;
   private final WatchedFiles files;
-  private final SpareWorker spare;
+  private final SpareWorker spare = new SpareWorker();
   private final WatchScreen screen = new WatchScreen("your code");
 
-  GradingWatch(Request request, WatchedFiles files, SpareWorker spare) {
+  GradingWatch(Request request, WatchedFiles files) {
     this.request = request;
     this.files = files;
-    this.spare = spare;
   }
 
   /** Runs until the user ends the process. */
   void run() throws InterruptedException {
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::closeSpare));
     while (true) {
       files.takeSnapshot();
       screen.beginRound();
@@ -36,6 +36,14 @@ final class GradingWatch {
         System.err.println("Cannot read or write a file: " + e.getMessage());
       }
       files.awaitChange();
+    }
+  }
+
+  private void closeSpare() {
+    try {
+      spare.close();
+    } catch (IOException _) {
+      // Its JVM exits with this one, and make clean deletes its folder.
     }
   }
 

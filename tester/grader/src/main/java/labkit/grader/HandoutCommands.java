@@ -49,9 +49,7 @@ public final class HandoutCommands implements HandoutGrader {
   @Override
   public void watch(Request request, WatchedFiles files) throws IOException, InterruptedException {
     requirePlan(request);
-    try (SpareWorker spare = new SpareWorker()) {
-      new GradingWatch(request, files, spare).run();
-    }
+    new GradingWatch(request, files).run();
   }
 
   @Override

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -18,12 +19,20 @@ final class LiveReport {
   private final PartByPart order;
   private final FailureLines failureLines;
 
+  /** A test also fails if its lab does not compile, but the table explains that better. */
+  private final Predicate<CompletedRun> isCompiled;
+
   // Guarded by this.
   private final ProgressLine progress;
   private boolean hasReportedSuspect;
   private boolean hasReportedFailure;
 
-  LiveReport(PartByPart order, FailureLines failureLines, boolean isTerminal) {
+  LiveReport(
+      PartByPart order,
+      FailureLines failureLines,
+      Predicate<CompletedRun> isCompiled,
+      boolean isTerminal) {
+    this.isCompiled = isCompiled;
     this.order = order;
     this.failureLines = failureLines;
     progress = ProgressLine.onStderr(isTerminal);
@@ -47,7 +56,7 @@ final class LiveReport {
     RunKey failed = order.suspects().getFirst();
     hasReportedSuspect = test.failure().isPresent() || test.isFinished();
     if (test.failure().isPresent()) {
-      if (order.stopsEarly()) {
+      if (order.stopsEarly() && isCompiled.test(test.failure().get())) {
         print(test.name() + " still fails.");
       }
     } else if (test.isFinished()) {
@@ -86,8 +95,12 @@ final class LiveReport {
     if (failing.isPresent() && !hasReportedFailure) {
       hasReportedFailure = true;
       CompletedRun failure = failureLines.mostUsefulFirst(failing.get().failures()).getFirst();
-      print(failure.key().test() + " fails.");
-      failureLines.describe(failure, Screen.ROWS / 2).forEach(this::print);
+      if (isCompiled.test(failure)) {
+        print(failure.key().test() + " fails.");
+        failureLines.describe(failure, Screen.ROWS / 2).forEach(this::print);
+      } else {
+        print(failure.key().test() + " needs code that is missing or does not compile.");
+      }
       print("Still grading, to count the points. Press Ctrl-C to stop.");
     }
   }

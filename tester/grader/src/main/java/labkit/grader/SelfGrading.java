@@ -98,7 +98,12 @@ final class SelfGrading {
     threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
     cache = new RunCache(settings, file("runs"), folder());
     grader = new SubmissionGrader(settings, submission, Optional.of(order), this::onRun, threads);
-    live = new LiveReport(order, new FailureLines(course, request, cache), request.isTerminal());
+    live =
+        new LiveReport(
+            order,
+            new FailureLines(course, request, cache),
+            this::isCompiled,
+            request.isTerminal());
     runQueue = new WorkQueue(this::newRunner, this::abort);
     lastQueue = new WorkQueue(this::newRunner, this::abort);
   }
@@ -133,6 +138,10 @@ final class SelfGrading {
   /** Holds this version's sources and classes. */
   private Path folder() {
     return settings.resultsFolder().submissionFolder(submission.id());
+  }
+
+  private boolean isCompiled(CompletedRun run) {
+    return KitClasses.isCompiled(folder(), run.key().raft(), settings.lab(run.key().test()));
   }
 
   /** Prints the table, and returns the exit status. */

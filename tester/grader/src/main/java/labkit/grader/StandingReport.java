@@ -168,9 +168,8 @@ final class StandingReport {
         .filter(standing.selection()::includes)
         .anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
       lines.add(
-          "To finish a part that stopped early, run %s without changing your code."
-              .formatted(
-                  request.isWatching() ? "the command without WATCH" : "the same command again"));
+          "To finish a part that stopped early, run the same command "
+              + (request.isWatching() ? "without WATCH." : "again without changing your code."));
     }
   }
 

@@ -335,7 +335,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private void runBatch(SeedBatch batch, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = batch.test().name();
-    runner.tune(jitFor(batch), initializerOrders);
+    if (rank(batch) < 0) { // grading may end with this test, so prepare for no others
+      runner.tune(Jit.QUICK, new InitializerOrders(List.of(), 1));
+    } else {
+      runner.tune(jitFor(batch), initializerOrders);
+    }
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     int rank = rank(batch);
     OptionalInt seedNumber = claimSeedNumber(batch);
@@ -368,9 +372,6 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private synchronized Jit jitFor(SeedBatch batch) {
-    if (rank(batch) < 0) {
-      return Jit.QUICK; // a student is waiting, and grading may end with this test
-    }
     long cost =
         Stream.concat(Stream.of(batch), waiting.stream().filter(it -> rank(it) != UNWANTED))
             .mapToLong(it ->
