@@ -129,7 +129,7 @@ class EditSequenceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @ValueSource(longs = {1, 3})
   @Tag("soak")
   void theReportAlwaysEqualsACleanRun(long seed) throws IOException {
     Random random = new Random(seed);

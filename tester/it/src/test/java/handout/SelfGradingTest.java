@@ -79,7 +79,8 @@ class SelfGradingTest {
     assertThat(rows(graded))
         .startsWith("rules PASS", "4A PASS 4 of 4")
         .contains("Next: TestScriptDuplicatePut4B fails.")
-        .anyMatch(row -> row.matches("replay: ./lab SIM=1 SEED=1 .*DuplicatePut4B.* kvraft1"));
+        .anyMatch(row ->
+            row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=1 .*DuplicatePut4B.* kvraft1"));
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
     assertThat(handout.run("./lab grade").out()).isEqualTo(graded.out());
     assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))

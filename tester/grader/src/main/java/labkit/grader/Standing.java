@@ -86,13 +86,14 @@ record Standing(
 
   /**
    * Whether the table shows a verdict for the part. Grading ends at the first selected part that
-   * fails, so a failure that happens to be known beyond it does not count.
+   * fails. How far another thread had got beyond it is a matter of chance, so that does not count.
    */
   boolean isGraded(PartProgress part) {
     boolean isBeyondFailure =
-        parts.subList(0, parts.indexOf(part)).stream()
-            .anyMatch(it -> selection.wasAskedFor(it) && !it.failures().isEmpty());
-    return isRunnable() && (part.isFinished() || (!part.failures().isEmpty() && !isBeyondFailure));
+        selection.includes(part)
+            && parts.subList(0, parts.indexOf(part)).stream()
+                .anyMatch(it -> selection.wasAskedFor(it) && !it.failures().isEmpty());
+    return isRunnable() && !isBeyondFailure && (part.isFinished() || !part.failures().isEmpty());
   }
 
   /** Exact if the part is finished, and otherwise a lower bound. */

@@ -71,7 +71,8 @@ final class StandingReport {
       addAuditRow();
     }
     boolean isWhole =
-        !standing.isRunnable() || standing.parts().stream().allMatch(PartProgress::isFinished);
+        !standing.isRunnable()
+            || standing.parts().stream().allMatch(it -> it.isFinished() && standing.isGraded(it));
     if (standing.failedAudit().isPresent()) {
       addRow("total", "", "", "no grade while the audit fails");
     } else {
