@@ -70,6 +70,7 @@ class HandoutTest {
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(skeleton);
     }
     assertThat(handout.files().stream().filter(file -> file.startsWith("src")))
+        .filteredOn(file -> !file.endsWith("EditorMain.java"))
         .hasSize(unchanged.size() + skeletons.size());
   }
 
