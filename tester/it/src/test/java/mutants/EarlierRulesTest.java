@@ -36,8 +36,9 @@ class EarlierRulesTest {
   void scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules() {
     Path classes =
         PatchedSolution.ofReference(
-                "put-renamed",
+                "put-renamed-and-never-maybe",
                 List.of(
+                    new Patch("kvraft/Clerk.java", "? Err.ErrMaybe : err", "? err : err"),
                     new Patch("kvraft/Clerk.java", "\"KvServer.put\"", "\"KvServer.store\""),
                     new Patch(
                         "kvraft/KvServer.java",
@@ -47,9 +48,9 @@ class EarlierRulesTest {
             .compile();
 
     assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_2_0).kind())
-        .isEqualTo(Kind.SKIPPED);
-    assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_3_0).kind())
         .isEqualTo(Kind.PASSED);
+    assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_3_0).kind())
+        .isEqualTo(Kind.FAILED);
   }
 
   @Test
