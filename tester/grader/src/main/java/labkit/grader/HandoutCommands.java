@@ -2,10 +2,12 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.command.HandoutGrader;
+import labkit.command.WatchedFiles;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.submissions.MachineException;
@@ -38,6 +40,27 @@ public final class HandoutCommands implements HandoutGrader {
 
   @Override
   public int grade(Request request) throws IOException, InterruptedException {
+    requirePlan(request);
+    try (SpareWorker spare = new SpareWorker()) {
+      return new SelfGrading(request, spare).run();
+    }
+  }
+
+  @Override
+  public void watch(Request request, WatchedFiles files) throws IOException, InterruptedException {
+    requirePlan(request);
+    try (SpareWorker spare = new SpareWorker()) {
+      new GradingWatch(request, files, spare).run();
+    }
+  }
+
+  @Override
+  public void train(Request request, Path scratch) throws IOException, InterruptedException {
+    requirePlan(request);
+    SelfGrading.train(request, scratch);
+  }
+
+  private static void requirePlan(Request request) {
     if (!hasPlan(request.project())) {
       throw new UsageException(
           "This handout cannot grade, because it lacks %s or %s; try the target test instead"
@@ -45,7 +68,6 @@ public final class HandoutCommands implements HandoutGrader {
                   PublishedTests.planFile(request.project()),
                   PublishedTests.archive(request.project())));
     }
-    return new SelfGrading(request).run();
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.RecordedRun;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
@@ -45,7 +46,19 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
 
   /** Describes what the run threw, together with the violation that best explains it. */
   public Failure describeFailure(Throwable thrown) {
-    return FailureText.of(thrown, explainingViolations());
+    List<Violation> violations = explainingViolations();
+    Failure failure = withHarm(FailureText.of(thrown, violations));
+    return log()
+        .flatMap(EventLog::describeDivergence)
+        .map(it -> failure.withLinesBelow(violations.stream().findFirst(), List.of("also: " + it)))
+        .orElse(failure);
+  }
+
+  private Failure withHarm(Failure failure) {
+    return log()
+        .flatMap(log -> Stream.of(Harm.values()).filter(log::failureDemonstrates).findFirst())
+        .map(failure::withHarm)
+        .orElse(failure);
   }
 
   public RunEvidence withNote(String note) {
