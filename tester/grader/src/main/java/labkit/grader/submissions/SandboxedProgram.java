@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import labkit.FileTree;
+import labkit.runner.UsageException;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jvm;
 import labkit.runner.workers.OwnCpuTime;
+import labkit.runner.workers.Worker;
 
 /**
  * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
@@ -86,6 +88,10 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     command.addAll(arguments);
     for (int attempt = 1; ; attempt++) {
       Result result = runOnce(command, readOnly, strippedPath);
+      if (Worker.SIGNAL_STATUSES.contains(result.status())) {
+        // As when a job is cancelled. That must not pass for a compile error or a refusal.
+        throw new UsageException("a signal stopped the compiler or the verifier");
+      }
       // Retry if something else killed the process, since that says nothing about the submission.
       if (result.status() != SIGKILL_STATUS || attempt == MAX_ATTEMPTS) {
         return result;

@@ -1,6 +1,7 @@
 package labkit.grader.submissions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,18 @@ class SandboxedProgramTest {
     public static void main(String[] arguments) {
       System.out.print("Zähler.java:2: error\r\n\033[2J");
     }
+  }
+
+  public static final class EndsAsAfterSigterm {
+    public static void main(String[] arguments) {
+      Runtime.getRuntime().halt(143);
+    }
+  }
+
+  @Test
+  void aCancelledProgramHasNoResult() {
+    assertThatThrownBy(() -> run(EndsAsAfterSigterm.class, SandboxedProgram.DEFAULT_CPU_LIMIT))
+        .hasMessageContaining("a signal stopped");
   }
 
   private static Result run(Class<?> main, Duration cpuLimit) throws IOException {

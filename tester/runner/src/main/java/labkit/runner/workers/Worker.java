@@ -86,7 +86,7 @@ public final class Worker implements AutoCloseable {
   private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1);
 
   /** The exit statuses after SIGHUP, SIGINT and SIGTERM, which reach the whole process group. */
-  private static final Set<Integer> SIGNAL_STATUSES = Set.of(129, 130, 143);
+  public static final Set<Integer> SIGNAL_STATUSES = Set.of(129, 130, 143);
 
   private static final int SIGKILL_STATUS = 137;
 
