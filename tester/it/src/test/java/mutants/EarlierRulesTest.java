@@ -34,23 +34,37 @@ class EarlierRulesTest {
 
   @Test
   void scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules() {
-    Path classes =
-        PatchedSolution.ofReference(
-                "put-renamed-and-never-maybe",
-                List.of(
-                    new Patch("kvraft/Clerk.java", "? Err.ErrMaybe : err", "? err : err"),
-                    new Patch("kvraft/Clerk.java", "\"KvServer.put\"", "\"KvServer.store\""),
-                    new Patch(
-                        "kvraft/KvServer.java",
-                        "public PutReply put(PutArgs args) {",
-                        "public PutReply put(PutArgs args) { return store(args); }\n"
-                            + "public PutReply store(PutArgs args) {")))
-            .compile();
+    Optional<Path> classes =
+        Optional.of(
+            PatchedSolution.ofReference(
+                    "put-renamed",
+                    List.of(
+                        new Patch("kvraft/Clerk.java", "\"KvServer.put\"", "\"KvServer.store\""),
+                        new Patch(
+                            "kvraft/KvServer.java",
+                            "public PutReply put(PutArgs args) {",
+                            "public PutReply put(PutArgs args) { return store(args); }\n"
+                                + "public PutReply store(PutArgs args) {")))
+                .compile());
+    ScriptFile script =
+        new ScriptFile(
+            "lost-reply",
+            """
+            servers 3
+            skip if unreachable
+            elect S0
+            get C0 k
+            expect C0 got ErrNoKey within 30
+            lose reply to put from C0 to S0
+            put C0 k a 0
+            expect C0 got ErrMaybe within 30
+            """);
 
-    assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_2_0).kind())
-        .isEqualTo(Kind.PASSED);
-    assertThat(run(classes, "kvraft.KvRaftTest", "TestScriptDuplicatePut4B", Rules.V1_3_0).kind())
-        .isEqualTo(Kind.FAILED);
+    try (SimulationWorker old = new SimulationWorker(classes, "kvraft.ScriptTest", Rules.V1_2_0);
+        SimulationWorker newer = new SimulationWorker(classes, "kvraft.ScriptTest", Rules.V1_3_0)) {
+      assertThat(old.run(script, 1).kind()).isEqualTo(Kind.SKIPPED);
+      assertThat(newer.run(script, 1).kind()).isEqualTo(Kind.PASSED);
+    }
   }
 
   @Test

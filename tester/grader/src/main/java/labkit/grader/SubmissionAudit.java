@@ -114,12 +114,16 @@ final class SubmissionAudit {
     RaftImplementation raft = settings.plan().rafts(settings.lab(test)).getLast();
     Path classes = KitClasses.classesFolder(folder(), raft);
     boolean isLikelySharing =
-        settings.plan().rules() != Rules.V1_2_0
-            && !SharedStatics.find(classes).isEmpty()
+        isSuspect(classes, settings.plan().rules())
             && passesInSimulation(runner, test, raft, STRICT_CONTROL_SEEDS, STRICT_CONTROL_SEEDS);
     return isLikelySharing
         ? ATTEMPTS_AFTER_STRICT_CONTROL - (failedOnce.contains(test) ? 1 : 0)
         : Auditor.MAX_ATTEMPTS;
+  }
+
+  /** Whether these classes may get fewer attempts, because they have a mutable static field. */
+  static boolean isSuspect(Path classes, Rules rules) throws IOException {
+    return rules != Rules.V1_2_0 && !SharedStatics.find(classes).isEmpty();
   }
 
   private Path folder() {

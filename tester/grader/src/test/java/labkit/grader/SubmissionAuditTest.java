@@ -1,0 +1,30 @@
+package labkit.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import labkit.FileTree;
+import labkit.Rules;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SubmissionAuditTest {
+
+  @Test
+  void aStaticFieldCostsAttemptsOnlyUnderTheNewerRules(@TempDir Path classes) throws IOException {
+    Files.write(
+        FileTree.withParents(classes.resolve("raft/Shared.class")),
+        ClassFile.of()
+            .build(
+                ClassDesc.of("raft.Shared"),
+                type -> type.withField("leader", ConstantDescs.CD_int, ClassFile.ACC_STATIC)));
+
+    assertThat(SubmissionAudit.isSuspect(classes, Rules.V1_2_0)).isFalse();
+    assertThat(SubmissionAudit.isSuspect(classes, Rules.V1_3_0)).isTrue();
+  }
+}
