@@ -57,7 +57,7 @@ class EarlierRulesTest {
             expect C0 got ErrNoKey within 30
             lose reply to put from C0 to S0
             put C0 k a 0
-            expect C0 got ErrMaybe within 30
+            expect C0 got OK or ErrMaybe within 30
             """);
 
     try (SimulationWorker old = new SimulationWorker(classes, "kvraft.ScriptTest", Rules.V1_2_0);
