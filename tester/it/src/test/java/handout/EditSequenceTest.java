@@ -144,6 +144,9 @@ class EditSequenceTest {
     String base = "";
     List<Edit> applied = new ArrayList<>();
     SortedMap<String, String> previous = read(handout);
+    for (HandoutCopy each : List.of(handout, clean)) {
+      each.run("./lab class-path"); // caches the rewritten JDK classes for the many workers to come
+    }
     handout.run(GRADE);
 
     while (!edits.isEmpty()) {

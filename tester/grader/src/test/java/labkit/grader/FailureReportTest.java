@@ -2,16 +2,20 @@ package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
+import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.RunFixtures;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.Failure.Kind;
 import labkit.runner.workers.TaskResult;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FailureReportTest {
 
@@ -45,6 +49,18 @@ class FailureReportTest {
 
     assertThat(report.lines()).containsExactly("Fatal: it varies");
     assertThat(report.lacksTraces()).isFalse();
+  }
+
+  @Test
+  void aStoredReportReadsBackWhole(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("report.json");
+    for (String cause : List.of("", "first wrong: x")) {
+      FailureReport report = report("TestWrong", Kind.FATAL, Harm.DATA, cause, null);
+
+      JsonFile.writeCompact(file, report);
+
+      assertThat(JsonFile.read(file, FailureReport.class)).isEqualTo(report);
+    }
   }
 
   private static FailureReport report(

@@ -70,7 +70,7 @@ final class JsonShape {
       expect(isIntegerInRange(json, 0, max), path, expected, json);
     } else if (type == double.class || type == Double.class) {
       expect(isNumber(json), path, "a number", json);
-    } else if (type == Boolean.class) {
+    } else if (type == Boolean.class || type == boolean.class) {
       expect(json instanceof JsonPrimitive value && value.isBoolean(), path, "true or false", json);
     } else if (type == String.class) {
       expect(isString(json), path, "a string", json);
