@@ -46,6 +46,11 @@ class ChoiceTableTest {
   }
 
   @Test
+  void aTableOfTheOldestRulesKeepsEveryCombination() {
+    assertThat(scenarios("Which?\n- => a\n- => b\n".repeat(3), Rules.V1_2_0)).hasSize(8);
+  }
+
+  @Test
   void aScenarioBelongsToTheLatestPartThatItNeeds() {
     assertThat(scenarios("One?\n- =>\n- [4C] => b"))
         .extracting(Scenario::test)
