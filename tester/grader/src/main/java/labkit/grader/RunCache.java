@@ -35,7 +35,7 @@ import labkit.runner.execution.TestFinder.Found;
  * every version with that code finds them. They are in {@code BEHAVIOR/}, except for those whose
  * messages may have line numbers, which are in {@code BEHAVIOR/TEXT/}. Thread-safe.
  */
-final class RunCache implements SubmissionGrader.RunStore, AutoCloseable {
+final class RunCache implements RunStore, AutoCloseable {
 
   private final GradingSettings settings;
   private final Path root;

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.WorkQueue.Job;
-import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -39,7 +38,6 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.grader.submissions.SubmissionPreparation;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +66,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final RunListener onRunFinished;
   private final int expectedThreads; // how many will probably share this submission
   private final Path folder;
+  private final SubmissionBuild build;
   private final GradingIdentity inputHashes;
 
   private InitializerOrders initializerOrders = new InitializerOrders(List.of(), 1);
@@ -95,6 +94,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     this.onRunFinished = onRunFinished;
     this.submission = submission;
     folder = settings.resultsFolder().submissionFolder(submission.id());
+    build = new SubmissionBuild(settings, submission, folder);
     inputHashes = settings.scorer().gradingIdentity(submission.hash());
   }
 
@@ -110,17 +110,6 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   /** Called on the runner's thread, once the run has been recorded. */
   interface RunListener {
     void accept(CompletedRun run, SubmissionRunner runner) throws IOException;
-  }
-
-  /** Where a submission's runs are kept between commands. */
-  interface RunStore {
-
-    RunJournal read() throws IOException;
-
-    GradingIdentity identityOf(RunKey key);
-
-    /** Called on the thread of the runner that has just made the run. */
-    void add(CompletedRun run, SubmissionRunner runner) throws IOException;
   }
 
   /** The journal in the submission's folder, which counts only runs of exactly the same files. */
@@ -152,16 +141,15 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   synchronized List<String> prepare(Sandbox sandbox) throws IOException {
     new StudentsFile(submission.students()).write(folder);
     if (submission.isRefused()) {
-      compileAndVerify(sandbox);
+      build.compileAndVerify(sandbox);
       updateRanks();
       return List.of();
     }
-    Optional<IntakeFile> storedIntake = reusableIntake();
     queueMissingRuns();
-    if (storedIntake.isPresent() && isCompiled() && isDone()) {
+    if (isDone() && build.isUpToDate()) {
       return journal.problems();
     }
-    if (compileAndVerify(sandbox).isRunnable()) {
+    if (build.compileAndVerify(sandbox).isRunnable()) {
       journalWriter = JournalWriter.create(folder);
       expectPrograms();
       Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
@@ -173,8 +161,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** The same for a student's working copy, whose stored runs are found by its compiled code. */
   synchronized void prepare(Sandbox sandbox, RunCache cache) throws IOException {
-    boolean isUpToDate = !submission.isRefused() && reusableIntake().isPresent() && isCompiled();
-    if (isUpToDate || compileAndVerify(sandbox).isRunnable()) {
+    if (build.isUpToDate() || build.compileAndVerify(sandbox).isRunnable()) {
       for (RaftImplementation raft : settings.rafts()) {
         ClassOrigins.write(settings.kit().project(), submission, folder, raft);
       }
@@ -205,45 +192,6 @@ final class SubmissionGrader implements WorkQueue.JobSource {
                 .map(it -> new Program(classPath(it.raft()), testClass(it)))
                 .toList(),
             expectedThreads);
-  }
-
-  /**
-   * The stored outcome of compiling and verifying the same files with the same kit and allowed
-   * classes; empty if it may be stale.
-   */
-  private Optional<IntakeFile> reusableIntake() throws IOException {
-    Optional<AboutFile> about = AboutFile.read(folder);
-    List<String> previouslyAllowed = about.map(AboutFile::allowedCode).orElse(List.of());
-    return IntakeFile.read(folder)
-        .filter(stored -> stored.submissionHash().equals(submission.hash()))
-        .filter(stored -> submission.uploadHash().equals(stored.upload())) // or the notes differ
-        .filter(_ -> about.map(submission::isDescribedBy).orElse(true))
-        .filter(stored ->
-            stored.kitHash().equals(settings.kit().hash())
-                && previouslyAllowed.equals(allowedCode()))
-        // A rejection may no longer hold under the current plan or list of allowed classes.
-        .filter(IntakeFile::isRunnable);
-  }
-
-  private boolean isCompiled() throws IOException {
-    return !settings.classPaths(id()).isEmpty()
-        && SubmissionPreparation.isUpToDate(folder, settings.labs())
-        && new EditGuard(settings.resultsFolder()).hasAllSources(submission, settings);
-  }
-
-  private IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
-    EditGuard guard = new EditGuard(settings.resultsFolder());
-    guard.checkSources(submission, settings);
-    guard.recordSources(submission, settings);
-    IntakeFile intake =
-        new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
-            .prepare(submission, folder, allowedCode(), settings.labs());
-    intake.write(folder);
-    return intake;
-  }
-
-  private List<String> allowedCode() {
-    return settings.plan().allowedCode(id());
   }
 
   private synchronized Optional<SeedBatch> nextBatch(PlannedTest test) {
