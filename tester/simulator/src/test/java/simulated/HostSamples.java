@@ -201,12 +201,12 @@ public final class HostSamples {
   }
 
   /** A service stops receiving because it is waiting for a signal. */
-  public static List<String> blockedReceiver() throws InterruptedException {
+  public static List<String> blockedReceiver(Duration time) throws InterruptedException {
     ApplyChannel channel = new ApplyChannel();
     SimulatedHost host = Simulation.newHost("m");
     start(host, () -> sendAll(new ReentrantLock(), channel)).setName("applier");
     start(host, () -> receiveOne(channel)).setName("service");
-    Thread.sleep(Duration.ofSeconds(5));
+    Thread.sleep(time);
     return Simulation.blockers().stream().map(found -> found.summary().text()).toList();
   }
 

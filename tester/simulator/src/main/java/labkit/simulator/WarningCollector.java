@@ -24,7 +24,7 @@ import labkit.simulator.WaitGraph.Wait;
 final class WarningCollector {
 
   private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
-  private static final long LONG_SEND_NANOS = 500_000_000;
+  private static final long LONG_WAIT_NANOS = 500_000_000;
   private static final int MAX_REPORTED_PER_KIND = 5;
 
   private final Scheduler scheduler;
@@ -166,16 +166,15 @@ final class WarningCollector {
     WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
     return waits.waitsByHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
-        .filter(holder -> holder.getValue().stream().anyMatch(this::isMoreThanBackpressure))
+        .filter(holder -> holder.getValue().stream().anyMatch(this::hasLasted))
         .limit(MAX_REPORTED_PER_KIND)
         .map(holder -> describeBlocker(holder.getKey(), holder.getValue()))
         .toList();
   }
 
-  /** A sender often waits briefly for a service that is busy with the previous message. */
-  private boolean isMoreThanBackpressure(Wait<SimulatedThread> wait) {
-    return wait.resource() != Resource.RECEIVER
-        || scheduler.timers.nowNanos() - wait.waiter().lastRanNanos() >= LONG_SEND_NANOS;
+  /** Correct code also waits briefly, as for a service that is busy with the previous message. */
+  private boolean hasLasted(Wait<SimulatedThread> wait) {
+    return scheduler.timers.nowNanos() - wait.waiter().lastRanNanos() >= LONG_WAIT_NANOS;
   }
 
   /** Whether this thread is blocked, as are all that it transitively waits for (RPCs aside). */

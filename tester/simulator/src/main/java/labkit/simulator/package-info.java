@@ -10,6 +10,8 @@
  * {@link labkit.simulator.Choices} (every later decision), {@link labkit.simulator.RunQueue} (which
  * thread runs next) and {@link labkit.simulator.Timers} (the clock).
  *
+ * <p>{@link labkit.simulator.Investigation} repeats a failed run to explain a hang.
+ *
  * <p>{@code labkit.runner} and {@code labkit.junit} start simulations, and {@code labkit.cluster}
  * queries the running one.
  */

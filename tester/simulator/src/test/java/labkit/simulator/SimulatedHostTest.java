@@ -4,6 +4,7 @@ import static labkit.simulator.Samples.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -120,10 +121,15 @@ class SimulatedHostTest {
 
   @Test
   void reportsAServiceThatBlocksItsApplier() {
-    assertThat(result(HostSamples::blockedReceiver))
+    assertThat(result(() -> HostSamples.blockedReceiver(Duration.ofSeconds(5))))
         .singleElement()
         .asString()
         .matches("applier of m at HostSamples.java:\\d+ .*service of m .* HostSamples.java:\\d+");
+  }
+
+  @Test
+  void doesNotReportABriefWaitForTheService() {
+    assertThat(result(() -> HostSamples.blockedReceiver(Duration.ofMillis(100)))).isEmpty();
   }
 
   @Test

@@ -5,8 +5,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
+import labkit.events.RuleId;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 
 /**
  * What one run of a test leaves for its report. Later runs do not affect it.
@@ -48,9 +50,18 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
     List<Violation> violations = explainingViolations();
     Failure failure = FailureText.of(thrown, violations);
     return log()
+        .filter(_ -> violations.stream().limit(1).noneMatch(RunEvidence::explainsDivergence))
         .flatMap(EventLog::describeDivergence)
         .map(it -> failure.withLinesBelow(violations.stream().findFirst(), List.of("also: " + it)))
         .orElse(failure);
+  }
+
+  /** Replicas are bound to differ after a bug in Raft, or in how Rsm handles snapshots. */
+  private static boolean explainsDivergence(Violation violation) {
+    return violation.isSure()
+        && (!violation.kind().isAboveRaft()
+            || violation.rule().equals(RuleId.CONTRACTS)
+            || violation.kind() == ViolationKind.SNAPSHOT_NOT_RESTORED);
   }
 
   public RunEvidence withNote(String note) {
