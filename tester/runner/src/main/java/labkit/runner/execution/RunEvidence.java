@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.RecordedRun;
 import labkit.events.RuleId;
 import labkit.events.TestOutput;
@@ -48,7 +49,7 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
   /** Describes what the run threw, together with the violation that best explains it. */
   public Failure describeFailure(Throwable thrown) {
     List<Violation> violations = explainingViolations();
-    Failure failure = FailureText.of(thrown, violations);
+    Failure failure = withHarm(FailureText.of(thrown, violations));
     return log()
         .filter(_ -> violations.stream().limit(1).noneMatch(RunEvidence::explainsDivergence))
         .flatMap(EventLog::describeDivergence)
@@ -56,12 +57,20 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
         .orElse(failure);
   }
 
+<<<<<<< HEAD
   /** Replicas are bound to differ after a bug in Raft, or in how Rsm handles snapshots. */
   private static boolean explainsDivergence(Violation violation) {
     return violation.isSure()
         && (!violation.kind().isAboveRaft()
             || violation.rule().equals(RuleId.CONTRACTS)
             || violation.kind() == ViolationKind.SNAPSHOT_NOT_RESTORED);
+=======
+  private Failure withHarm(Failure failure) {
+    return log()
+        .flatMap(log -> Stream.of(Harm.values()).filter(log::failureDemonstrates).findFirst())
+        .map(failure::withHarm)
+        .orElse(failure);
+>>>>>>> main
   }
 
   public RunEvidence withNote(String note) {

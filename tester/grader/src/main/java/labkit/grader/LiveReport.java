@@ -1,0 +1,106 @@
+package labkit.grader;
+
+import java.util.List;
+import java.util.Optional;
+import labkit.events.Screen;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.PartProgress.TestProgress;
+import labkit.runner.ProgressLine;
+
+/**
+ * What {@code make grade} prints on stderr while it runs: whether the last failure is fixed, the
+ * first new failure, and a progress line. Thread-safe.
+ */
+final class LiveReport {
+
+  private final PartByPart order;
+  private final FailureLines failureLines;
+
+  // Guarded by this.
+  private final ProgressLine progress;
+  private boolean hasReportedSuspect;
+  private boolean hasReportedFailure;
+
+  LiveReport(PartByPart order, FailureLines failureLines, boolean isTerminal) {
+    this.order = order;
+    this.failureLines = failureLines;
+    progress = ProgressLine.onStderr(isTerminal);
+  }
+
+  synchronized void show(String activity) {
+    progress.showNow(activity);
+  }
+
+  synchronized void clear() {
+    progress.clear();
+  }
+
+  /** Says whether what failed last time is fixed, as soon as that is known. */
+  synchronized void reportOnLastFailure(Optional<CompletedRun> latest, List<PartProgress> parts) {
+    Optional<TestProgress> suspect = undecidedSuspect(parts);
+    if (suspect.isEmpty()) {
+      return;
+    }
+    TestProgress test = suspect.get();
+    RunKey failed = order.suspects().getFirst();
+    hasReportedSuspect = test.failure().isPresent() || test.isFinished();
+    if (test.failure().isPresent()) {
+      if (order.stopsEarly()) {
+        print(test.name() + " still fails.");
+      }
+    } else if (test.isFinished()) {
+      if (test.runs().stream().anyMatch(CompletedRun::hasPassed)) {
+        print(test.name() + " now passes.");
+      }
+    } else if (latest.filter(run -> run.key().equals(failed) && run.hasPassed()).isPresent()) {
+      print(
+          "%s now passes with seed %d, which failed last time. Trying its other seeds."
+              .formatted(test.name(), failed.seedNumber()));
+    }
+  }
+
+  private Optional<TestProgress> undecidedSuspect(List<PartProgress> parts) {
+    return hasReportedSuspect ? Optional.empty() : order.suspectTests(parts).stream().findFirst();
+  }
+
+  /** Shows the first failure, unless the table is about to, and the progress. */
+  synchronized void update(List<PartProgress> parts) {
+    Optional<PartProgress> current = order.current(parts);
+    if (current.isPresent()) {
+      // A failure in a later part can wait, because the current one may yet fail.
+      reportFailure(order.stopsEarly() ? List.of(current.get()) : parts);
+      progress.show(
+          undecidedSuspect(parts)
+              .map(test -> "trying " + test.name() + ", which failed last time")
+              .orElseGet(() -> describe(current.get())));
+    }
+  }
+
+  private void reportFailure(List<PartProgress> parts) {
+    Optional<PartProgress> failing =
+        parts.stream()
+            .filter(part -> order.selection().includes(part) && !part.failures().isEmpty())
+            .findFirst();
+    if (failing.isPresent() && !hasReportedFailure) {
+      hasReportedFailure = true;
+      CompletedRun failure = failureLines.mostUsefulFirst(failing.get().failures()).getFirst();
+      print(failure.key().test() + " fails.");
+      failureLines.describe(failure, Screen.ROWS / 2).forEach(this::print);
+      print("Still grading, to count the points. Press Ctrl-C to stop.");
+    }
+  }
+
+  private static String describe(PartProgress part) {
+    long finished = part.tests().stream().filter(TestProgress::isFinished).count();
+    int runs = part.tests().stream().mapToInt(test -> test.runs().size()).sum();
+    return "%s: %d runs, %d of %d tests finished"
+        .formatted(part.part().name(), runs, finished, part.tests().size());
+  }
+
+  private void print(String line) {
+    progress.clear();
+    System.err.println(line);
+  }
+}
