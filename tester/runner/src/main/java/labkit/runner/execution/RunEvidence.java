@@ -57,20 +57,19 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
         .orElse(failure);
   }
 
-<<<<<<< HEAD
   /** Replicas are bound to differ after a bug in Raft, or in how Rsm handles snapshots. */
   private static boolean explainsDivergence(Violation violation) {
     return violation.isSure()
         && (!violation.kind().isAboveRaft()
             || violation.rule().equals(RuleId.CONTRACTS)
             || violation.kind() == ViolationKind.SNAPSHOT_NOT_RESTORED);
-=======
+  }
+
   private Failure withHarm(Failure failure) {
     return log()
         .flatMap(log -> Stream.of(Harm.values()).filter(log::failureDemonstrates).findFirst())
         .map(failure::withHarm)
         .orElse(failure);
->>>>>>> main
   }
 
   public RunEvidence withNote(String note) {
