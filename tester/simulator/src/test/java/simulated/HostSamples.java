@@ -289,6 +289,30 @@ public final class HostSamples {
     return Simulation.warnings();
   }
 
+  /** One thread takes a lock and then calls a synchronized method, and the other the reverse. */
+  public static String deadlockAtSynchronizedMethod() throws InterruptedException {
+    ReentrantLock lock = new ReentrantLock();
+    CountDownLatch bothHold = new CountDownLatch(2);
+    SimulatedHost host = Simulation.newHost("m");
+    start(host, () -> lockInsideMethod(lock, bothHold)).setName("first");
+    start(
+            host,
+            () -> {
+              lock.lock();
+              meet(bothHold);
+              lockInsideMethod(lock, bothHold);
+            })
+        .setName("second");
+    Thread.sleep(Duration.ofSeconds(5));
+    return Simulation.warnings().getFirst().summary().text();
+  }
+
+  private static synchronized void lockInsideMethod(Lock lock, CountDownLatch bothHold)
+      throws InterruptedException {
+    meet(bothHold);
+    lock.lock();
+  }
+
   private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold)
       throws InterruptedException {
     lock.lock();

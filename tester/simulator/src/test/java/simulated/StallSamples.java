@@ -32,6 +32,17 @@ public final class StallSamples {
     return server.slowSteps;
   }
 
+  /** Passes only the start of a synchronized method. */
+  public static void enterMethod() throws InterruptedException {
+    StallSamples server = new StallSamples();
+    ThreadStall.install(Set.of("simulated"), 0, _ -> {}).watch(0);
+    HostSamples.start(Simulation.newHost("server", 0), server::enter).join();
+  }
+
+  private synchronized void enter() {
+    finish("method");
+  }
+
   private void work() throws InterruptedException {
     lastStepNanos = Simulation.nanosSinceStart();
     ThreadLocalRandom _ = ThreadLocalRandom.current();

@@ -57,7 +57,7 @@ final class StallPoints {
   /** A thread's arrival at a place. */
   record Arrival(Kind kind, Place place, List<StackFrame> frames) {
 
-    /** Code that the compiler or the simulator has added may have no line number. */
+    /** A synchronized method locks before its first line, so its frame has no line number yet. */
     String describe() {
       String lines =
           frames.stream()

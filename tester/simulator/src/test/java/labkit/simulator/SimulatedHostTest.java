@@ -95,6 +95,14 @@ class SimulatedHostTest {
   }
 
   @Test
+  void namesTheSynchronizedMethodThatADeadlockedThreadCannotEnter() {
+    assertThat(result(HostSamples::deadlockAtSynchronizedMethod).replaceAll(":\\d+", ""))
+        .isEqualTo(
+            "deadlock: second of m at HostSamples.java in lockInsideMethod() is blocked while it"
+                + " holds a lock, which first of m needs at HostSamples.java in lockInsideMethod()");
+  }
+
+  @Test
   void reportsTheServersInADeadlock() {
     Event.Warned found = result(HostSamples::deadlockOfServers).getFirst();
     assertThat(found.details())

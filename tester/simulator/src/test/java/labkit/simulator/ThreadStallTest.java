@@ -14,6 +14,16 @@ class ThreadStallTest {
     Simulation.prepare("simulated.StallSamples");
   }
 
+  /** Explorations group points by their places, so another place would change released runs. */
+  @Test
+  void theStartOfASynchronizedMethodHasNoLineOfItsOwn() {
+    assertThat(Samples.outcome(1, StallSamples::enterMethod).stalls().points())
+        .extracting(StallPoint::place)
+        .singleElement()
+        .asString()
+        .doesNotContain("StallSamples.java");
+  }
+
   @Test
   void aRerunStallsAtEachPointThatTheFirstRunReturns() {
     List<StallPoint> points = Samples.outcome(1, () -> StallSamples.run(0)).stalls().points();

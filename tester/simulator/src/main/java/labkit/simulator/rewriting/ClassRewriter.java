@@ -191,11 +191,13 @@ public final class ClassRewriter implements ClassTransform {
 
   /** Replaces the synchronized modifier with hooks that exit the monitor on every path. */
   private void rewriteSynchronizedBody(CodeBuilder code, CodeModel original, MethodModel method) {
-    // As in a real JVM, a thread that waits to enter the method is at its first line.
-    original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
     if (!type.isKit()) {
       HookEmitter.call(loadMonitor(code, method), "maybeYieldBeforeMonitor");
     }
+    // As in a real JVM, a thread that waits to enter the method is at its first line. The hook
+    // above
+    // must stay without one, because explorations choose stall points by their locations.
+    original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
     emitMonitorHook(code, method, "monitorEnter");
     CodeTransform exitMonitor =
         HookEmitter.beforeReturn(inner -> {
