@@ -201,12 +201,12 @@ public final class HostSamples {
   }
 
   /** A service stops receiving because it is waiting for a signal. */
-  public static List<String> blockedReceiver() throws InterruptedException {
+  public static List<String> blockedReceiver(Duration time) throws InterruptedException {
     ApplyChannel channel = new ApplyChannel();
     SimulatedHost host = Simulation.newHost("m");
     start(host, () -> sendAll(new ReentrantLock(), channel)).setName("applier");
     start(host, () -> receiveOne(channel)).setName("service");
-    Thread.sleep(Duration.ofSeconds(5));
+    Thread.sleep(time);
     return Simulation.blockers().stream().map(found -> found.summary().text()).toList();
   }
 
@@ -287,6 +287,30 @@ public final class HostSamples {
     start(Simulation.newHost("two", 2), () -> lockBoth(other, lock, bothHold)).setName("second");
     Thread.sleep(Duration.ofSeconds(5));
     return Simulation.warnings();
+  }
+
+  /** One thread takes a lock and then calls a synchronized method, and the other the reverse. */
+  public static String deadlockAtSynchronizedMethod() throws InterruptedException {
+    ReentrantLock lock = new ReentrantLock();
+    CountDownLatch bothHold = new CountDownLatch(2);
+    SimulatedHost host = Simulation.newHost("m");
+    start(host, () -> lockInsideMethod(lock, bothHold)).setName("first");
+    start(
+            host,
+            () -> {
+              lock.lock();
+              meet(bothHold);
+              lockInsideMethod(lock, bothHold);
+            })
+        .setName("second");
+    Thread.sleep(Duration.ofSeconds(5));
+    return Simulation.warnings().getFirst().summary().text();
+  }
+
+  private static synchronized void lockInsideMethod(Lock lock, CountDownLatch bothHold)
+      throws InterruptedException {
+    meet(bothHold);
+    lock.lock();
   }
 
   private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold)
