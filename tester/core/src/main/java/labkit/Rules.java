@@ -1,7 +1,6 @@
 package labkit;
 
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,12 +31,6 @@ public enum Rules {
 
   public static Optional<Rules> named(String version) {
     return Stream.of(values()).filter(rules -> rules.toString().equals(version)).findFirst();
-  }
-
-  /** Every version that this kit knows, for a message. */
-  public static String listAll() {
-    String list = Stream.of(values()).map(Rules::toString).collect(Collectors.joining(", "));
-    return list.replaceFirst(", ([^,]*)$", " and $1");
   }
 
   /**

@@ -39,8 +39,7 @@ record BuildRequest(
   private static final int MAX_SEARCH_DEPTH = 6;
 
   /** The characters that a path must not contain. Windows paths need backslashes and colons. */
-  private static final String FORBIDDEN =
-      File.separatorChar == '/' ? "\"`$!*?<>|;&\\:" : "\"`$!*?<>|;&";
+  private static final String FORBIDDEN = "\"`$!*" + (File.separatorChar == '/' ? "\\:" : ";");
 
   BuildRequest {
     givenJars = List.copyOf(givenJars);

@@ -314,7 +314,7 @@ class SolutionSourcesTest {
     for (String variable : List.of("SOLUTION", "RAFT", "LIBS")) {
       lines.addAll(rejections(() -> request(Map.of(variable, "none"))));
     }
-    for (String solution : List.of("", "a;b", "docs")) {
+    for (String solution : List.of("", "a$b", "docs")) {
       lines.addAll(rejections(() -> request(Map.of("SOLUTION", solution))));
     }
     Path jar = jar("labkit/checker/Mine.class");

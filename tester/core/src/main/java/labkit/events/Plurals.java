@@ -1,5 +1,7 @@
 package labkit.events;
 
+import java.util.List;
+
 /** Formats counts with the right singular or plural noun. */
 public final class Plurals {
 
@@ -7,6 +9,14 @@ public final class Plurals {
 
   public static String of(int number, String singular, String plural) {
     return number + " " + (number == 1 ? singular : plural);
+  }
+
+  /** Such as {@code 3A, 3B and 3C}. */
+  public static String list(List<?> items) {
+    List<String> words = items.stream().map(String::valueOf).toList();
+    return words.size() < 2
+        ? String.join("", words)
+        : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
   }
 
   public static String entries(int number) {

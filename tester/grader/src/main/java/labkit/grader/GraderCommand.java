@@ -243,7 +243,7 @@ public final class GraderCommand {
     Exports.write(format, results.path(), visibility.get(format == Exports.Format.GRADESCOPE))
         .forEach(System.err::println);
     results.auditWarnings(TestList.read(project)).forEach(System.err::println);
-    System.err.println(Exports.describeLocation(format, out));
+    System.err.println("the exports are in " + Exports.describeLocation(format, out));
     return EXIT_OK;
   }
 

@@ -77,8 +77,14 @@ record HiddenSeedReplays(ResultCalculator stored, SeedKey key) {
           "the seed number for %s must be between 1 and %d, not %d"
               .formatted(test, seeds, seedNumber));
     }
-    String submissionHash = IntakeFile.read(folder).map(IntakeFile::submissionHash).orElse("");
-    boolean usesKitRaft = usesKitRaft(test, stored.journal(submissionId, submissionHash));
+    Optional<IntakeFile> intake = IntakeFile.read(folder).filter(it -> !it.isPending());
+    if (intake.isEmpty() || stored.hasOutdatedGrade(submissionId)) {
+      throw new UsageException(
+          "the upload or the plan has changed since %s was graded; finish grading first"
+              .formatted(submissionId));
+    }
+    boolean usesKitRaft =
+        usesKitRaft(test, stored.journal(submissionId, intake.get().submissionHash()));
     String solution = "SOLUTION=" + ShellWord.quote(source.toString()) + " ";
     String command =
         commandWithSeed(solution + (usesKitRaft ? "RAFT=src/main/java " : ""), test, seedNumber);

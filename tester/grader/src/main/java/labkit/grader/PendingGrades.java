@@ -28,8 +28,7 @@ record PendingGrades(GradingSettings settings) {
   /** In a row's folder: a hash of everything that its {@link IntakeFile} depends on. */
   static final String INPUTS = "inputs.txt";
 
-  private static final String NOT_STARTED =
-      "this upload has not been graded yet; rerun the grader to grade it";
+  private static final String NOT_STARTED = "this upload has not been graded yet";
 
   /** Brings these submissions' results up to date, and returns the IDs that have work left. */
   List<String> record(List<Submission> submissions) throws IOException {

@@ -19,6 +19,7 @@ import labkit.grader.grades.Scorer;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
+import labkit.grader.reports.Exports;
 
 /**
  * Computes results from nothing but the files in the results folder: each submission's intake (the
@@ -111,9 +112,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
    */
   void flagOutdatedGrades(Collection<String> ids) throws IOException {
     for (String id : ids) {
-      Optional<SubmissionResult> grade = storedGrade(id);
-      if (grade.isPresent() && !grade.get().plan().hash().equals(scorer.plan().hash())) {
-        grade.get().asOutdated().write(resultsFolder.submissionFolder(id));
+      if (hasOutdatedGrade(id)) {
+        store(storedGrade(id).orElseThrow().asOutdated());
       }
     }
   }
@@ -128,7 +128,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     String id = result.id();
     recordWaivedTests(id);
     if (result.status() != Status.INCOMPLETE) {
-      result.write(resultsFolder.submissionFolder(id));
+      store(result);
       return List.of();
     }
     List<String> problems = new ArrayList<>(journal(id, result.submissionHash()).corruptLines());
@@ -137,9 +137,23 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     if (grade.isPresent() && !problems.isEmpty()) {
       problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
     } else if (grade.isEmpty() || !grade.get().isOutdated()) {
-      result.write(resultsFolder.submissionFolder(id));
+      store(result);
     }
     return problems;
+  }
+
+  boolean hasOutdatedGrade(String id) throws IOException {
+    return storedGrade(id).filter(it -> !it.plan().hash().equals(scorer.plan().hash())).isPresent();
+  }
+
+  /** Exports of an earlier result would be mistaken for this one's. */
+  private void store(SubmissionResult result) throws IOException {
+    Path folder = resultsFolder.submissionFolder(result.id());
+    Optional<SubmissionResult> before = storedResult(result.id());
+    if (before.filter(it -> it.withoutCost().equals(result.withoutCost())).isEmpty()) {
+      Exports.deleteOf(folder);
+    }
+    result.write(folder);
   }
 
   /** The stored result; empty unless it is readable and has the status GRADED. */

@@ -308,6 +308,7 @@ record ResultsFolder(Path path) {
   /** Writes the CSV tables, the class report, and each student's feedback page. */
   void writeReports(TestList testList) throws IOException {
     Exports.write(Exports.Format.CSV, path);
+    Exports.refreshExcelTables(path);
     ClassReport.write(path, testList, unknownIdNotes(readPlan(testList), List.of()));
   }
 

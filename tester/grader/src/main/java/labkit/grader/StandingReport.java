@@ -162,7 +162,7 @@ final class StandingReport {
     }
     Plan used = standing.settings().plan();
     if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
-      caveats += " It uses its own Raft in place of yours for some tests.";
+      caveats += " Your course may also run some tests on the kit's Raft instead of yours.";
     }
     addWrapped(caveats);
     if (standing.parts().stream()
@@ -268,7 +268,7 @@ final class StandingReport {
         isEverything
             ? "Next: everything passes, so pack your work for upload with " + handIn
             : "Next: pack %s for upload with %s"
-                .formatted(String.join(", ", passed.stream().map(LabPart::name).toList()), handIn));
+                .formatted(Plurals.list(passed.stream().map(LabPart::name).toList()), handIn));
   }
 
   private String command(String arguments) {

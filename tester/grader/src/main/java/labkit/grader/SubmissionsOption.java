@@ -6,6 +6,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.submissions.BatchReader;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Roster.Batch;
@@ -61,7 +62,18 @@ final class SubmissionsOption {
       }
     }
     return all.stream()
+        .map(submission -> noteUnusedRaft(submission, settings))
         .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
         .toList();
+  }
+
+  /** A student whose handout lacks the kit's Raft can replay a failure only on their own. */
+  private static Submission noteUnusedRaft(Submission submission, GradingSettings settings) {
+    return submission.hasPackage("raft")
+            && !settings.rafts().contains(RaftImplementation.OWN)
+            && !settings.plan().givenPackages().contains("raft")
+        ? submission.withNote(
+            "the tests ran on the kit's Raft, so a replay on your own Raft may end differently")
+        : submission;
   }
 }

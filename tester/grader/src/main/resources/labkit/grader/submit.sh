@@ -45,7 +45,7 @@ while [ "$GRADE_BASE" -lt "$count" ]; do
     --cpus-per-task="$CPUS" --mem="$MEMORY" --time="$MINUTES" --output="$GRADE_JOB/log-%A-%a.txt" --chdir="$KIT" \
     "$GRADE_JOB/element.sh")
   job=${job%%;*}
-  echo "job $job: grades $elements of $count submissions"
+  echo "job $job: submissions $((GRADE_BASE + 1)) to $((GRADE_BASE + elements)) of $count"
   jobs=$jobs:$job
   GRADE_BASE=$((GRADE_BASE + elements))
 done

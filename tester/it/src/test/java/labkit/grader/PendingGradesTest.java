@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -94,6 +95,33 @@ class PendingGradesTest extends GradingTestBase {
 
     assertThat(queue("missing")).containsExactly("ada");
     assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
+  }
+
+  @Test
+  void exportsOfAReplacedUploadDoNotSurvive() throws Exception {
+    grade("export", "excel", out.toString());
+    grade("export", "gradescope", out.toString());
+    queue("missing");
+    assertThat(out.resolve("ada/exports/gradescope.json")).exists();
+    submit("ada/raft/Raft.java", "package raft; class Raft {}");
+
+    queue("missing");
+
+    assertThat(out.resolve("ada/exports/gradescope.json")).doesNotExist();
+    assertThat(out.resolve("grades-excel.csv")).content(UTF_8).contains("ada,INCOMPLETE");
+  }
+
+  @Test
+  void doesNotReplayTheSourcesOfAReplacedUpload() throws Exception {
+    submit("ada/raft/Raft.java", "package raft; class Raft {}");
+    queue("missing");
+    Files.createDirectories(out.resolve("ada/src"));
+    String key = folder.resolve("plan.json.key").toString();
+
+    Output output = grade("replay", out.toString(), "ada", "TestBasic4A", "1", "--key", key);
+
+    assertThat(output.status()).isEqualTo(2);
+    assertThat(output.err()).contains("finish grading first");
   }
 
   private void submit(String file, String text) throws IOException {

@@ -17,7 +17,7 @@ class ReplayTest extends GradingTestBase {
   /** Under 1.3.0's rules, this clerk fails sooner, with a livelock. */
   @Test
   void followsThePlansRulesAndTheRaftThatCounted() throws Exception {
-    out = folder.resolve("Ada's grades");
+    out = folder.resolve("Ada's R&D grades");
     writePlan(
         """
         {"name": "old", "seeds": 1, "isolation": "none", "audit": "none", "raft": "both", "parts": [

@@ -105,7 +105,7 @@ class SlurmScriptsTest {
   void resubmitsOnlyWhatTheGraderLists() throws Exception {
     cluster.write(List.of("ada", "bob", "eve"));
     finish("bob");
-    assertThat(submit("--missing")).startsWith("job 1: grades 2 of 2 ");
+    assertThat(submit("--missing")).startsWith("job 1: submissions 1 to 2 of 2");
     assertThat(submittedJobs().getFirst()).contains(" --array=0-1 ");
     runElement("GRADE_BASE=0", "SLURM_ARRAY_TASK_ID=1");
     assertThat(cluster.out().resolve("calls")).content().contains("--only=eve");

@@ -84,7 +84,7 @@ class SlurmTest {
 
     Files.delete(cluster.out().resolve("merged"));
     assertThat(shell("sh", submit.toString(), "--missing"))
-        .contains(" 2 of 2 ")
+        .contains(" 1 to 2 of 2")
         .endsWith("status 0");
     awaitMerge(cluster);
     assertThat(Files.readAllLines(cluster.out().resolve("merged")))

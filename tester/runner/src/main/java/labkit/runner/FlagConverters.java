@@ -2,11 +2,13 @@ package labkit.runner;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.PatternSyntaxException;
 import labkit.Rules;
 import labkit.cluster.ProcessMode.Which;
+import labkit.events.Plurals;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
@@ -89,7 +91,7 @@ final class FlagConverters {
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "this kit knows only the rules %s, not '%s'; if your feedback names newer ones, ask for a new handout"
-                    .formatted(Rules.listAll(), version)));
+                    .formatted(Plurals.list(List.of(Rules.values())), version)));
   }
 
   /** Parses the common forms of Go durations: 90s, 10m, 1h30m, 500ms. */

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.Rules;
+import labkit.events.Plurals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -187,7 +188,7 @@ public final class PlanFile {
         rules == null || Rules.named(rules).isPresent(),
         "'rules' is %s, but this kit knows only %s",
         rules,
-        Rules.listAll());
+        Plurals.list(List.of(Rules.values())));
     RunLimits limits = plan.limits();
     require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
     require(limits.heapMb() >= MIN_HEAP_MB, "limits: 'heapMb' must be at least %d", MIN_HEAP_MB);

@@ -3,6 +3,7 @@ package labkit.grader.reports;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,9 +106,36 @@ public final class Exports {
       if (text.isEmpty()) {
         String lack = result.isDecided() ? "no scores by part" : "no grade yet";
         notes.add(result.id() + ": not exported to " + format + ", because it has " + lack);
+      } else if (result.isOutdated()) {
+        notes.add(result.id() + ": exported the grade from an earlier plan; finish grading first");
       }
     }
     return notes;
+  }
+
+  /** Deletes a submission's exports, except for any that someone has edited. */
+  public static void deleteOf(Path submissionFolder) throws IOException {
+    GraderFiles files = new GraderFiles(submissionFolder);
+    for (Format format : Format.values()) {
+      Path file = submissionFolder.resolve(FOLDER).resolve(format.fileName);
+      if (Files.exists(file) && !files.isEdited(file)) {
+        files.delete(file);
+      }
+    }
+  }
+
+  /** Updates the tables for Excel, if they have been exported and nobody has edited them. */
+  public static void refreshExcelTables(Path out) throws IOException {
+    GraderFiles files = new GraderFiles(out);
+    List<Path> exported = tableFiles(Format.EXCEL, out).stream().filter(Files::exists).toList();
+    for (Path file : exported) {
+      if (files.isEdited(file)) {
+        return;
+      }
+    }
+    if (!exported.isEmpty()) {
+      write(Format.EXCEL, out);
+    }
   }
 
   /** Every file that a table in this format may have. */

@@ -20,7 +20,7 @@ enum Fate {
   REPLACED("ignored these files, because newer versions replace them"),
   LEFT_OVER(
       "ignored these files, because the graded version of their package neither includes nor uses them"),
-  UNUSED("ignored these files, because no lab package refers to them"),
+  UNUSED("ignored these files, because the labs being graded do not use them"),
   ELSEWHERE("ignored these files, because the solution is in another folder"),
   NO_PACKAGE("ignored these files, because they have no package declaration"),
   EDITED_KIT_FILE("ignored your changes to these files, because grading uses the kit's originals");

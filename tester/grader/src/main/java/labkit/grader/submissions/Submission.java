@@ -121,6 +121,13 @@ public record Submission(
         id, name, origin, files, reasons, /* needsReview= */ true, notes, students, uploadHash);
   }
 
+  public Submission withNote(String note) {
+    List<String> all = new ArrayList<>(notes);
+    all.add(note);
+    return new Submission(
+        id, name, origin, files, refusals, needsReview, all, students, uploadHash);
+  }
+
   Submission withFiles(SortedMap<String, byte[]> otherFiles) {
     return new Submission(
         id, name, origin, otherFiles, refusals, needsReview, notes, students, uploadHash);

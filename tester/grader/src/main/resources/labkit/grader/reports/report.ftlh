@@ -5,7 +5,7 @@
 <#assign concerns = {
   "NEEDS_REVIEW": ["failed", "Needs review", "Read the reason, then correct the cause or set a grade with build/grade decide."],
   "NO_RESULT": ["failed", "No result", "Run the grader again."],
-  "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume."],
+  "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume; on Slurm, use submit.sh --missing."],
   "EARLIER_PLAN": ["failed", "Graded with an earlier plan", "Run the grader again to update the grade."],
   "EARLIER_UPLOAD": ["warning", "Graded on an earlier upload", "These points count. Check whether the last attempt was meant to replace the code."],
   "REFUSED": ["warning", "Refused", "No points, unless the plan allows an exception."],

@@ -6,13 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.ObservedGroup.Server;
+import labkit.events.Plurals;
 import labkit.script.ScriptFile;
 import labkit.simulator.SimulatedHost;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +53,7 @@ final class DurabilityRule {
     }
 
     String describeRestarted() {
-      String names = lacking.stream().map(it -> "S" + it).collect(Collectors.joining(", "));
-      return names.replaceFirst(", (S\\d+)$", " and $1");
+      return Plurals.list(lacking.stream().map(it -> "S" + it).toList());
     }
   }
 
