@@ -3,6 +3,7 @@ package labkit.grader;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
@@ -47,7 +48,8 @@ record FailureReport(
   /** An exploration comes last among equals, because it takes longest to try again. */
   static final Comparator<FailureReport> MOST_USEFUL_FIRST =
       Comparator.comparing(FailureReport::symptom)
-          .thenComparing(FailureReport::cause, Comparator.nullsLast(Comparator.naturalOrder()))
+          .thenComparing(report -> report.cause == null)
+          .thenComparing(report -> Objects.requireNonNullElse(report.cause, Certainty.OBSERVED))
           .thenComparing(report -> Lab.isExplorationTest(report.key.test()));
 
   /** Recording a full trace takes several times as long as the run did. */

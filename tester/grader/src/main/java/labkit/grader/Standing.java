@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
@@ -111,7 +110,7 @@ record Standing(
     List<String> earlier =
         Stream.concat(
                 part.part().needs().stream(),
-                part.part().tests().stream().map(PlannedTest::after).filter(Objects::nonNull))
+                part.part().tests().stream().flatMap(test -> Stream.ofNullable(test.after())))
             .toList();
     return parts.subList(0, parts.indexOf(part)).stream()
         .filter(it -> earlier.contains(it.part().name()))
