@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Harm;
 import labkit.events.Notice;
 import labkit.events.Violation.Certainty;
@@ -120,8 +119,7 @@ record FailureReport(
     Failure failure = result.requireFailure();
     Harm harm = failure.harm();
     if (result.kind() == TaskResult.Kind.WORKER_EXITED
-        || failure.kind() == Failure.Kind.STANDSTILL
-        || failure.cause() == Cause.OUT_OF_TIME) {
+        || failure.kind() == Failure.Kind.STANDSTILL) {
       return Symptom.HANG;
     }
     if (failure.kind() == Failure.Kind.PANIC) {
