@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -60,7 +60,7 @@ class EditSequenceTest {
   private static final String GRADE = "./lab J=1 grade";
 
   /** A change to the sources, which are held by relative path. */
-  private record Edit(String name, Consumer<SortedMap<String, String>> change) {}
+  private record Edit(String name, Consumer<NavigableMap<String, String>> change) {}
 
   private static final Edit COMMENT =
       new Edit("a comment", files -> files.replaceAll((_, text) -> "// Moved down.\n" + text));
@@ -104,14 +104,14 @@ class EditSequenceTest {
   @Test
   void rerunsOnlyWhatAnEditCanAffect() throws IOException {
     HandoutCopy handout = original.copy("edits-loop");
-    SortedMap<String, String> files = read(handout);
+    NavigableMap<String, String> files = read(handout);
     assertThat(handout.run(GRADE).status()).isZero();
 
     assertThat(testsRunAfter(COMMENT, files, handout)).isEmpty();
     assertThat(testsRunAfter(CONSTANT, files, handout))
         .containsExactlyInAnyOrder("TestContractGet4B", "TestContractVersions4B");
 
-    SortedMap<String, String> buggy = new TreeMap<>(files);
+    NavigableMap<String, String> buggy = new TreeMap<>(files);
     replace(buggy, CLERK, "Err err = response.reply().err();", "Err err = Err.valueOf(key + 1);");
     write(buggy, handout);
     String line = clerkLineIn(handout.run(GRADE));
@@ -143,7 +143,7 @@ class EditSequenceTest {
     Collections.shuffle(mutants, random);
     String base = "";
     List<Edit> applied = new ArrayList<>();
-    SortedMap<String, String> previous = read(handout);
+    NavigableMap<String, String> previous = read(handout);
     for (HandoutCopy each : List.of(handout, clean)) {
       each.run("./lab class-path"); // caches the rewritten JDK classes for the many workers to come
     }
@@ -156,7 +156,7 @@ class EditSequenceTest {
       } else {
         applied.add(edits.removeFirst());
       }
-      SortedMap<String, String> files = base.isEmpty() ? read(original) : mutant(base);
+      NavigableMap<String, String> files = base.isEmpty() ? read(original) : mutant(base);
       applied.forEach(edit -> edit.change.accept(files));
       if (random.nextInt(3) == 0) {
         write(files, handout);
@@ -177,7 +177,7 @@ class EditSequenceTest {
   }
 
   /** Replaces the sources once the command has read them. */
-  private static void saveWhileGrading(SortedMap<String, String> files, HandoutCopy handout)
+  private static void saveWhileGrading(NavigableMap<String, String> files, HandoutCopy handout)
       throws IOException {
     Path next = Files.createTempDirectory(folder, "save");
     write(files, next);
@@ -193,7 +193,7 @@ class EditSequenceTest {
   }
 
   private static Set<String> testsRunAfter(
-      Edit edit, SortedMap<String, String> files, HandoutCopy handout) throws IOException {
+      Edit edit, NavigableMap<String, String> files, HandoutCopy handout) throws IOException {
     List<Run> before = runs(handout);
     edit.change.accept(files);
     write(files, handout);
@@ -228,22 +228,22 @@ class EditSequenceTest {
 
   // ---- Sources
 
-  private static void renameOpId(SortedMap<String, String> files) {
+  private static void renameOpId(NavigableMap<String, String> files) {
     replace(files, "rsm/Op.java", "long id", "long serial");
     files.computeIfPresent("rsm/Rsm.java", (_, text) -> text.replace("op.id()", "op.serial()"));
   }
 
   private static void replace(
-      SortedMap<String, String> files, String name, String before, String after) {
+      NavigableMap<String, String> files, String name, String before, String after) {
     assertThat(files.get(name)).contains(before);
     files.computeIfPresent(name, (_, text) -> text.replace(before, after));
   }
 
   /** The handout's files, as the mutant has them. */
-  private static SortedMap<String, String> mutant(String title) throws IOException {
+  private static NavigableMap<String, String> mutant(String title) throws IOException {
     Path root = Files.createTempDirectory(folder, "mutant");
     Catalog.mutant(title).write(root);
-    SortedMap<String, String> files = read(original);
+    NavigableMap<String, String> files = read(original);
     read(root).forEach(files::replace);
     return files;
   }
@@ -252,24 +252,24 @@ class EditSequenceTest {
     return handout.folder().resolve(ProjectLayout.DEFAULT_SOLUTION);
   }
 
-  private static SortedMap<String, String> read(HandoutCopy handout) throws IOException {
+  private static NavigableMap<String, String> read(HandoutCopy handout) throws IOException {
     return read(sources(handout));
   }
 
-  private static SortedMap<String, String> read(Path root) throws IOException {
-    SortedMap<String, String> files = new TreeMap<>();
+  private static NavigableMap<String, String> read(Path root) throws IOException {
+    NavigableMap<String, String> files = new TreeMap<>();
     for (Path file : FileTree.files(root)) {
       files.put(root.relativize(file).toString(), Files.readString(file));
     }
     return files;
   }
 
-  private static void write(SortedMap<String, String> files, HandoutCopy handout)
+  private static void write(NavigableMap<String, String> files, HandoutCopy handout)
       throws IOException {
     write(files, sources(handout));
   }
 
-  private static void write(SortedMap<String, String> files, Path root) throws IOException {
+  private static void write(NavigableMap<String, String> files, Path root) throws IOException {
     FileTree.delete(root);
     for (String name : files.keySet()) {
       Files.writeString(FileTree.withParents(root.resolve(name)), files.get(name));

@@ -58,7 +58,7 @@ record FrozenRuns(String commit, Rules rules, int jdk, List<Run> runs) {
   FrozenRuns withChanges(String changes) {
     Map<String, Run> byName = new LinkedHashMap<>();
     runs.forEach(run -> byName.put(run.name(), run));
-    for (String paragraph : changes.strip().split("\\R{2,}")) {
+    for (String paragraph : changes.strip().split("(\r?\n){2,}", -1)) {
       for (String line : paragraph.lines().filter(it -> it.startsWith(commit + " ")).toList()) {
         Validate.isTrue(paragraph.matches("(?s)# *\\w.*"), "no reason is given for %s", line);
         Run run = Run.parse(line.substring(commit.length() + 1));

@@ -32,7 +32,10 @@ record HandInAdvice(TestList testList, Predicate<String> compiles) {
     List<Part> all = testList.parts();
     List<String> labOrder = all.stream().map(Part::lab).toList();
     String lab =
-        covered.stream().map(Part::lab).max(Comparator.comparing(labOrder::indexOf)).orElseThrow();
+        covered.stream()
+            .map(Part::lab)
+            .max(Comparator.comparingInt(labOrder::indexOf))
+            .orElseThrow();
     List<Part> ofLab = all.reversed().stream().filter(part -> part.lab().equals(lab)).toList();
     List<String> bestFirst =
         Stream.of(
