@@ -150,6 +150,9 @@ final class WaitingCalls {
     return summarize()
         .map(summary -> {
           Call call = blocked().getFirst();
+          if (!usesNetwork(call)) {
+            return summary;
+          }
           return summary
               + ": "
               + shards.whyUnserved(call.event.key()).orElseGet(() -> describeCause(call));
@@ -159,11 +162,17 @@ final class WaitingCalls {
   /** A clerk that is blocked, although it could have had an answer from this leader. */
   Optional<Holdup> stuckClerk(int leader, long nowNanos) {
     return blocked().stream()
-        .filter(call -> call.event.target().isEmpty())
+        .filter(call -> call.event.target().isEmpty() && usesNetwork(call))
         .filter(call -> reachOf(call).reachesAll || reachOf(call).servers.contains(leader))
         .filter(call -> nowNanos - reachOf(call).sinceNanos > NANOS_PER_SECOND)
         .findFirst()
         .map(call -> describeClerk(call, leader));
+  }
+
+  /** False for an operation such as one(), in which the test may call the servers directly. */
+  private boolean usesNetwork(Call call) {
+    return call.event.request() != Request.Simple.OTHER
+        || lastRequests.containsKey(call.event.client());
   }
 
   /** A crash cancels the test's calls to a server, so only kill() can leave one waiting. */
@@ -179,7 +188,9 @@ final class WaitingCalls {
                 server,
                 Evidence.of(ViolationKind.NO_REPLY_AFTER_KILL, server)
                     .since(stoppedNanos)
-                    .because("the test stopped it %s ago", formatTime(nowNanos - stoppedNanos))));
+                    .because(
+                        "the test stopped S%d %s ago",
+                        server, formatTime(nowNanos - stoppedNanos))));
       }
     }
     return Optional.empty();
@@ -213,7 +224,7 @@ final class WaitingCalls {
         Holdup.inClerk(
             Evidence.of(ViolationKind.CLIENT_STUCK, call.event.client(), cause)
                 .since(call.nanos)
-                .because("it can reach S%d", leader));
+                .because("the client can reach S%d", leader));
     return tries.isEmpty()
         ? holdup
         : holdup.plus(
