@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
-import labkit.Rules;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.clients.RecordedStore;
 import labkit.labs.shardkv.ShardCluster.TestController;
@@ -194,7 +193,7 @@ public final class ShardSteps {
       return;
     }
     String message = "changeConfigTo() returned, but " + otherwise;
-    if (Rules.OF_THIS_JVM.isAtLeast(Rules.V1_4_0)) {
+    if (cluster.cluster().run().hasRulesOf("1.4.0")) {
       CheckFailedError.fatal("%s", message);
     }
     cluster.cluster().run().breaksRule(message);
