@@ -84,6 +84,7 @@ final class ReplayCommands {
             + (lacksRaft(sources, occurrence.test()) ? KIT_RAFT_ARGUMENT : "");
     String prefix = Matcher.quoteReplacement("make SOLUTION=" + solution + " ");
     return StringUtils.substringBefore(occurrence.replayCommand(), "\n")
+        .replace(" RAFT=lib/raft.jar", KIT_RAFT_ARGUMENT) // only a handout has that jar
         .replaceFirst("^make ", prefix);
   }
 

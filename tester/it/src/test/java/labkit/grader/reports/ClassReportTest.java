@@ -167,6 +167,13 @@ class ClassReportTest {
   }
 
   @Test
+  void instructorReplayDoesNotNeedAHandoutsRaft() throws IOException {
+    storeReplay("TestRejoin3B", "RAFT=lib/raft.jar raft1");
+
+    assertThat(instructorReplay("hal")).endsWith(" RAFT=src/main/java raft1");
+  }
+
+  @Test
   void instructorReplayUsesTheKitsRaftIfTheStudentHasNone() throws IOException {
     Path result = out.resolve("hal/result.json");
     Files.writeString(result, Files.readString(result).replace("TestRejoin3B", "TestBasic4A"));
