@@ -164,7 +164,7 @@ class EditSequenceTest {
       }
       write(files, handout);
       write(files, clean);
-      FileTree.delete(clean.folder().resolve("target/grader/runs"));
+      FileTree.delete(clean.folder().resolve("target/grader/own"));
       Files.deleteIfExists(clean.folder().resolve("target/grader/last-failures.json"));
 
       String step =
@@ -214,7 +214,7 @@ class EditSequenceTest {
 
   private static List<Run> runs(HandoutCopy handout) throws IOException {
     List<Run> runs = new ArrayList<>();
-    for (Path file : FileTree.files(handout.folder().resolve("target/grader/runs"))) {
+    for (Path file : FileTree.files(handout.folder().resolve("target/grader/own"))) {
       if (file.toString().endsWith(".jsonl")) {
         for (String line : Files.readAllLines(file)) {
           JsonObject run = JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("run");

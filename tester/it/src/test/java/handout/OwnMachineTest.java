@@ -57,9 +57,8 @@ class OwnMachineTest {
 
     assertThat(handout.run("./lab grade").out()).anyMatch(line -> line.matches("4A +FAIL.*"));
     assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
-        .filteredOn(file -> file.toString().endsWith(".jsonl"))
         .isNotEmpty()
-        .allSatisfy(journal -> assertThat(journal).isEmptyFile());
+        .noneMatch(file -> file.toString().endsWith(".jsonl"));
   }
 
   /** Stands in for a newer JDK, by making the kit believe that it was built for Java 24. */

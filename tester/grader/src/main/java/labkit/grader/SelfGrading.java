@@ -11,12 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.LastFailures.Failed;
@@ -96,7 +94,7 @@ final class SelfGrading {
     boolean isRepeated = suspects.stream().anyMatch(it -> it.version().equals(submission.id()));
     order = new PartByPart(selection, suspects.stream().map(Failed::key).toList(), !isRepeated);
     threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
-    cache = new RunCache(settings, file("runs"), folder());
+    cache = new RunCache(settings, results.path(), folder());
     grader = new SubmissionGrader(settings, submission, Optional.of(order), this::onRun, threads);
     live =
         new LiveReport(
@@ -291,11 +289,7 @@ final class SelfGrading {
   private void deleteOldResults() throws IOException {
     Files.setLastModifiedTime(Files.createDirectories(folder()), FileTime.from(Instant.now()));
     FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
-    List<Path> folders = new ArrayList<>(settings.resultsFolder().rowFolders().values());
-    try (Stream<Path> runs = Files.list(Files.createDirectories(file("runs")))) {
-      runs.forEach(folders::add);
-    }
-    for (Path folder : folders) {
+    for (Path folder : settings.resultsFolder().rowFolders().values()) {
       if (Files.getLastModifiedTime(folder).compareTo(cutoff) < 0) {
         FileTree.delete(folder);
       }
