@@ -47,6 +47,9 @@ public final class LedgerCluster implements AttackTarget {
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MAX_LEADERS = 5;
 
+  /** A search starts several threads on each server, which is too costly to do every 2 ms. */
+  private static final int POLLS_PER_LEADER_SEARCH = 10;
+
   /** One incarnation of a server. */
   record Member(RsmPeer rsm, RaftPeer raft, Ledger ledger) {}
 
@@ -139,13 +142,12 @@ public final class LedgerCluster implements AttackTarget {
   /** Waits until a connected server is the leader of the highest term. */
   public int awaitLeader() throws InterruptedException {
     AtomicInteger leader = new AtomicInteger();
+    AtomicInteger polls = new AtomicInteger();
+    int stride = cluster.run().hasRulesOf("1.4.0") ? POLLS_PER_LEADER_SEARCH : 1;
     BooleanSupplier isFound =
         () -> {
-          int newest = newestTerm();
           Optional<Integer> found =
-              servers().connected().stream()
-                  .filter(server -> term(server) == newest && isLeader(server))
-                  .findFirst();
+              polls.getAndIncrement() % stride == 0 ? findLeader() : Optional.empty();
           found.ifPresent(leader::set);
           return found.isPresent();
         };
@@ -155,6 +157,13 @@ public final class LedgerCluster implements AttackTarget {
           ELECTION.toSeconds());
     }
     return leader.get();
+  }
+
+  private Optional<Integer> findLeader() {
+    int newest = newestTerm();
+    return servers().connected().stream()
+        .filter(server -> term(server) == newest && isLeader(server))
+        .findFirst();
   }
 
   /**

@@ -42,7 +42,7 @@ public final class Advisor implements Explainer {
   public List<Monitor> observersOf(int number) {
     GroupAdvice group = new GroupAdvice(pace, findings);
     groups.put(number, group);
-    return Stream.concat(group.monitors().stream(), Stream.of(habits.newMonitor())).toList();
+    return Stream.concat(group.monitors().stream(), habits.observersOf(number).stream()).toList();
   }
 
   @Override

@@ -8,6 +8,8 @@ public enum TraceLevel {
   EVENTS_ONLY,
   /** Monitors run, but the events are not kept. */
   MONITORS_ONLY,
+  /** Like {@link #MONITORS_ONLY}, without the observers that only explain a failure. */
+  INVARIANTS_ONLY,
   /** Nothing is recorded. Used when running many seeds, since a seed that fails can be rerun. */
   NONE
 }

@@ -12,6 +12,7 @@ import labkit.script.Action.Setting;
 import labkit.script.Action.Wait;
 import org.apache.commons.lang3.StringUtils;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed scenario script, without its comments and blank lines.
@@ -32,6 +33,13 @@ public record Script(String name, int servers, List<Line> lines) {
 
   private static final int MAX_ERROR_LENGTH = 400;
   private static final String FORMAT_WORD = "format";
+
+  private record Parsed(ScriptFile file, Script script) {}
+
+  /**
+   * The runner and the test both parse a run's script, and an exploration has thousands of runs.
+   */
+  private static volatile @Nullable Parsed latest;
 
   public Script {
     lines = List.copyOf(lines);
@@ -69,7 +77,12 @@ public record Script(String name, int servers, List<Line> lines) {
   }
 
   public static Script parse(ScriptFile file) throws ScriptException {
-    return parse(file, Grammar.ALL_LABS);
+    Parsed known = latest;
+    if (known == null || !known.file.equals(file)) {
+      known = new Parsed(file, parse(file, Grammar.ALL_LABS));
+      latest = known;
+    }
+    return known.script;
   }
 
   /** The grammar says which actions the lab allows. Errors name the script and the line. */

@@ -90,7 +90,12 @@ public final class CommandReader {
 
   @SuppressWarnings("ReferenceEquality")
   private static boolean holds(Node node, @Nullable Object part) {
-    return node.source == part || node.children.stream().anyMatch(child -> holds(child, part));
+    for (Node child : node.children) {
+      if (holds(child, part)) {
+        return true;
+      }
+    }
+    return node.source == part;
   }
 
   private static Optional<Node> read(@Nullable Object command) {

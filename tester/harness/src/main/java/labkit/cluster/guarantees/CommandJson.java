@@ -41,8 +41,9 @@ record CommandJson(String bytes) {
     return !bytes.isEmpty() && !other.bytes.isEmpty() && !equals(other);
   }
 
+  /** Searches backward, because a new command is near the end of the log. */
   boolean isIn(byte[] raftState) {
-    return new String(raftState, ISO_8859_1).contains(bytes);
+    return new String(raftState, ISO_8859_1).lastIndexOf(bytes) >= 0;
   }
 
   @Override

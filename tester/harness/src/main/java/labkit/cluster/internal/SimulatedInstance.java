@@ -80,20 +80,22 @@ public final class SimulatedInstance extends ServerInstance {
         yield Optional.empty();
       }
       case SHUT_DOWN -> stopThreads(this::callKill);
-      case TEST_OVER -> stopGracefully();
+      case TEST_OVER -> callKill();
     };
   }
 
-  private Optional<CheckFailedError> stopGracefully() {
-    Optional<CheckFailedError> killFailure = callKill();
+  /** Follows {@link StopMode#TEST_OVER}. An earlier interrupt would mask races in kill(). */
+  public static void letThreadsExit(List<SimulatedInstance> killed) {
+    if (killed.isEmpty()) {
+      return;
+    }
     try {
-      Thread.sleep(WAIT_AFTER_KILL); // give its threads time to exit
-      ServerThreads.interrupt(this);
+      Thread.sleep(WAIT_AFTER_KILL);
+      killed.forEach(ServerThreads::interrupt);
       Thread.sleep(WAIT_AFTER_INTERRUPT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return killFailure;
   }
 
   /** Whether a crash froze its threads, in which case they never exit. */

@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import labkit.Rules;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
-import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
@@ -140,9 +139,7 @@ final class Judge {
   }
 
   private TestOutcome execute(Task task) {
-    // If a failure will be rerun with full traces, a cheap partial recording is enough for now.
-    RunSettings settings =
-        setup.settings(task, setup.rerunsForTraces() ? TraceLevel.EVENTS_ONLY : setup.traces());
+    RunSettings settings = setup.settings(task, setup.tracesForVerdict());
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && isRetryable(task.test())) {
       outcome = retryWithOtherSeeds(task.test(), settings, outcome);

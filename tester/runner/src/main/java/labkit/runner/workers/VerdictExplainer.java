@@ -71,11 +71,12 @@ record VerdictExplainer(
   }
 
   /**
-   * Describes a failure, with its first invariant violation if known. At {@link TraceLevel#NONE},
-   * as in a sweep over many seeds, no monitors ran, so the simulation is rerun with them.
+   * Describes a failure, with its first invariant violation if known. A sweep over many seeds
+   * records too little for that, so the simulation is rerun with all monitors and advice.
    */
   private Failure describe(Task task, TestOutcome outcome, Throwable thrown, TaskReport report) {
-    if (setup.traces() != TraceLevel.NONE) {
+    TraceLevel recorded = setup.tracesForVerdict();
+    if (recorded != TraceLevel.NONE && recorded != TraceLevel.INVARIANTS_ONLY) {
       return report.evidence().describeFailure(thrown);
     }
     if (outcome.hash() == null) { // real time or nondeterministic, so it cannot be repeated

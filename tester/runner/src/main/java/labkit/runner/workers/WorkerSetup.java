@@ -254,12 +254,26 @@ public record WorkerSetup(
         && artifacts.timelinePolicy() != FailureArtifacts.TimelinePolicy.PLAYGROUND_JSON;
   }
 
+  /** What a task's first run records. A failure is rerun if its explanation needs more. */
+  TraceLevel tracesForVerdict() {
+    if (rerunsForTraces()) {
+      return TraceLevel.EVENTS_ONLY;
+    }
+    return traces == TraceLevel.MONITORS_ONLY && isCheapToRerun()
+        ? TraceLevel.INVARIANTS_ONLY
+        : traces;
+  }
+
+  private boolean isCheapToRerun() {
+    return simulation != null
+        && simulation.runs == Runs.ONCE
+        && simulation.raceDetection == RaceDetection.OFF;
+  }
+
   /** Whether to skip full tracing at first, and rerun a test with it only if it fails. */
   boolean rerunsForTraces() {
     return traces == TraceLevel.FULL
-        && simulation != null
-        && simulation.runs == Runs.ONCE
-        && simulation.raceDetection == RaceDetection.OFF
+        && isCheapToRerun()
         && monitorMode == MonitorMode.EXPLAIN
         && !artifacts.includesPassingRuns();
   }
