@@ -173,9 +173,11 @@ final class LogStages {
 
   /** Every leader has the committed entries (§5.4), which include all that a snapshot covers. */
   private Optional<String> whyItShouldMatch(ServerFacts peer, int index) {
-    if (index > 0
-        && (index == peer.savedSnapshotIndex() || index == peer.installedSnapshotIndex())) {
+    if (index > 0 && index == peer.savedSnapshotIndex()) {
       return Optional.of("its snapshot ends there");
+    }
+    if (index > 0 && index == peer.installedSnapshotIndex()) { // which it may have dropped
+      return Optional.of("it has received a snapshot that ends there");
     }
     String reason =
         index == 0 ? "every log matches there" : "it has applied entry " + peer.lastApplied();
