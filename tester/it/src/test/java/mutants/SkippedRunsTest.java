@@ -29,6 +29,7 @@ class SkippedRunsTest {
     counts.add(BELOW_SNAPSHOT, Kind.PASSED);
 
     assertThat(counts.total()).isEqualTo(2);
+    assertThat(counts.describe()).isEqualTo(TERMS + " 1 of 1, " + BELOW_SNAPSHOT + " 1 of 2");
     assertThat(counts.unexpectedFor("pre-vote")).isEmpty();
     assertThat(counts.unexpectedFor("half-commits")).containsExactly(TERMS);
   }

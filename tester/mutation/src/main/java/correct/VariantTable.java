@@ -12,7 +12,7 @@ import mutants.TableOptions;
 final class VariantTable {
 
   private static final String HEADER =
-      "| variant | runs | failures | skipped | CPU s |\n| --- | ---: | ---: | ---: | ---: |";
+      "| variant | runs | failures | skipped | CPU s |\n| --- | ---: | ---: | --- | ---: |";
 
   private static final int LAST_SEED = 5;
 
@@ -43,13 +43,13 @@ final class VariantTable {
   private static String row(LabSweep sweep) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "| `%s`: %s | %d | %d | %d | %d |"
+        "| `%s`: %s | %d | %d | %s | %d |"
             .formatted(
                 sweep.solution(),
                 sweep.solution().description(),
                 sweep.runs(),
                 sweep.failed().size(),
-                sweep.skips().total(),
+                sweep.skips().describe(),
                 sweep.cpu().toSeconds()));
     if (!sweep.unexpectedSkips().isEmpty()) {
       text.append("\nalways skipped, but not listed in skips.txt: ")

@@ -61,6 +61,7 @@ final class GradeTable {
     System.out.printf(
         "%n%d solutions; mutants above 90%% of their part: %s; correct solutions below 100%%: %s%n",
         all.size(), underpenalized, wronglyPenalized);
+    System.out.println("with skipped runs: " + titles(all, grades -> grades.skips().total() > 0));
     return underpenalized.equals(NONE) && wronglyPenalized.equals(NONE) ? 0 : 1;
   }
 
@@ -84,8 +85,8 @@ final class GradeTable {
 
   private static String header(Plan plan) {
     String names = plan.parts().stream().map(LabPart::name).collect(Collectors.joining(" | "));
-    return "| solution | %s | runs | skipped |%n| --- |%s"
-        .formatted(names, " ---: |".repeat(plan.parts().size() + 2));
+    return "| solution | %s | runs | skipped |%n| --- |%s --- |"
+        .formatted(names, " ---: |".repeat(plan.parts().size() + 1));
   }
 
   private static String row(MeasuredGrades grades, Plan plan) {
@@ -93,7 +94,7 @@ final class GradeTable {
         plan.parts().stream()
             .map(part -> grades.cell(part.name()))
             .collect(Collectors.joining(" | "));
-    return "| `%s` | %s | %d | %d |"
-        .formatted(grades.solution(), cells, grades.runs(), grades.skipped());
+    return "| `%s` | %s | %d | %s |"
+        .formatted(grades.solution(), cells, grades.runs(), grades.skips().describe());
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.Outcome;
@@ -31,7 +30,6 @@ import labkit.grader.grades.TestList;
  * @param shares the fraction of the points earned in each measured part
  * @param estimated the parts in which some tests were not run. Those tests count as passed, so the
  *     share is an upper bound.
- * @param skipped how many of the runs were skipped
  */
 record MeasuredGrades(
     PatchedSolution solution,
@@ -39,7 +37,7 @@ record MeasuredGrades(
     Map<String, Double> shares,
     Set<String> estimated,
     int runs,
-    long skipped) {
+    SkipCounts skips) {
 
   private static final GradingIdentity NO_IDENTITY = new GradingIdentity("", "", "", "");
 
@@ -101,7 +99,7 @@ record MeasuredGrades(
       TestList testList,
       RunJournal journal) {
     int runs = journal.size();
-    long skipped = 0;
+    SkipCounts skips = new SkipCounts();
     Set<String> measured = new TreeSet<>();
     Set<String> estimated = new TreeSet<>();
     List<LabPart> parts = new ArrayList<>();
@@ -109,7 +107,9 @@ record MeasuredGrades(
       List<PlannedTest> tests = new ArrayList<>();
       for (PlannedTest test : part.tests()) {
         int seeds = seedsRun(test, journal);
-        skipped += countSkipped(test, seeds, journal);
+        for (int seed = 1; seed <= seeds; seed++) {
+          journal.find(new RunKey(test.name(), RaftImplementation.OWN, seed)).ifPresent(skips::add);
+        }
         (seeds == 0 ? estimated : measured).add(part.name());
         if (seeds == 0) {
           journal.add(passed(test));
@@ -137,7 +137,7 @@ record MeasuredGrades(
         shares.put(part.name(), part.points() / part.maxPoints());
       }
     }
-    return new MeasuredGrades(solution, mutatedPart, shares, estimated, runs, skipped);
+    return new MeasuredGrades(solution, mutatedPart, shares, estimated, runs, skips);
   }
 
   /** How many consecutive seeds, starting at 1, the journal has for a test. */
@@ -147,13 +147,6 @@ record MeasuredGrades(
       seeds++;
     }
     return seeds;
-  }
-
-  private static long countSkipped(PlannedTest test, int seeds, RunJournal journal) {
-    return IntStream.rangeClosed(1, seeds)
-        .mapToObj(seed -> journal.find(new RunKey(test.name(), RaftImplementation.OWN, seed)))
-        .filter(run -> run.orElseThrow().outcome() == Outcome.SKIPPED)
-        .count();
   }
 
   private static CompletedRun passed(PlannedTest test) {

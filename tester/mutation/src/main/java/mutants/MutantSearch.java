@@ -21,12 +21,14 @@ import mutants.Detector.Symptom;
  * @param detection empty if none of the seeds caught it
  * @param cpu the CPU time up to and including the first detection
  * @param failingSeeds how many of the counted seeds caught it; empty if none were counted
+ * @param skips the skipped runs among all that were tried
  */
 record MutantSearch(
     PatchedSolution mutant,
     Optional<Detection> detection,
     Duration cpu,
-    Optional<Integer> failingSeeds) {
+    Optional<Integer> failingSeeds,
+    SkipCounts skips) {
 
   /** By default, a mutant that survives this many seeds counts as undetected. */
   static final int LAST_SEED = 50;
@@ -107,25 +109,31 @@ record MutantSearch(
       if (tests.isEmpty()) {
         throw new IllegalArgumentException("%s has no test %s".formatted(testClass, testFilter));
       }
-      Optional<Detection> detection = firstDetection(process, tests, detector, plan);
+      SkipCounts skips = new SkipCounts();
+      Optional<Detection> detection = firstDetection(process, tests, detector, plan, skips);
       Duration cpu = process.cpu();
       Optional<Integer> failing =
           plan.seedsToCount == 0
               ? Optional.empty()
-              : Optional.of(countFailingSeeds(process, detection, detector, plan));
-      return new MutantSearch(mutant, detection, cpu, failing);
+              : Optional.of(countFailingSeeds(process, detection, detector, plan, skips));
+      return new MutantSearch(mutant, detection, cpu, failing, skips);
     }
   }
 
   /** Runs all tests on one seed before moving on to the next seed. */
   private static Optional<Detection> firstDetection(
-      SimulationWorker process, List<String> tests, Detector detector, Plan plan) {
+      SimulationWorker process,
+      List<String> tests,
+      Detector detector,
+      Plan plan,
+      SkipCounts skips) {
     Lab lab = detector.lab();
     for (int seed : plan.seeds) {
       for (String test : tests) {
         ReplayLine replay =
             new ReplayLine(lab.name(), lab.testClass(), List.of("SIM=1"), "-run '^" + test + "$'");
         TaskResult result = process.run(test, seed, replay);
+        skips.add(test, result.kind());
         Optional<String> line = firstLine(result, detector);
         if (line.isPresent()) {
           Optional<StudentReport> report =
@@ -140,12 +148,19 @@ record MutantSearch(
   }
 
   private static int countFailingSeeds(
-      SimulationWorker process, Optional<Detection> detection, Detector detector, Plan plan) {
-    int failing = 0;
-    int first =
-        detection.map(Detection::seed).orElse(plan.seedsToCount + 1); // the earlier seeds passed
-    for (int seed = first; seed <= plan.seedsToCount; seed++) {
-      TaskResult result = process.run(detection.orElseThrow().test(), seed);
+      SimulationWorker process,
+      Optional<Detection> detection,
+      Detector detector,
+      Plan plan,
+      SkipCounts skips) {
+    if (detection.isEmpty() || detection.get().seed() > plan.seedsToCount) {
+      return 0;
+    }
+    String test = detection.get().test();
+    int failing = 1; // the earlier seeds did not catch it
+    for (int seed = detection.get().seed() + 1; seed <= plan.seedsToCount; seed++) {
+      TaskResult result = process.run(test, seed);
+      skips.add(test, result.kind());
       failing += firstLine(result, detector).isPresent() ? 1 : 0;
     }
     return failing;

@@ -15,6 +15,7 @@ import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.simulator.rewriting.RewrittenClassCache;
 import mutants.Detector.Label;
 import mutants.Detector.Symptom;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * {@code make mutants}: one pass over the catalog. It verifies each mutant, finds a seed that fails
@@ -24,8 +25,8 @@ import mutants.Detector.Symptom;
 final class MutantTable {
 
   static final String HEADER =
-      "| mutant | caught by | seed | failing seeds | first line | label | rows | CPU s |\n"
-          + "| --- | --- | ---: | ---: | --- | --- | ---: | ---: |";
+      "| mutant | caught by | seed | failing seeds | skipped | first line | label | rows | CPU s |\n"
+          + "| --- | --- | ---: | ---: | --- | --- | --- | ---: | ---: |";
 
   /** The share of reports that must fit on a screen, if there are enough of them to judge. */
   private static final int MIN_PERCENT_ON_SCREEN = 90;
@@ -56,7 +57,8 @@ final class MutantTable {
         reportMislabeled(
             options.tests.isEmpty() ? searches : List.of(),
             it -> hasStudentSolutions(options) ? List.of(it.labels().getFirst()) : it.labels());
-    return Math.max(Math.max(reportMissed(searches, lastSeed), mislabeled), reportLong(searches));
+    return NumberUtils.max(
+        mislabeled, reportMissed(searches, lastSeed), reportHidden(searches), reportLong(searches));
   }
 
   private static boolean isSweep(TableOptions options) {
@@ -121,6 +123,16 @@ final class MutantTable {
     return TableOptions.reportFailures("no longer caught", missed);
   }
 
+  /** A bug that makes its own test skip most runs would cost no points with few seeds. */
+  static int reportHidden(List<MutantSearch> searches) {
+    List<PatchedSolution> hidden =
+        searches.stream()
+            .filter(it -> it.skips().isMostlySkipped(it.mutant().detector().test()))
+            .map(MutantSearch::mutant)
+            .toList();
+    return TableOptions.reportFailures("its test skips most seeds", hidden);
+  }
+
   /** Any change to a test or to the scheduler can change which seed fails first. */
   private static void noteStaleSeed(MutantSearch search) {
     search
@@ -144,7 +156,8 @@ final class MutantTable {
 
     caught %d of %d; by kind of test: %s; median CPU s to the first failure: %s
     first lines that name the cause: %s
-    reports that fit on a screen: %s\
+    reports that fit on a screen: %s
+    skipped runs: %d\
     """
         .formatted(
             costs.size(),
@@ -152,7 +165,8 @@ final class MutantTable {
             kinds(searches),
             MutantSearch.seconds(median),
             share(searches, it -> it.label().equals(Optional.of(Label.NAMES))),
-            share(reports, StudentReport::fitsOnScreen));
+            share(reports, StudentReport::fitsOnScreen),
+            searches.stream().mapToInt(it -> it.skips().total()).sum());
   }
 
   private static <T> String share(List<T> all, Predicate<T> isCounted) {
@@ -168,12 +182,13 @@ final class MutantTable {
     return search
         .detection()
         .map(found ->
-            "| `%s` | %s | %d | %s | %s | %s | %s | %s |"
+            "| `%s` | %s | %d | %s | %s | %s | %s | %s | %s |"
                 .formatted(
                     mutant,
                     caughtBy(mutant.detector().symptom(), found.test()),
                     found.seed(),
                     search.failingSeeds().map(String::valueOf).orElse(""),
+                    search.skips().describe(),
                     found.firstLine().replace("|", "\\|"),
                     search
                         .label()
@@ -181,7 +196,8 @@ final class MutantTable {
                         .orElse("unlabeled"),
                     found.report().map(it -> String.valueOf(it.rows())).orElse(""),
                     MutantSearch.seconds(search.cpu())))
-        .orElseGet(() -> "| `%s` | not caught | | | | | | |".formatted(mutant));
+        .orElseGet(() ->
+            "| `%s` | not caught | | | %s | | | | |".formatted(mutant, search.skips().describe()));
   }
 
   private static String caughtBy(Symptom symptom, String test) {

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import labkit.grader.grades.CompletedRun;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 
@@ -27,9 +29,17 @@ public final class SkipCounts {
   private final SortedMap<String, Integer> skipsByTest = new TreeMap<>();
 
   void add(String test, TaskResult.Kind outcome) {
+    add(test, outcome == TaskResult.Kind.SKIPPED ? 1 : 0);
+  }
+
+  void add(CompletedRun run) {
+    add(run.key().test(), run.outcome() == CompletedRun.Outcome.SKIPPED ? 1 : 0);
+  }
+
+  private void add(String test, int skips) {
     runsByTest.merge(test, 1, Integer::sum);
-    if (outcome == TaskResult.Kind.SKIPPED) {
-      skipsByTest.merge(test, 1, Integer::sum);
+    if (skips > 0) {
+      skipsByTest.merge(test, skips, Integer::sum);
     }
   }
 
@@ -37,9 +47,19 @@ public final class SkipCounts {
     return skipsByTest.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  /**
-   * The tests that skipped every run, although the catalog does not expect that of the solution.
-   */
+  /** Whether a test skipped more than half of its runs. */
+  boolean isMostlySkipped(String test) {
+    return 2 * skipsByTest.getOrDefault(test, 0) > runsByTest.getOrDefault(test, 0);
+  }
+
+  /** A table cell, such as "TestContractTerms3A 2 of 5". It is empty if nothing was skipped. */
+  public String describe() {
+    return skipsByTest.entrySet().stream()
+        .map(it -> "%s %d of %d".formatted(it.getKey(), it.getValue(), runsByTest.get(it.getKey())))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The tests that skipped every run but are not listed for this solution in skips.txt. */
   public List<String> unexpectedFor(String solution) {
     List<String> expected = expectedFor(solution);
     return skipsByTest.keySet().stream()

@@ -49,10 +49,28 @@ class TablesTest {
   void aMutantMustBeCaughtOnceItsKnownSeedHasBeenTried() {
     PatchedSolution mutant = Catalog.nonRaceMutants().getFirst();
     List<MutantSearch> missed =
-        List.of(new MutantSearch(mutant, Optional.empty(), Duration.ZERO, Optional.empty()));
+        List.of(
+            new MutantSearch(
+                mutant, Optional.empty(), Duration.ZERO, Optional.empty(), new SkipCounts()));
 
     assertThat(MutantTable.reportMissed(missed, mutant.detector().seed())).isOne();
     assertThat(MutantTable.reportMissed(missed, mutant.detector().seed() - 1)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 1"})
+  void aMutantsOwnTestMustNotSkipMostSeeds(int skipped, int exitStatus) {
+    PatchedSolution mutant = Catalog.nonRaceMutants().getFirst();
+    SkipCounts skips = new SkipCounts();
+    skips.add("TestOther", TaskResult.Kind.SKIPPED);
+    skips.add(mutant.detector().test(), PASSED);
+    for (int i = 0; i < skipped; i++) {
+      skips.add(mutant.detector().test(), TaskResult.Kind.SKIPPED);
+    }
+    MutantSearch search =
+        new MutantSearch(mutant, Optional.empty(), Duration.ZERO, Optional.empty(), skips);
+
+    assertThat(MutantTable.reportHidden(List.of(search))).isEqualTo(exitStatus);
   }
 
   @Test
@@ -69,7 +87,8 @@ class TablesTest {
                     mutant,
                     Optional.of(new MutantSearch.Detection("TestX", 1, line, Optional.empty())),
                     Duration.ZERO,
-                    Optional.empty()));
+                    Optional.empty(),
+                    new SkipCounts()));
 
     assertThat(MutantTable.reportMislabeled(caught.apply("a symptom"), Detector::labels)).isZero();
     assertThat(MutantTable.reportMislabeled(caught.apply("neither"), Detector::labels)).isOne();
@@ -89,7 +108,8 @@ class TablesTest {
                     Catalog.nonRaceMutants().getFirst(),
                     Optional.of(new MutantSearch.Detection("TestX", 1, "", report)),
                     Duration.ZERO,
-                    Optional.empty()))
+                    Optional.empty(),
+                    new SkipCounts()))
             .toList();
 
     assertThat(MutantTable.reportLong(searches)).isEqualTo(exitStatus);
