@@ -14,6 +14,7 @@ import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.clients.Rounds;
 import labkit.labs.kvraft.KvCluster;
 import labkit.labs.kvraft.OneLeaderScenarios;
+import labkit.labs.kvraft.OverlappingClients;
 import labkit.labs.kvraft.RecordedClerk;
 import labkit.labs.kvraft.RelayedClerk;
 import org.junit.jupiter.api.Tag;
@@ -133,9 +134,9 @@ class ContractKvTest {
   }
 
   // Contract (KvService.Factory): maxRaftState limits the Raft state, whatever the operations are.
-  // Those that change nothing still fill the log.
+  // Those that change nothing still fill the log, and the servers may never get a quiet moment.
   @Test
-  void TestContractSizeLimit4C() throws InterruptedException {
+  void TestContractSizeLimit4C() throws Exception {
     KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, SHORT_LOG);
     kv.cluster().begin("Contract test (4C): a long run of each kind of operation");
     RecordedClerk clerk = kv.makeClerk();
@@ -147,7 +148,11 @@ class ContractKvTest {
     checkLongRun(kv, "Puts that store the same value", i -> clerk.put("k", "v", first + i));
     kv.servers().crashAll();
     kv.servers().startAll();
-    checkLongRun(kv, "Gets on restarted servers", _ -> clerk.get("k"));
+    if (kv.cluster().run().hasRulesOf("1.4.0")) {
+      new OverlappingClients(kv).checkLogsTrimmed(8 * SHORT_LOG);
+    } else {
+      checkLongRun(kv, "Gets on restarted servers", _ -> clerk.get("k"));
+    }
     kv.checkHistory();
     kv.cluster().end();
   }

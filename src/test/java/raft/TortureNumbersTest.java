@@ -32,6 +32,9 @@ class TortureNumbersTest {
   private static final Duration LONGER_THAN_TIMEOUTS = Duration.ofMillis(2500);
   private static final Duration POLL = Duration.ofMillis(100);
 
+  /** The shortest time between two commands that the lab announces. */
+  private static final Duration RAPID = Duration.ofMillis(1);
+
   /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
@@ -88,16 +91,13 @@ class TortureNumbersTest {
     RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
     cluster.begin("Torture test: a steady stream of commands");
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      checkRapidCommands(cluster);
+      new CommandStream(cluster, RAPID).checkProgress(Duration.ZERO);
       CommandStream stream = new CommandStream(cluster, Duration.ofMillis(8));
       stream.checkProgress(LONGER_THAN_TIMEOUTS);
       stream.checkCatchUp();
+      stream.checkRepair();
       cluster.endInAgreement();
     }
-  }
-
-  private static void checkRapidCommands(RaftCluster cluster) throws InterruptedException {
-    new CommandStream(cluster, Duration.ofMillis(1)).checkProgress(Duration.ZERO);
   }
 
   // Does a follower that is missing thousands of entries catch up? It is down from the start, so it
@@ -111,18 +111,23 @@ class TortureNumbersTest {
     cluster.begin("Torture test: a follower is missing thousands of entries");
     cluster.run().events().markPersistenceOptional();
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      if (cluster.run().hasRulesOf("1.4.0")) {
-        // A leader that stops replicating under load must fail, rather than be deposed and skip.
-        checkRapidCommands(cluster);
-      }
       TortureSteps torture = new TortureSteps(cluster, LONGEST_CATCH_UP);
-      int leader = torture.awaitLeader();
+      int first = torture.awaitLeader();
       int term = torture.highestTerm();
-      int last = torture.startSome(leader, MANY_ENTRIES).map(Started::index).orElse(0);
-      Optional<String> obstacle = awaitApplied(cluster, torture, leader, last, term);
+      // In a stream, a leader that stops replicating under load fails, rather than being deposed
+      // and skipping the run.
+      Started last =
+          cluster.run().hasRulesOf("1.4.0")
+              ? new CommandStream(cluster, RAPID).fillLog(MANY_ENTRIES)
+              : new Started(
+                  first,
+                  term,
+                  torture.startSome(first, MANY_ENTRIES).map(Started::index).orElse(0));
+      int leader = last.server();
+      Optional<String> obstacle = awaitApplied(cluster, torture, leader, last.index(), last.term());
       if (obstacle.isEmpty()) {
         cluster.restart(late);
-        obstacle = awaitApplied(cluster, torture, late, last, term);
+        obstacle = awaitApplied(cluster, torture, late, last.index(), term);
       }
       if (obstacle.isEmpty()) {
         torture.endInAgreement();
@@ -156,7 +161,7 @@ class TortureNumbersTest {
       }
       if (System.nanoTime() >= stallsAt && torture.highestTerm() > term) {
         return Optional.of(
-            "a new leader was elected before all servers had the old one's entries, and a new leader need not commit those");
+            "a new leader was elected before all servers had the old one's entries, and Part 3B lets it backtrack slowly");
       }
       expect(
           System.nanoTime() < stallsAt,

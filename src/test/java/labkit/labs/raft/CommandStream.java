@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import labkit.cluster.clients.Rounds;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
 
@@ -31,6 +32,9 @@ public final class CommandStream {
 
   /** The sizes of the commands that a follower misses, in too short a time to time out. */
   private static final List<Integer> MISSED_SIZES = List.of(10, 2_000, 10, 10_000, 10);
+
+  /** Few enough for a leader that backtracks by one entry per heartbeat. */
+  private static final int MISSED_COMMANDS = 3;
 
   private final RaftCluster cluster;
   private final TortureSteps torture;
@@ -60,7 +64,13 @@ public final class CommandStream {
 
   /** Runs for at least this long, and until every connected server applies the new commands. */
   public void checkProgress(Duration time) throws InterruptedException {
-    underOneLeader(() -> flow(time, COMMIT_DEADLINE));
+    underOneLeader(() -> flow(time, 0, COMMIT_DEADLINE));
+  }
+
+  /** Runs until the leader's log has this many entries, and returns the last one. */
+  public Started fillLog(int entries) throws InterruptedException {
+    underOneLeader(() -> flow(Duration.ZERO, entries, CATCH_UP_DEADLINE));
+    return new Started(leader, term, lastIndex);
   }
 
   /** Has a follower miss a few commands, and checks that it catches up while more arrive. */
@@ -74,7 +84,29 @@ public final class CommandStream {
         Thread.sleep(interval);
       }
       cluster.connect(follower);
-      return leads && flow(Duration.ZERO, CATCH_UP_DEADLINE);
+      return leads && flow(Duration.ZERO, 0, CATCH_UP_DEADLINE);
+    });
+  }
+
+  /**
+   * Checks that a new leader repairs a log while commands arrive. It needs that server for its
+   * majority. The log is too short or, on a former leader, has conflicting entries.
+   */
+  public void checkRepair() throws InterruptedException {
+    underOneLeader(() -> {
+      int behind = torture.onceIn(2) ? leader : torture.allBut(leader).getFirst();
+      cluster.disconnect(behind);
+      torture.startSome(behind, MISSED_COMMANDS);
+      for (int i = 0; i < MISSED_COMMANDS; i++) {
+        cluster.oneWithRetry(cluster.randomCommand(), cluster.size() - 1);
+      }
+      int old = torture.awaitLeader();
+      cluster.disconnect(old);
+      cluster.connect(behind);
+      followLeader();
+      boolean leads = flow(Duration.ZERO, 0, CATCH_UP_DEADLINE);
+      cluster.connect(old);
+      return leads;
     });
   }
 
@@ -86,10 +118,8 @@ public final class CommandStream {
           newLeaders,
           interval.toMillis());
       cluster.oneWithRetry(cluster.randomCommand(), cluster.servers().connected().size());
-      leader = torture.awaitLeader();
-      term = cluster.term(leader);
-      cluster.run().step("S%d gets a command every %d ms".formatted(leader, interval.toMillis()));
       delayReplies(REPLY_DELAY);
+      followLeader();
       boolean hasOneLeader = attempt.run();
       delayReplies(Duration.ZERO);
       if (hasOneLeader) {
@@ -98,19 +128,38 @@ public final class CommandStream {
     }
   }
 
-  private void delayReplies(Duration delay) {
-    cluster.servers().all().forEach(to -> cluster.servers().holdReplies(leader, to, delay));
+  /** Returns before a new leader can have received a reply to its first requests. */
+  private void followLeader() throws InterruptedException {
+    leader = torture.awaitLeader();
+    term = cluster.term(leader);
+    cluster.run().step("S%d gets a command every %d ms".formatted(leader, interval.toMillis()));
   }
 
-  /** Ends with a wait for the backlog, so that it does not count against a later deadline. */
-  private boolean flow(Duration time, Duration deadline) throws InterruptedException {
+  /** A disconnected server's elections do not count. */
+  private boolean hasNewerTerm() {
+    return cluster.servers().connected().stream().anyMatch(server -> cluster.term(server) > term);
+  }
+
+  private void delayReplies(Duration delay) {
+    for (int from : cluster.servers().all()) {
+      cluster.servers().all().forEach(to -> cluster.servers().holdReplies(from, to, delay));
+    }
+  }
+
+  /**
+   * Starts commands for at least this long, and at least up to this index. Ends with a wait for the
+   * backlog, so that it does not count against a later deadline.
+   */
+  private boolean flow(Duration time, int minIndex, Duration deadline) throws InterruptedException {
     long beginNanos = System.nanoTime();
     Arrays.fill(progressNanos, beginNanos);
     int goal = Integer.MAX_VALUE;
     for (int count = 1;
-        System.nanoTime() - beginNanos < time.toNanos() || leastApplied() < goal;
+        System.nanoTime() - beginNanos < time.toNanos()
+            || lastIndex < minIndex
+            || leastApplied() < goal;
         count++) {
-      if (torture.highestTerm() > term || !start(cluster.randomCommand())) {
+      if (hasNewerTerm() || !start(cluster.randomCommand())) {
         return false;
       }
       goal = count == FIRST_COMMANDS ? lastIndex : goal;
@@ -118,8 +167,8 @@ public final class CommandStream {
       checkEachServer(
           deadline, "while a command arrived every %d ms".formatted(interval.toMillis()));
     }
-    while (leastApplied() < lastIndex) {
-      if (torture.highestTerm() > term) {
+    while (leastApplied() < lastIndex && Rounds.isTimeLeft()) {
+      if (hasNewerTerm()) {
         return false;
       }
       Thread.sleep(POLL);
@@ -149,8 +198,7 @@ public final class CommandStream {
         progressNanos[server] = System.nanoTime();
       }
       expect(
-          System.nanoTime() - progressNanos[server] <= deadline.toNanos()
-              || torture.highestTerm() > term,
+          System.nanoTime() - progressNanos[server] <= deadline.toNanos() || hasNewerTerm(),
           "server %d applied nothing for %d s %s; it has applied %d of the %d entries of server %d, the leader",
           server,
           deadline.toSeconds(),

@@ -1,0 +1,82 @@
+package labkit.labs.kvraft;
+
+import static labkit.cluster.Expect.expect;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import labkit.cluster.clients.Await;
+import labkit.cluster.raft.DiskSizes;
+
+/** Clients whose Puts overlap, so that the leader always has an operation in progress. */
+public final class OverlappingClients {
+
+  private static final int CLIENTS = 8;
+  private static final int PUTS = 100;
+  private static final String VALUE = "v".repeat(100);
+
+  /** At least as long as a client's pause, so that others arrive while its Put is replicated. */
+  private static final int REPLY_DELAY_MS = 30;
+
+  /** For a server that has a backlog, or takes its snapshots in the background. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  private final KvCluster kv;
+  private final CountDownLatch putsLeft = new CountDownLatch(PUTS);
+  private final AtomicBoolean stop = new AtomicBoolean();
+
+  public OverlappingClients(KvCluster kv) {
+    this.kv = kv;
+  }
+
+  /** Checks that each server trims its log to this size without waiting for the clients to stop. */
+  public void checkLogsTrimmed(int maxBytes) throws InterruptedException, ExecutionException {
+    kv.cluster().run().step(CLIENTS + " clients make overlapping Puts");
+    delayReplies(Duration.ofMillis(REPLY_DELAY_MS));
+    List<CompletableFuture<Long>> clients = new ArrayList<>();
+    for (int i = 0; i < CLIENTS; i++) {
+      RecordedClerk clerk = kv.makeClerk();
+      clients.add(kv.cluster().run().fork("client-" + clerk.client(), () -> write(clerk)));
+    }
+    putsLeft.await();
+    for (int server : kv.servers().all()) {
+      boolean isTrimmed = Await.until(GRACE, () -> kv.servers().raftStateSize(server) <= maxBytes);
+      expect(
+          isTrimmed,
+          "while %d clients kept writing, server %d's Raft state stayed above %d bytes for %d s%s",
+          CLIENTS,
+          server,
+          maxBytes,
+          GRACE.toSeconds(),
+          DiskSizes.ofLargeStates(kv.servers(), maxBytes));
+    }
+    stop.set(true);
+    for (CompletableFuture<Long> client : clients) {
+      client.get();
+    }
+    delayReplies(Duration.ZERO);
+  }
+
+  /** Returns the last version of the client's own key. */
+  private long write(RecordedClerk clerk) throws InterruptedException {
+    Random random = kv.cluster().run().random();
+    long version = 0;
+    while (!stop.get()) {
+      Thread.sleep(random.nextInt(REPLY_DELAY_MS));
+      version = clerk.putAtLeastOnce("k" + clerk.client(), VALUE, version);
+      putsLeft.countDown();
+    }
+    return version;
+  }
+
+  private void delayReplies(Duration delay) {
+    for (int from : kv.servers().all()) {
+      kv.servers().all().forEach(to -> kv.servers().holdReplies(from, to, delay));
+    }
+  }
+}
