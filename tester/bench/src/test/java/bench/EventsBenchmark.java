@@ -52,7 +52,8 @@ public final class EventsBenchmark {
             .sorted()
             .toList();
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.setListenerFactory(() -> RunMonitors.create(Pace.STEADY, _ -> {}));
+    EventLog.setListenerFactory(
+        (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }
 

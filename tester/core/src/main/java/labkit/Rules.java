@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 /**
  * The version of the kit whose verdicts a run must give. A grading plan names one, so that a later
  * and stricter kit lowers no grade under it. Fixes for unfair failures apply under every version.
+ * Each task carries its rules, so one worker can serve several versions.
  */
 public enum Rules {
   /** What a plan that names no version gets. */
@@ -24,11 +25,6 @@ public enum Rules {
 
   public static final Rules LATEST = V1_4_0;
 
-  private static final String PROPERTY = "lab.rules";
-
-  /** Read once, so that the code under test cannot change it. */
-  public static final Rules OF_THIS_JVM = named(System.getProperty(PROPERTY, "")).orElse(LATEST);
-
   public static Optional<Rules> named(String version) {
     return Stream.of(values()).filter(rules -> rules.toString().equals(version)).findFirst();
   }
@@ -43,11 +39,6 @@ public enum Rules {
 
   public boolean isAtLeast(Rules version) {
     return compareTo(version) >= 0;
-  }
-
-  /** The option that makes a worker JVM follow these rules. */
-  public String jvmOption() {
-    return "-D" + PROPERTY + "=" + this;
   }
 
   /** Such as {@code 1.3.0}. */

@@ -105,7 +105,7 @@ public final class RunHashes {
     return run(
         separateClasses(lab),
         lab.testClass(),
-        Rules.OF_THIS_JVM,
+        Rules.LATEST,
         isOwn.and(tests.asPredicate()),
         lastSeed);
   }

@@ -50,6 +50,7 @@ final class SimulationWorker implements AutoCloseable {
   private final WorkerSetup setup;
   private final List<String> printed = new ArrayList<>();
   private Worker worker;
+  private Rules rules = Rules.LATEST;
   private long lastTaskNumber;
 
   /** The CPU time of earlier processes, minus the startup time of the current one. */
@@ -64,14 +65,12 @@ final class SimulationWorker implements AutoCloseable {
    * @param classes the solution's class folder; empty for the reference
    */
   SimulationWorker(Optional<Path> classes, String testClass) {
-    this(classes, testClass, Rules.OF_THIS_JVM);
+    this(classes, testClass, simulation(RaceDetection.OFF, "", Minimization.NONE));
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, Rules rules) {
-    this(
-        command(classes, RaceDetection.OFF, rules),
-        testClass,
-        simulation(RaceDetection.OFF, "", Minimization.NONE));
+    this(classes, testClass);
+    follow(rules);
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, SimulationSetup simulation) {
@@ -125,12 +124,8 @@ final class SimulationWorker implements AutoCloseable {
 
   /** The JVM command that a sweep uses, with these classes in place of the reference. */
   static List<String> command(Optional<Path> classes, RaceDetection races) {
-    return command(classes, races, Rules.OF_THIS_JVM);
-  }
-
-  static List<String> command(Optional<Path> classes, RaceDetection races, Rules rules) {
     String classPath = classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS);
-    return WorkerCommand.withRules(rules, WorkerCommand.forSweep(races, classPath));
+    return WorkerCommand.forSweep(races, classPath);
   }
 
   private Worker start() {
@@ -141,6 +136,11 @@ final class SimulationWorker implements AutoCloseable {
     } catch (Worker.NotStartedException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Sets the rules of all later runs. */
+  void follow(Rules version) {
+    rules = version;
   }
 
   /** The names of the tests in the worker's test class. */
@@ -190,7 +190,7 @@ final class SimulationWorker implements AutoCloseable {
     printed.clear();
     Duration before = worker.cpuTime();
     cpuDeadline = Optional.of(before.plus(cpuLimit));
-    Optional<TaskResult> result = worker.run(task);
+    Optional<TaskResult> result = worker.run(task.under(rules));
     if (cpuDeadline.isEmpty() && !worker.hasEnded()) {
       // The run finished just as it was stopped. Don't let the next run receive that stop.
       cpuOffset = cpuOffset.plus(before);

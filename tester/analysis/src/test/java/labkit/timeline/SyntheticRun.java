@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import labkit.Rules;
 import labkit.advice.Advisor;
 import labkit.advice.Pace;
 import labkit.events.Caller;
@@ -56,7 +57,7 @@ public final class SyntheticRun {
 
   /** Creates a run that the monitors watch, so that its reports include their violations. */
   public static SyntheticRun watched() {
-    EventLog.setListenerFactory(() -> newMonitors(Pace.STEADY));
+    EventLog.setListenerFactory((_, _) -> newMonitors(Pace.STEADY));
     return new SyntheticRun(TraceLevel.FULL);
   }
 
@@ -78,6 +79,7 @@ public final class SyntheticRun {
   /** An internal error fails the test, instead of only switching a monitor off. */
   public static EventListener newMonitors(Pace pace) {
     return new GuardedMonitors(
+        Rules.LATEST,
         shards -> new Advisor(pace, shards),
         note -> {
           throw new AssertionError(note);

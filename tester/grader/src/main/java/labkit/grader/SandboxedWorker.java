@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import labkit.Lab;
-import labkit.Rules;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
@@ -29,21 +28,18 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
 
   static SandboxedWorker start(
-      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Rules rules, Jit jit)
+      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
       throws IOException, Worker.NotStartedException {
-    return connect(
-        sandbox, boot(sandbox, classPath, limits, rules, jit.options()), testClass, limits);
+    return connect(sandbox, boot(sandbox, classPath, limits, jit.options()), testClass, limits);
   }
 
   /** Starts a JVM, which loads none of the submission's classes until it is connected. */
-  static Process boot(
-      Sandbox sandbox, String classPath, RunLimits limits, Rules rules, List<String> options)
+  static Process boot(Sandbox sandbox, String classPath, RunLimits limits, List<String> options)
       throws IOException {
     List<String> command =
         WorkerCommand.withOptions(
             options,
             WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
-    command.add(1, rules.jvmOption());
     return sandbox.startMerged(
         command,
         /* writable= */ List.of(),

@@ -38,8 +38,7 @@ final class SpareWorker implements AutoCloseable {
         Files.createDirectories(KitClasses.classesFolder(folder, RaftImplementation.OWN));
     RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
     String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
-    Process process =
-        SandboxedWorker.boot(sandbox, classPath, limits, settings.plan().rules(), jvmOptions);
+    Process process = SandboxedWorker.boot(sandbox, classPath, limits, jvmOptions);
     booted = new Booted(sandbox, process, classes, settings.scorer().gradingIdentity(""));
     isTaken = false;
   }

@@ -106,11 +106,12 @@ public class RaftMessage {
   private final int[] commandHashes;
 
   /** Keeps neither the method nor the JSON, so the result is not suitable for descriptions. */
-  protected RaftMessage(Kind kind, MessageJson request) {
-    this(kind, request, "", MessageJson.NONE);
+  protected RaftMessage(Kind kind, MessageJson request, Rules rules) {
+    this(kind, request, rules, "", MessageJson.NONE);
   }
 
-  private RaftMessage(Kind kind, MessageJson request, String method, MessageJson displayJson) {
+  private RaftMessage(
+      Kind kind, MessageJson request, Rules rules, String method, MessageJson displayJson) {
     this.method = method;
     this.displayJson = displayJson;
     MessageFields fields = MessageFields.of(request);
@@ -125,7 +126,7 @@ public class RaftMessage {
     leaderCommit = fields.number("leadercommit");
     String prefix = isSnapshot() || isSnapshotChunk() ? "lastincluded" : "lastlog";
     Position last = Position.read(fields, prefix);
-    if (isSnapshot() && last.index < 0 && Rules.OF_THIS_JVM.isAtLeast(Rules.V1_4_0)) {
+    if (isSnapshot() && last.index < 0 && rules.isAtLeast(Rules.V1_4_0)) {
       last = Position.findNested(fields, MAX_NESTING).orElse(last);
     }
     lastIndex = last.index;
@@ -136,7 +137,7 @@ public class RaftMessage {
   }
 
   public static RaftMessage of(String method, MessageJson request) {
-    return new RaftMessage(kindOf(method), request, method, request);
+    return new RaftMessage(kindOf(method), request, Rules.LATEST, method, request);
   }
 
   /** The kind of request that a method such as {@code Raft.appendEntries} takes. */

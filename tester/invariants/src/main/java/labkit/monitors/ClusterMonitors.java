@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import labkit.Rules;
 import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -27,6 +28,7 @@ public final class ClusterMonitors implements EventListener {
 
   private static final int ALL_GROUPS = -1;
 
+  private final Rules rules;
   private final IntFunction<List<Monitor>> observers;
   private final BiConsumer<Monitor, Throwable> onFailure;
   private final FactsUpdater groupZero;
@@ -45,13 +47,19 @@ public final class ClusterMonitors implements EventListener {
 
   /** Lets monitors' exceptions reach the caller, unlike {@link GuardedMonitors}. */
   public ClusterMonitors() {
-    this(new ShardMonitors(), _ -> List.of(), (_, thrown) -> ExceptionUtils.rethrow(thrown));
+    this(
+        Rules.LATEST,
+        new ShardMonitors(),
+        _ -> List.of(),
+        (_, thrown) -> ExceptionUtils.rethrow(thrown));
   }
 
   ClusterMonitors(
+      Rules rules,
       ShardMonitors shardMonitors,
       IntFunction<List<Monitor>> observers,
       BiConsumer<Monitor, Throwable> onFailure) {
+    this.rules = rules;
     this.shardMonitors = shardMonitors;
     this.observers = observers;
     this.onFailure = onFailure;
@@ -63,7 +71,7 @@ public final class ClusterMonitors implements EventListener {
   private FactsUpdater newUpdater(int group) {
     List<Monitor> all = new ArrayList<>(AllMonitors.create());
     all.addAll(observers.apply(group));
-    return new FactsUpdater(all, this::onMonitorFailed);
+    return new FactsUpdater(rules, all, this::onMonitorFailed);
   }
 
   @Override

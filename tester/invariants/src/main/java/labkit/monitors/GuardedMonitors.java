@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import labkit.Rules;
 import labkit.events.Assumption;
 import labkit.events.EventListener;
 import labkit.events.ExpiredWait;
@@ -44,12 +45,13 @@ public final class GuardedMonitors implements EventListener {
    * @param noteSink receives a line for the user whenever a monitor is switched off
    */
   public GuardedMonitors(
-      Function<ShardMonitors, Explainer> newExplainer, Consumer<String> noteSink) {
+      Rules rules, Function<ShardMonitors, Explainer> newExplainer, Consumer<String> noteSink) {
     this.noteSink = noteSink;
     ShardMonitors shards = new ShardMonitors();
     explainer = newExplainer.apply(shards);
     monitors =
         new ClusterMonitors(
+            rules,
             shards,
             group -> explained(() -> explainer.observersOf(group), List.of()),
             (monitor, thrown) ->

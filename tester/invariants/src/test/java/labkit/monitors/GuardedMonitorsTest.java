@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import labkit.Rules;
 import labkit.events.Event;
 import labkit.events.EventListener;
 import labkit.events.RecordedEvent;
@@ -54,7 +55,8 @@ class GuardedMonitorsTest {
   }
 
   private List<String> violationsIn(Event... events) {
-    GuardedMonitors monitors = new GuardedMonitors(_ -> new FragileExplainer(), notes::add);
+    GuardedMonitors monitors =
+        new GuardedMonitors(Rules.LATEST, _ -> new FragileExplainer(), notes::add);
     feed(monitors, events);
     return monitors.violations().stream().map(Violation::headline).toList();
   }

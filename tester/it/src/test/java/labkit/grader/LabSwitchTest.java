@@ -166,8 +166,7 @@ class LabSwitchTest {
   void refusesTheOrderOfDifferentClasses() throws Exception {
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE);
         SandboxedWorker started =
-            SandboxedWorker.start(
-                sandbox, classPath, "dice.RedFirst", LIMITS, Rules.LATEST, Jit.QUICK)) {
+            SandboxedWorker.start(sandbox, classPath, "dice.RedFirst", LIMITS, Jit.QUICK)) {
       Worker worker = started.worker();
       List<String> order = new ArrayList<>(worker.initializerOrder());
       WorkerSetup sameLab = SandboxedWorker.setup("dice.RedFirst", LIMITS);

@@ -33,7 +33,8 @@ class EventRecordingTest {
   @Sampled("Persist1|Recover4C")
   void recordingDoesNotChangeARun(String testClass, String test) {
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.setListenerFactory(() -> RunMonitors.create(Pace.STEADY, _ -> {}));
+    EventLog.setListenerFactory(
+        (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
 
     for (int seed = 5; seed < 5 + SEEDS; seed++) {
       assertRecordingChangesNothing(testClass, test, seed, Set.of());

@@ -5,7 +5,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import labkit.Rules;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.Worker;
 import labkit.simulator.Simulation;
@@ -86,10 +85,7 @@ public final class Main {
             : new WorkerPool(flags, flags.workers().command(), reporter);
     WorkerSlot firstWorker = pool.firstSlot();
     RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
-    if (flags.sim
-        && !flags.isSweep()
-        && Simulation.isAvailable()
-        && flags.rules == Rules.OF_THIS_JVM) {
+    if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
       // An IDE started this JVM with the simulator's options, so let its debugger see the tests.
       shutdown.installHandlers();
       firstWorker.startInThisProcess();

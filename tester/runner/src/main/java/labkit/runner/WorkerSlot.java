@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import labkit.Rules;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
@@ -34,6 +35,7 @@ final class WorkerSlot implements AutoCloseable {
   private final SuggestedCommands suggestions;
   private final List<String> command; // starts the worker's JVM
   private final WorkerSetup setup;
+  private final Rules rules;
   private final Worker.Listener listener;
 
   /** A JVM that is booting or waiting for its setup. */
@@ -46,7 +48,8 @@ final class WorkerSlot implements AutoCloseable {
 
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
     this.suggestions = new SuggestedCommands(flags);
-    this.command = WorkerCommand.withRules(flags.rules, command);
+    this.command = command;
+    this.rules = flags.rules;
     this.timeout =
         flags.launch.isWorkerDebugged() && !flags.isSweep() ? DEBUGGER_TIMEOUT : KEEP_ALIVE_TIMEOUT;
     this.setup = setup;
@@ -102,7 +105,7 @@ final class WorkerSlot implements AutoCloseable {
             .findFirst()
             .map(test -> suggestions.replay(test.name(), test.packageName()))
             .orElseGet(() -> suggestions.replay(run.test()));
-    Task task = new Task(++taskCount, run.test(), run.seed(), replay, script);
+    Task task = new Task(++taskCount, run.test(), run.seed(), replay, script).under(rules);
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
     return result.orElseGet(() -> TaskResult.workerExited(task.number(), current.causeOfDeath()));

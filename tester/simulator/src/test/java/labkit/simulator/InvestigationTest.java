@@ -60,7 +60,7 @@ class InvestigationTest {
 
     long simulate() {
       isDone = false;
-      EventLog.setListenerFactory(() -> this);
+      EventLog.setListenerFactory((_, _) -> this);
       return Simulation.run(1, SimulationOptions.DEFAULT, this::body).hash();
     }
 

@@ -36,14 +36,14 @@ public record RunParts(
   public static RunParts create(
       ThreadOwner owner, String testClass, String name, RunSettings settings) {
     RunMode mode = new RunMode();
-    EventLog events = new EventLog(mode::nanosSinceStart, settings.traces());
+    EventLog events = new EventLog(mode::nanosSinceStart, settings.traces(), settings.rules());
     ClusterControl control = new ClusterControl();
     TestThreads threads = new TestThreads(owner, events);
     TestVerdict verdict = new TestVerdict(owner, events, mode, control, threads);
     LivelockDetector livelocks =
         new LivelockDetector(
             // Under earlier rules, a livelocked run goes on until its time limit.
-            mode.isSimulated && Rules.OF_THIS_JVM != Rules.V1_2_0,
+            mode.isSimulated && settings.rules() != Rules.V1_2_0,
             events,
             callers ->
                 threads.areAllWaitingExcept(

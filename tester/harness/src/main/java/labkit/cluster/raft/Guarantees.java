@@ -39,7 +39,7 @@ public final class Guarantees {
   public static Optional<Guarantees> watch(Cluster cluster) {
     TestRun run = cluster.run();
     boolean applies =
-        Rules.OF_THIS_JVM != Rules.V1_2_0
+        run.settings().rules() != Rules.V1_2_0
             && Simulation.isRunning()
             && (run.settings().script().isPresent() || TestName.of(run.name()).isTorture());
     if (applies) {

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import labkit.Rules;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
@@ -92,7 +91,8 @@ public final class ScriptedNetwork {
     this.cluster = cluster;
     messageKinds =
         new MessageKinds(
-            new ClientRequests(cluster.operations()::pendingOperation, Rules.OF_THIS_JVM));
+            new ClientRequests(
+                cluster.operations()::pendingOperation, cluster.run().settings().rules()));
     held = new HeldMessages(cluster);
     heldLinks = new HeldLinks(held, messageKinds);
     cluster.watchRequests(this::onRequest);

@@ -2,6 +2,7 @@ package labkit.monitors.clients;
 
 import java.util.List;
 import java.util.Optional;
+import labkit.Rules;
 import labkit.events.RecordedEvent;
 import labkit.monitors.facts.ClusterFacts;
 import labkit.monitors.facts.FactsUpdater;
@@ -30,7 +31,8 @@ public final class ShardMonitors {
             new ShardAnswers(),
             moves,
             new MovedData(configs, customRequests));
-    updater = new FactsUpdater(all, (_, thrown) -> ExceptionUtils.rethrow(thrown));
+    // Rules differ only in how Raft's messages are read, which these monitors never see.
+    updater = new FactsUpdater(Rules.LATEST, all, (_, thrown) -> ExceptionUtils.rethrow(thrown));
   }
 
   public ClusterFacts facts() {

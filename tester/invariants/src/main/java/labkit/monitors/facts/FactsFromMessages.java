@@ -17,10 +17,12 @@ final class FactsFromMessages {
   private static final int ANY_INDEX = Integer.MAX_VALUE - 1;
 
   private final ClusterFacts facts;
+  private final Rules rules;
   private boolean hasSeenPrevLogIndex;
   private boolean hasSeenEntriesPersisted;
 
-  FactsFromMessages(ClusterFacts facts) {
+  FactsFromMessages(ClusterFacts facts, Rules rules) {
+    this.rules = rules;
     this.facts = facts;
   }
 
@@ -182,13 +184,13 @@ final class FactsFromMessages {
     }
   }
 
-  private static void onSnapshotDelivered(RaftExchange rpc, ServerFacts receiver) {
+  private void onSnapshotDelivered(RaftExchange rpc, ServerFacts receiver) {
     receiver.snapshot.onInstallDelivered(rpc.lastIndex);
     receiver.lastInstallSnapshot = rpc;
     rpc.hasNewEntries = rpc.lastIndex > receiver.legalCommitIndex;
     receiver.maxSnapshotReceived =
         rpc.lastIndex < 0 ? ANY_INDEX : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
-    if (rpc.lastIndex < 0 && Rules.OF_THIS_JVM.isAtLeast(Rules.V1_4_0)) {
+    if (rpc.lastIndex < 0 && rules.isAtLeast(Rules.V1_4_0)) {
       receiver.log.forgetFrom(1); // the snapshot may replace any of it
     }
     if (rpc.lastIndex >= 0 && receiver.log.termAt(rpc.lastIndex) != rpc.lastTerm) {

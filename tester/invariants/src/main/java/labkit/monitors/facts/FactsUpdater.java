@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.Rules;
 import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -26,7 +27,8 @@ public final class FactsUpdater {
   public final ClusterFacts facts = new ClusterFacts();
   private final EnumMap<Callback, Monitor[]> subscribers = new EnumMap<>(Callback.class);
   private final BiConsumer<Monitor, Throwable> onFailure;
-  private final FactsFromMessages messageFacts = new FactsFromMessages(facts);
+  private final FactsFromMessages messageFacts;
+  private final Rules rules;
   private final Map<String, LogCommand> commandsByText = new HashMap<>();
   private final PreVoteDetector preVoteDetector = new PreVoteDetector();
   private final Map<Long, RaftExchange> exchangesByRpc = new HashMap<>();
@@ -36,7 +38,10 @@ public final class FactsUpdater {
   private final Map<Long, RaftExchange> customRpcs = new HashMap<>();
 
   /** If a monitor throws, it is dropped and passed to {@code onFailure}. */
-  public FactsUpdater(List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
+  public FactsUpdater(
+      Rules rules, List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
+    this.rules = rules;
+    messageFacts = new FactsFromMessages(facts, rules);
     for (Callback callback : Callback.values()) {
       subscribers.put(
           callback, monitors.stream().filter(callback::isOverriddenBy).toArray(Monitor[]::new));
@@ -181,7 +186,7 @@ public final class FactsUpdater {
         || sent.to() < 0) {
       return null;
     }
-    RaftExchange rpc = new RaftExchange(sent, kind);
+    RaftExchange rpc = new RaftExchange(sent, kind, rules);
     if (rpc.isFromLeader()) {
       preVoteDetector.onLeading(rpc.from, rpc.term);
     }

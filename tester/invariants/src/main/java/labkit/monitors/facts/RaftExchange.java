@@ -1,6 +1,7 @@
 package labkit.monitors.facts;
 
 import java.util.Objects;
+import labkit.Rules;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
@@ -79,8 +80,8 @@ public final class RaftExchange extends RaftMessage {
   /** Whether the handler may only have queued the request, to reply later by a separate RPC. */
   boolean mayBeOneWay;
 
-  RaftExchange(Event.Sent sent, RaftMessage.Kind kind) {
-    super(kind, sent.request());
+  RaftExchange(Event.Sent sent, RaftMessage.Kind kind, Rules rules) {
+    super(kind, sent.request(), rules);
     this.from = sent.from().number();
     this.to = sent.to();
     bytes = sent.request().size();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.Auditor;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Isolation;
@@ -56,7 +57,7 @@ class AuditorTest {
 
   private Finding audit(Isolation isolation) throws Exception {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
-      return new Auditor(sandbox, KIT_CLASS_PATH)
+      return new Auditor(sandbox, KIT_CLASS_PATH, Rules.LATEST)
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(TEST),
               TEST,

@@ -50,8 +50,8 @@ public final class BackgroundMonitors implements EventListener {
 
   public static void install() {
     // STEADY: real-time tests inject no long pauses, so monitors with timeouts can run.
-    EventLog.setListenerFactory(
-        () -> new BackgroundMonitors(RunMonitors.create(Pace.STEADY, RunNotes::add)));
+    EventLog.setListenerFactory((level, rules) ->
+        new BackgroundMonitors(RunMonitors.create(level, rules, Pace.STEADY, RunNotes::add)));
   }
 
   @Override

@@ -110,12 +110,11 @@ final class Exploration {
   Exploration(
       Task task,
       List<Scenario> scenarios,
-      Rules rules,
       Function<Task, Trial> runner,
       Consumer<String> progress) {
     this.task = task;
     this.scenarios = scenarios;
-    this.rules = rules;
+    rules = task.rules();
     this.runner = runner;
     this.progress = progress;
     planned = scenarios.size();
@@ -173,7 +172,8 @@ final class Exploration {
   private Trial run(Scenario scenario, int stallPoint) {
     ScriptFile script = scenario.script(stallPoint);
     TestName name = new TestName(script.testName(), TestName.Kind.EXPLORATION, scenario.part());
-    Task next = new Task(task.number(), name, scenario.number(), task.replay(), script);
+    Task next =
+        new Task(task.number(), name, scenario.number(), task.rules(), task.replay(), script);
     running = next;
     Trial trial = runner.apply(next);
     TaskResult result = trial.result;

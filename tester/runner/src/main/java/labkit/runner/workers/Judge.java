@@ -114,8 +114,7 @@ final class Judge {
         rerunsOf(task)
             .filter(_ -> setup.monitorMode() == MonitorMode.ATTACK && !attackable.isEmpty())
             .map(reruns -> reruns.attack(attackable, report));
-    ThreadStall.Summary stalls =
-        stallsToExplore(Rules.OF_THIS_JVM, outcome.stalls(), stallsOfRerun);
+    ThreadStall.Summary stalls = stallsToExplore(task.rules(), outcome.stalls(), stallsOfRerun);
     return new Judgment(outcome, null, false, attackNote, stalls);
   }
 

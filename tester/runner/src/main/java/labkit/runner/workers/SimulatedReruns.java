@@ -259,13 +259,17 @@ record SimulatedReruns(
   /** Runs a script, and returns a key that similar failures share; empty if it passes. */
   private Optional<String> groupingKeyOf(ScriptFile script) {
     RunSettings settings =
-        new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(script));
+        new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY)
+            .with(task.rules())
+            .with(Optional.of(script));
     return attempt(settings, options()).failure().map(Failure::groupingKey);
   }
 
   private Attempt rerunWithFullTraces(long seed, String onlyFaults) {
     return attempt(
-        new RunSettings(seed, Set.of(), TraceLevel.FULL).with(setup.script(task.test())),
+        new RunSettings(seed, Set.of(), TraceLevel.FULL)
+            .with(task.rules())
+            .with(setup.script(task.test())),
         onlyFaults.isEmpty()
             ? options()
             : options().with(InjectionList.parse(onlyFaults), InjectionRecordingLevel.NONE));
@@ -313,6 +317,7 @@ record SimulatedReruns(
         setup.monitorMode() == MonitorMode.STRICT ? TraceLevel.MONITORS_ONLY : TraceLevel.NONE;
     RunSettings settings =
         new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, cappedLimit)
+            .with(task.rules())
             .with(setup.script(task.test()));
     long begin = cpuNanos();
     Attempt attempt = attempt(settings, options().with(allowed, recording));

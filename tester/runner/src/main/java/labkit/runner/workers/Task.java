@@ -1,5 +1,6 @@
 package labkit.runner.workers;
 
+import labkit.Rules;
 import labkit.TestName;
 import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
@@ -8,18 +9,28 @@ import org.jspecify.annotations.Nullable;
  * A request to a worker JVM to run one test with one seed.
  *
  * @param number identifies the task, so that its result can be matched to it
+ * @param rules the version whose verdict the run must give
  * @param replay the command that repeats the run, for its HTML timeline
  * @param script the fault scenario to run; null to use one from the worker's setup, if it has any
  */
 public record Task(
-    long number, TestName name, long seed, ReplayLine replay, @Nullable ScriptFile script) {
+    long number,
+    TestName name,
+    long seed,
+    Rules rules,
+    ReplayLine replay,
+    @Nullable ScriptFile script) {
 
   public Task(long number, String test, long seed, ReplayLine replay, @Nullable ScriptFile script) {
-    this(number, TestName.of(test), seed, replay, script);
+    this(number, TestName.of(test), seed, Rules.LATEST, replay, script);
   }
 
   public Task(long number, String test, long seed, ReplayLine replay) {
     this(number, test, seed, replay, null);
+  }
+
+  public Task under(Rules version) {
+    return new Task(number, name, seed, version, replay, script);
   }
 
   /** Whether this is one of the many runs of an {@link Exploration}. */

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import labkit.Lab;
-import labkit.Rules;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
 import labkit.events.TraceLevel;
@@ -94,11 +93,7 @@ final class TaskRunner {
     }
     Exploration search =
         new Exploration(
-            task,
-            scenarios,
-            Rules.OF_THIS_JVM,
-            this::runOnce,
-            line -> toParent.accept(WorkerMessage.activity(line)));
+            task, scenarios, this::runOnce, line -> toParent.accept(WorkerMessage.activity(line)));
     exploration = search;
     TaskResult result = search.run();
     exploration = null;
@@ -109,8 +104,7 @@ final class TaskRunner {
     return task.name().isExploration()
             && Lab.isScriptClass(setup.testClass())
             && setup.scripts().isEmpty()
-        ? Scenario.ofTest(
-            ClassUtils.getPackageName(setup.testClass()), task.test(), Rules.OF_THIS_JVM)
+        ? Scenario.ofTest(ClassUtils.getPackageName(setup.testClass()), task.test(), task.rules())
         : List.of();
   }
 

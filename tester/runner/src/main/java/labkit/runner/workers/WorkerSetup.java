@@ -159,6 +159,7 @@ public record WorkerSetup(
 
   RunSettings settings(Task task, TraceLevel runTraces) {
     return new RunSettings(task.seed(), topics, runTraces, processes)
+        .with(task.rules())
         .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
   }
 

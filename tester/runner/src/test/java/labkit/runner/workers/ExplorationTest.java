@@ -32,7 +32,10 @@ class ExplorationTest {
     String table =
         "table sample 4A\nWhich?\n* First. => heal" + "\n* Second. => heal".repeat(scenarios - 1);
     return new Exploration(
-            TASK, ChoiceTable.scenarios(ChoiceTable.parse(table), rules), rules, runner, _ -> {})
+            TASK.under(rules),
+            ChoiceTable.scenarios(ChoiceTable.parse(table), rules),
+            runner,
+            _ -> {})
         .run();
   }
 
