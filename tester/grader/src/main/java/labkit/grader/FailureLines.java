@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.Rules;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Screen;
@@ -11,6 +12,7 @@ import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.runner.workers.FailedScenario;
 import org.apache.commons.lang3.Strings;
 import org.apache.commons.text.WordUtils;
 
@@ -22,9 +24,6 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
   private static final int MAX_DETAIL_LENGTH = 400;
   private static final int MAX_NOTES = 2;
 
-  /** Starts the line that ends each of an exploration's failures, and replays only its scenario. */
-  private static final String SCENARIO_REPLAY = INDENT + "replay: make ";
-
   List<CompletedRun> mostUsefulFirst(List<CompletedRun> failures) {
     return failures.stream()
         .sorted(Comparator.comparing(cache::reportOn, FailureReport.MOST_USEFUL_FIRST))
@@ -35,11 +34,19 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
   List<String> describe(CompletedRun failure, int maxRows) {
     RunKey key = failure.key();
     FailureReport report = cache.reportOn(failure);
+    Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
     List<String> details =
-        report.lines().stream().takeWhile(line -> !line.startsWith(SCENARIO_REPLAY)).toList();
+        Stream.concat(
+                report.lines().stream(),
+                scenario
+                    .map(FailedScenario::description)
+                    .filter(it -> !it.isEmpty())
+                    .map("scenario: "::concat)
+                    .stream())
+            .toList();
     List<String> ending = new ArrayList<>();
     report.notes().stream().limit(MAX_NOTES).forEach(note -> ending.addAll(detail(note)));
-    Optional<String> scenarioReplay = report.lines().stream().skip(details.size()).findFirst();
+    Optional<String> scenarioReplay = scenario.map(FailedScenario::replay);
     ending.add(INDENT + "replay: " + request.program() + " " + replay(key, scenarioReplay));
 
     List<String> rows = new ArrayList<>();
@@ -68,7 +75,9 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
                 ? "RAFT=" + request.project().givenJar("raft") + " "
                 : "");
     if (scenarioReplay.isPresent()) {
-      return rules.makeVariable() + solution + scenarioReplay.get().replace(SCENARIO_REPLAY, "");
+      return rules.makeVariable()
+          + solution
+          + Strings.CS.removeStart(scenarioReplay.get(), "make ");
     }
     String command = course.testList().replayCommand(rules, solution, key.test(), key.seedNumber());
     return Strings.CS.removeStart(command, "make ");

@@ -15,6 +15,8 @@ import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.Outcome;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.runner.execution.Failure;
+import labkit.runner.workers.FailedScenario;
+import labkit.runner.workers.Search;
 import labkit.runner.workers.TaskResult;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     is neither
  * @param lines the failure, its cause and the source lines, as a replay prints them
  * @param notes the kit's other remarks on the run
+ * @param scenario the run that failed, if the test is an exploration
  * @param lacksTraces whether repeating the run with full traces would add to them
  */
 record FailureReport(
@@ -33,6 +36,7 @@ record FailureReport(
     @Nullable Certainty cause,
     List<String> lines,
     List<String> notes,
+    @Nullable FailedScenario scenario,
     boolean lacksTraces) {
 
   /** From the easiest to trace to a bug to the hardest. */
@@ -44,7 +48,7 @@ record FailureReport(
     WASTE
   }
 
-  /** An exploration comes last among equals, because it takes longest to try again. */
+  /** An exploration comes last among equals, because it takes longest to pass again. */
   static final Comparator<FailureReport> MOST_USEFUL_FIRST =
       Comparator.comparing(FailureReport::symptom)
           .thenComparing(report -> report.cause == null)
@@ -66,16 +70,16 @@ record FailureReport(
     }
     Failure failure = result.requireFailure();
     boolean isException = failure.kind() == Failure.Kind.PANIC && !failure.location().isEmpty();
-    boolean isExploration = TestName.of(run.key().test()).isExploration();
+    FailedScenario scenario = result.details().scenario();
     return new FailureReport(
         run.key(),
         symptomOf(result),
         isException ? Certainty.SURE : certaintyOf(failure.firstViolation()),
         failure.lines(),
-        isExploration ? List.of() : notesOf(result), // those are about its other scenarios
-        !isExploration
-            && run.outcome() == Outcome.FAILED
-            && run.cpuMs() < MAX_RUN_TO_TRACE.toMillis());
+        notesOf(result),
+        scenario,
+        run.outcome() == Outcome.FAILED
+            && (scenario != null || run.cpuMs() < MAX_RUN_TO_TRACE.toMillis()));
   }
 
   /** Takes its text from a rerun with full traces, if there was one. */
@@ -87,7 +91,12 @@ record FailureReport(
         cause,
         failed.map(it -> it.requireFailure().lines()).orElse(lines),
         failed.map(FailureReport::notesOf).orElse(notes),
+        scenario,
         /* lacksTraces= */ false);
+  }
+
+  Optional<Search.Run> failedScenario() {
+    return Optional.ofNullable(scenario).map(FailedScenario::run);
   }
 
   private static List<String> notesOf(TaskResult result) {
@@ -108,6 +117,7 @@ record FailureReport(
         certaintyOf(run.firstWrong()),
         lines,
         List.of(),
+        /* scenario= */ null,
         /* lacksTraces= */ false);
   }
 

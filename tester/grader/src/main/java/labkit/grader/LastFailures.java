@@ -12,6 +12,8 @@ import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan.LabPart;
+import labkit.runner.workers.Search;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs that failed when {@code make grade} last tried their tests, each part's most useful one
@@ -21,8 +23,13 @@ record LastFailures(List<Failed> runs) {
 
   static final String NAME = "last-failures.json";
 
-  /** {@code version} identifies the sources that it failed with. */
-  record Failed(RunKey key, String version) {}
+  /**
+   * A failed run.
+   *
+   * @param version identifies the sources that it failed with
+   * @param scenario where it failed, if the test is an exploration
+   */
+  record Failed(RunKey key, String version, Search.@Nullable Run scenario) {}
 
   static LastFailures read(Path file) throws IOException {
     LastFailures none = new LastFailures(List.of());
@@ -58,7 +65,8 @@ record LastFailures(List<Failed> runs) {
         .flatMap(part -> part.failures().stream())
         .map(reportOn)
         .sorted(FailureReport.MOST_USEFUL_FIRST)
-        .forEach(report -> updated.add(new Failed(report.key(), version)));
+        .forEach(report ->
+            updated.add(new Failed(report.key(), version, report.failedScenario().orElse(null))));
     List<String> undecided =
         parts.stream()
             .flatMap(part -> part.tests().stream())

@@ -70,6 +70,14 @@ final class LiveReport {
     }
   }
 
+  synchronized void reportScenarioPassed(RunKey exploration) {
+    if (!hasReportedSuspect && exploration.equals(order.suspects().getFirst())) {
+      print(
+          exploration.test()
+              + " now passes the scenario that failed last time. Trying its others.");
+    }
+  }
+
   private Optional<TestProgress> undecidedSuspect(List<PartProgress> parts) {
     return hasReportedSuspect ? Optional.empty() : order.suspectTests(parts).stream().findFirst();
   }

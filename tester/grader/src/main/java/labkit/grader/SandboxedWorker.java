@@ -15,6 +15,7 @@ import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
+import labkit.runner.workers.Search;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
@@ -77,7 +78,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
     String method = TestList.methodName(test);
     String flags = "-run '^" + method + "$'";
     ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(makeVariable), flags);
-    return new Task(number, method, seed, replay);
+    return new Task(number, method, seed, replay).searching(Search.UNTIL_FAILURE);
   }
 
   /** Kills the worker and all its descendants. */

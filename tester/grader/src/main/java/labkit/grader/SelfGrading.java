@@ -12,7 +12,9 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import labkit.FileTree;
@@ -21,6 +23,7 @@ import labkit.grader.LastFailures.Failed;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
@@ -29,6 +32,7 @@ import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
+import labkit.runner.workers.Search;
 import labkit.runner.workers.WorkerPreloader;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,7 @@ final class SelfGrading {
   private final SubmissionGrader grader;
   private final LiveReport live;
   private final AtomicReference<@Nullable Exception> error = new AtomicReference<>();
+  private final Map<RunKey, Search.Run> failedScenarios = new ConcurrentHashMap<>();
   private final AtomicBoolean hasSeenFailure = new AtomicBoolean();
 
   /**
@@ -91,6 +96,10 @@ final class SelfGrading {
                 plan.parts().stream()
                     .filter(it -> selection.included().contains(it.name()))
                     .toList());
+    for (Failed suspect : suspects) {
+      Optional.ofNullable(suspect.scenario())
+          .ifPresent(it -> failedScenarios.put(suspect.key(), it));
+    }
     // A student who asks again without an edit has seen the failure, and wants the points.
     boolean isRepeated = suspects.stream().anyMatch(it -> it.version().equals(submission.id()));
     order = new PartByPart(selection, suspects.stream().map(Failed::key).toList(), !isRepeated);
@@ -127,7 +136,19 @@ final class SelfGrading {
   private SubmissionRunner newRunner() {
     return settings
         .newRunner(settings.kit().classPath(folder(), settings.rafts().iterator().next()))
-        .startingWith(classes -> spare.take(settings, classes));
+        .startingWith(classes -> spare.take(settings, classes))
+        .tryingFirst(
+            new SubmissionRunner.Suspects() {
+              @Override
+              public Optional<Search.Run> in(RunKey exploration) {
+                return Optional.ofNullable(failedScenarios.get(exploration));
+              }
+
+              @Override
+              public void onCleared(RunKey exploration) {
+                live.reportScenarioPassed(exploration);
+              }
+            });
   }
 
   private Path file(String name) {
@@ -216,6 +237,7 @@ final class SelfGrading {
     Optional<FailureReport> shown =
         part.failures().stream().map(cache::reportOn).min(FailureReport.MOST_USEFUL_FIRST);
     if (shown.filter(FailureReport::lacksTraces).isPresent()) {
+      shown.get().failedScenario().ifPresent(it -> failedScenarios.put(shown.get().key(), it));
       Job trace =
           runner -> {
             grader.run(shown.get().key(), runner);

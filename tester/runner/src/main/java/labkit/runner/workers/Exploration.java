@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,11 +17,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.Rules;
 import labkit.TestName;
-import labkit.events.Notice;
 import labkit.events.Plurals;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
+import labkit.runner.workers.ExplorationNotices.Noticed;
+import labkit.runner.workers.Search.Scope;
 import labkit.script.Scenario;
 import labkit.script.ScriptFile;
 import labkit.simulator.StallPoint;
@@ -41,7 +41,6 @@ final class Exploration {
   private static final int MAX_FAILED_RUNS = 10;
 
   private static final int MAX_FAILURES_SHOWN = 3;
-  private static final int MAX_NOTICES_SHOWN = 3;
 
   /** A few runs are unreachable by chance. A larger share of them needs an explanation. */
   private static final double NOTABLE_UNREACHABLE_SHARE = 0.25;
@@ -53,7 +52,7 @@ final class Exploration {
   private static final int SCENARIOS_PER_EXTRA_STALL = 3;
 
   private static final int LINE_WIDTH = 104;
-  private static final String INDENT = "    ";
+  static final String INDENT = "    ";
 
   /**
    * What one script did.
@@ -69,20 +68,7 @@ final class Exploration {
       int lastLine,
       boolean wasAttacked) {}
 
-  /** The first run that had a kind of notice, and how many runs had it. */
-  private record Noticed(Notice first, String replay, int runs) {
-
-    Noticed plus(Noticed later) {
-      return new Noticed(first, replay, runs + later.runs);
-    }
-
-    Stream<String> lines() {
-      return Stream.of(
-          "%s in %s: %s"
-              .formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text()),
-          INDENT + "replay: " + replay);
-    }
-  }
+  private record Attempt(Task task, Search.Run run) {}
 
   private final Task task;
   private final List<Scenario> scenarios;
@@ -91,9 +77,7 @@ final class Exploration {
   private final Consumer<String> progress;
 
   private final SequencedMap<String, Failure> distinctFailures = new LinkedHashMap<>();
-  private final Map<String, Noticed> noticesByKind = new LinkedHashMap<>();
-  private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
-  private final Map<String, Noticed> violationsByKind = new LinkedHashMap<>();
+  private final ExplorationNotices allNotices = new ExplorationNotices();
   private final Map<String, Integer> scenariosByExtraPlace = new HashMap<>();
   private final Set<String> symptoms = new HashSet<>();
   private final Set<String> stalledPlaces = new HashSet<>();
@@ -105,7 +89,10 @@ final class Exploration {
   private long nanos;
   private long hash;
   private WorkDone work = WorkDone.NONE;
-  private volatile @Nullable Task running;
+  private volatile @Nullable Attempt running;
+
+  /** The failed run's result, unless the search is thorough and goes on after it. */
+  private @Nullable TaskResult verdict;
 
   Exploration(
       Task task,
@@ -121,6 +108,14 @@ final class Exploration {
   }
 
   TaskResult run() {
+    return switch (task.search().scope()) {
+      case THOROUGH, UNTIL_FAILURE -> runAll();
+      case AROUND_SUSPECT -> runAround(Objects.requireNonNull(task.search().suspect()));
+      case SUSPECT -> runOnly(Objects.requireNonNull(task.search().suspect()));
+    };
+  }
+
+  private TaskResult runAll() {
     Deque<Runnable> queue = new ArrayDeque<>();
     for (Scenario scenario : scenarios) {
       queue.add(() -> {
@@ -137,10 +132,50 @@ final class Exploration {
         }
       });
     }
-    while (!queue.isEmpty() && failed < MAX_FAILED_RUNS) {
+    while (!queue.isEmpty() && failed < MAX_FAILED_RUNS && verdict == null) {
       queue.remove().run();
     }
-    return result();
+    return verdict == null ? result() : verdict;
+  }
+
+  /** Passes only if the suspect's scenario could be set up. */
+  private TaskResult runAround(Search.Run suspect) {
+    // Whether a scenario tries an extra point depends on all the scenarios before it.
+    boolean triesExtra = suspect.stallPoint() >= StallPoint.FIRST_EXTRA;
+    for (Scenario scenario : scenarios) {
+      boolean isSuspect = scenario.number() == suspect.scenario();
+      if (verdict == null && (isSuspect || triesExtra)) {
+        Trial trial = run(scenario, Scenario.NO_STALL);
+        List<StallPoint> points = worthTrying(scenario, trial.stalls.points());
+        if (isSuspect) {
+          points.stream()
+              .filter(point -> triesExtra || point.kind() != StallPoint.Kind.EXTRA)
+              .map(StallPoint::number)
+              .sorted(Comparator.comparingInt(point -> Math.abs(point - suspect.stallPoint())))
+              .forEach(point -> runUnlessFailed(scenario, point));
+          return verdict == null ? trial.result : verdict;
+        }
+      }
+    }
+    return verdict == null ? noSuchScenario() : verdict;
+  }
+
+  private void runUnlessFailed(Scenario scenario, int stallPoint) {
+    if (verdict == null) {
+      run(scenario, stallPoint);
+    }
+  }
+
+  private TaskResult runOnly(Search.Run suspect) {
+    return scenarios.stream()
+        .filter(scenario -> scenario.number() == suspect.scenario())
+        .findFirst()
+        .map(scenario -> run(scenario, suspect.stallPoint()).result)
+        .orElseGet(this::noSuchScenario);
+  }
+
+  private TaskResult noSuchScenario() {
+    return TaskResult.of(task.number(), TaskResult.Kind.SKIPPED, "no such scenario", null, 0);
   }
 
   private List<StallPoint> worthTrying(Scenario scenario, List<StallPoint> points) {
@@ -173,12 +208,22 @@ final class Exploration {
     ScriptFile script = scenario.script(stallPoint);
     TestName name = new TestName(script.testName(), TestName.Kind.EXPLORATION, scenario.part());
     Task next =
-        new Task(task.number(), name, scenario.number(), task.rules(), task.replay(), script);
-    running = next;
+        new Task(
+            task.number(),
+            name,
+            scenario.number(),
+            task.rules(),
+            task.replay(),
+            script,
+            Search.THOROUGH);
+    Attempt attempt = new Attempt(next, new Search.Run(scenario.number(), stallPoint));
+    running = attempt;
     Trial trial = runner.apply(next);
     TaskResult result = trial.result;
     boolean hasStalled = trial.stalls.stall().isPresent();
-    if (result.isFailure()) {
+    if (result.isFailure() && task.search().scope() != Scope.THOROUGH) {
+      verdict = asVerdict(attempt, trial);
+    } else if (result.isFailure()) {
       failed++;
       Failure failure = describe(next, trial);
       if (symptoms.add(Failure.groupingKey(failure.reason()))) {
@@ -192,7 +237,7 @@ final class Exploration {
       unreachableScenarios += stallPoint == Scenario.NO_STALL ? 1 : 0;
     }
     if (!result.isFailure()) {
-      collectNotices(scenario, trial, next.replay().forScript(script.name(), next.seed()));
+      allNotices.collect(scenario, trial, replayOf(next));
     }
     nanos += result.nanos();
     hash = 31 * hash + Objects.hashCode(result.hash());
@@ -203,73 +248,46 @@ final class Exploration {
     return trial;
   }
 
-  private void collectNotices(Scenario scenario, Trial trial, String replay) {
-    String obstacle = trial.result.skipReason();
-    if (obstacle != null) {
-      Notice gap = Notice.warning("unreachable: " + obstacle).about(Notice.Subject.COVERAGE);
-      count(obstaclesByKind, gap, replay);
-    }
-    boolean mustPersist = TestName.requiresPersistence(scenario.part());
-    Optional<String> violation =
-        trial.violations.stream()
-            .filter(it -> it.isSure() && (mustPersist || !it.isAboutPersistence()))
-            .map(Violation::headline)
-            .findFirst();
-    if (violation.isPresent()) {
-      String outcome =
-          trial.wasAttacked
-              ? "targeted fault injection did not turn this into a failure"
-              : "this violation did not fail the run";
-      Notice warning = Notice.warning(violation.get() + ", but " + outcome);
-      count(violationsByKind, warning.about(Notice.Subject.VIOLATION), replay);
-    }
-    Set<String> kinds = new HashSet<>();
-    for (Notice notice : trial.result.warnings()) {
-      boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
-      if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
-        count(noticesByKind, notice, replay);
-      }
-    }
-  }
-
-  private static void count(Map<String, Noticed> byKind, Notice notice, String replay) {
-    byKind.merge(Failure.groupingKey(notice.line()), new Noticed(notice, replay, 1), Noticed::plus);
-  }
-
-  /** Warnings come first, so that no number of notes can hide one. */
-  private static Stream<Noticed> mostFrequent(Map<String, Noticed> byKind) {
-    return byKind.values().stream()
-        .sorted(
-            Comparator.comparing((Noticed it) -> it.first.level())
-                .thenComparing(Noticed::runs, Comparator.reverseOrder()))
-        .limit(MAX_NOTICES_SHOWN);
-  }
-
   /** Adds the running scenario to the result of a worker that has to exit. */
   TaskResult abort(Trial trial) {
-    Task current = running;
-    return current == null
-        ? trial.result
-        : TaskResult.workerExited(task.number(), describe(current, trial));
+    Attempt current = running;
+    if (current == null) {
+      return trial.result;
+    }
+    return task.search().scope() == Scope.THOROUGH
+        ? TaskResult.workerExited(task.number(), describe(current.task, trial))
+        : asVerdict(current, trial);
+  }
+
+  private static TaskResult asVerdict(Attempt attempt, Trial trial) {
+    return trial.result.withScenario(
+        new FailedScenario(attempt.run, sentencesOf(attempt.task, trial), replayOf(attempt.task)));
+  }
+
+  private static String sentencesOf(Task run, Trial trial) {
+    return String.join(
+            " ", Scenario.sentences(Objects.requireNonNull(run.script()), trial.lastLine))
+        + (trial.wasAttacked ? " Targeted fault injection takes over at a violation." : "");
+  }
+
+  private static String replayOf(Task run) {
+    return run.replay().forScript(Objects.requireNonNull(run.script()).name(), run.seed());
   }
 
   private static Failure describe(Task run, Trial trial) {
     Failure failure = trial.result.requireFailure();
-    ScriptFile script = Objects.requireNonNull(run.script());
     List<String> lines = new ArrayList<>(List.of(failure.lines().getFirst().strip()));
     if (!failure.firstViolation().isEmpty()) {
       lines.add(INDENT + failure.firstViolation());
     }
-    String sentences =
-        String.join(" ", Scenario.sentences(script, trial.lastLine))
-            + (trial.wasAttacked ? " Targeted fault injection takes over at a violation." : "");
+    String sentences = sentencesOf(run, trial);
     if (!sentences.isEmpty()) {
       (INDENT + "scenario: " + WordUtils.wrap(sentences, LINE_WIDTH, "\n" + INDENT + "  ", false))
           .lines()
           .forEach(lines::add);
     }
     trial.stalls.stall().ifPresent(stall -> lines.add(INDENT + "stall: " + stall));
-    lines.add(INDENT + "replay: " + run.replay().forScript(script.name(), run.seed()));
+    lines.add(INDENT + "replay: " + replayOf(run));
     return failure.withLines(lines);
   }
 
@@ -289,13 +307,7 @@ final class Exploration {
     boolean hasGaps =
         unreachable > NOTABLE_UNREACHABLE_SHARE * planned
             || unreachableScenarios > NOTABLE_UNREACHABLE_SHARE * scenarios.size();
-    List<Noticed> notices =
-        Stream.of(
-                violationsByKind,
-                hasGaps ? obstaclesByKind : Map.<String, Noticed>of(),
-                noticesByKind)
-            .flatMap(Exploration::mostFrequent)
-            .toList();
+    List<Noticed> notices = allNotices.toShow(hasGaps);
     String skipReason =
         kind == TaskResult.Kind.SKIPPED
             ? "%s of its %s could be set up"

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules the version whose verdict the run must give
  * @param replay the command that repeats the run, for its HTML timeline
  * @param script the fault scenario to run; null to use one from the worker's setup, if it has any
+ * @param search how much of an exploration to run
  */
 public record Task(
     long number,
@@ -19,10 +20,11 @@ public record Task(
     long seed,
     Rules rules,
     ReplayLine replay,
-    @Nullable ScriptFile script) {
+    @Nullable ScriptFile script,
+    Search search) {
 
   public Task(long number, String test, long seed, ReplayLine replay, @Nullable ScriptFile script) {
-    this(number, TestName.of(test), seed, Rules.LATEST, replay, script);
+    this(number, TestName.of(test), seed, Rules.LATEST, replay, script, Search.THOROUGH);
   }
 
   public Task(long number, String test, long seed, ReplayLine replay) {
@@ -30,7 +32,11 @@ public record Task(
   }
 
   public Task under(Rules version) {
-    return new Task(number, name, seed, version, replay, script);
+    return new Task(number, name, seed, version, replay, script, search);
+  }
+
+  public Task searching(Search scope) {
+    return new Task(number, name, seed, rules, replay, script, scope);
   }
 
   /** Whether this is one of the many runs of an {@link Exploration}. */

@@ -190,7 +190,8 @@ final class TaskReport {
         files,
         wasCpuBound,
         mayBeCausedByLoad,
-        /* simulationLines= */ List.of());
+        /* simulationLines= */ List.of(),
+        /* scenario= */ null);
   }
 
   /** The report's other lines, as wide as they will be on the screen. */

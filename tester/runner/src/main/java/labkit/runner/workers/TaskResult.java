@@ -51,6 +51,7 @@ public record TaskResult(
    *     the same way
    * @param simulationLines for a real-time failure, the diagnosis of a simulation that reproduced
    *     it
+   * @param scenario null unless an exploration has stopped at this failure
    */
   public record Details(
       List<String> notes,
@@ -59,7 +60,8 @@ public record TaskResult(
       List<String> fileLines,
       boolean wasCpuBound,
       boolean mayBeCausedByLoad,
-      List<String> simulationLines) {
+      List<String> simulationLines,
+      @Nullable FailedScenario scenario) {
 
     static final Details NONE = ofFiles(List.of());
 
@@ -79,7 +81,8 @@ public record TaskResult(
         List<String> serverStateLines,
         List<String> fileLines,
         boolean wasCpuBound) {
-      this(notes, minimized, serverStateLines, fileLines, wasCpuBound, wasCpuBound, List.of());
+      this(
+          notes, minimized, serverStateLines, fileLines, wasCpuBound, wasCpuBound, List.of(), null);
     }
 
     public Details {
@@ -135,7 +138,13 @@ public record TaskResult(
             details.fileLines,
             /* wasCpuBound= */ false,
             /* mayBeCausedByLoad= */ false,
-            lines));
+            lines,
+            details.scenario));
+  }
+
+  TaskResult withScenario(FailedScenario scenario) {
+    return withDetails(
+        new Details(details.notes, null, List.of(), List.of(), false, false, List.of(), scenario));
   }
 
   public TaskResult failedWith(Failure cause) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.Rules;
 import labkit.events.Notice;
 import labkit.events.Violation;
@@ -29,13 +30,14 @@ class ExplorationTest {
           new ReplayLine("rsm1", "rsm.ScriptTest", List.of("SIM=1"), "-run X"));
 
   private static TaskResult explore(int scenarios, Rules rules, Function<Task, Trial> runner) {
+    return explore(scenarios, TASK.under(rules), runner);
+  }
+
+  private static TaskResult explore(int scenarios, Task task, Function<Task, Trial> runner) {
     String table =
         "table sample 4A\nWhich?\n* First. => heal" + "\n* Second. => heal".repeat(scenarios - 1);
     return new Exploration(
-            TASK.under(rules),
-            ChoiceTable.scenarios(ChoiceTable.parse(table), rules),
-            runner,
-            _ -> {})
+            task, ChoiceTable.scenarios(ChoiceTable.parse(table), task.rules()), runner, _ -> {})
         .run();
   }
 
@@ -69,6 +71,65 @@ class ExplorationTest {
   private static TaskResult passedWith(List<Notice> notices) {
     return new TaskResult(
         7, Kind.PASSED, null, null, 1, null, notices, WorkDone.NONE, TaskResult.Details.NONE);
+  }
+
+  /**
+   * The runs of a search in which each of four scenarios has three basic points and an extra one.
+   */
+  private static List<String> runsOf(Search search, String failing) {
+    List<StallPoint> points =
+        Stream.concat(
+                IntStream.rangeClosed(1, 3)
+                    .mapToObj(n -> new StallPoint(n, StallPoint.Kind.BASIC, "Rsm.java:1")),
+                Stream.of(new StallPoint(1001, StallPoint.Kind.EXTRA, "Rsm.java:2")))
+            .toList();
+    List<String> runs = new ArrayList<>();
+    TaskResult result =
+        explore(
+            4,
+            TASK.searching(search),
+            task -> {
+              String name = task.script().name().replace("sample-", "").replace("-stall-", ":");
+              runs.add(name);
+              return trial(task, name.equals(failing) ? Kind.FAILED : Kind.PASSED, points);
+            });
+    assertThat(result.isFailure()).isEqualTo(runs.contains(failing));
+    return runs;
+  }
+
+  @Test
+  void aVerdictNeedsOnlyTheFirstFailure() {
+    assertThat(runsOf(Search.UNTIL_FAILURE, "1:2"))
+        .containsExactly("1", "2", "3", "4", "1:1", "1:2");
+
+    TaskResult result =
+        explore(
+            2, TASK.searching(Search.UNTIL_FAILURE), task -> trial(task, Kind.FAILED, List.of()));
+    assertThat(result.details().scenario())
+        .isEqualTo(
+            new FailedScenario(new Search.Run(1, 0), "First.", "make SCRIPT=sample-1 SEED=1 rsm1"));
+  }
+
+  @Test
+  void triesASuspectBeforeItsScenariosOtherStalls() {
+    Search search = Search.around(new Search.Run(4, 3));
+
+    assertThat(runsOf(search, "4:3")).containsExactly("4", "4:3");
+    assertThat(runsOf(search, "4:1")).containsExactly("4", "4:3", "4:2", "4:1");
+    assertThat(runsOf(Search.only(new Search.Run(4, 3)), "4:3")).containsExactly("4:3");
+  }
+
+  @Test
+  void aSuspectAddsNoRunThatTheWholeExplorationWouldOmit() {
+    List<String> all = runsOf(Search.THOROUGH, "none");
+
+    assertThat(all).contains("4:1001").doesNotContain("2:1001");
+    assertThat(runsOf(Search.around(new Search.Run(4, 1001)), "4:1001")).endsWith("4", "4:1001");
+    for (int scenario = 1; scenario <= 5; scenario++) {
+      for (int point : List.of(0, 2, 9, 1001)) {
+        assertThat(all).containsAll(runsOf(Search.around(new Search.Run(scenario, point)), "none"));
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,92 @@
+package labkit.runner.workers;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import labkit.TestName;
+import labkit.events.Notice;
+import labkit.events.Plurals;
+import labkit.events.Violation;
+import labkit.runner.execution.Failure;
+import labkit.runner.workers.Exploration.Trial;
+import labkit.script.Scenario;
+
+/** Groups the notes and warnings of an {@link Exploration}'s runs by kind. */
+final class ExplorationNotices {
+
+  private static final int MAX_NOTICES_SHOWN = 3;
+
+  /** The first run that had a kind of notice, and how many runs had it. */
+  record Noticed(Notice first, String replay, int runs) {
+
+    Noticed plus(Noticed later) {
+      return new Noticed(first, replay, runs + later.runs);
+    }
+
+    Stream<String> lines() {
+      return Stream.of(
+          "%s in %s: %s"
+              .formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text()),
+          Exploration.INDENT + "replay: " + replay);
+    }
+  }
+
+  private final Map<String, Noticed> noticesByKind = new LinkedHashMap<>();
+  private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
+  private final Map<String, Noticed> violationsByKind = new LinkedHashMap<>();
+
+  void collect(Scenario scenario, Trial trial, String replay) {
+    String obstacle = trial.result().skipReason();
+    if (obstacle != null) {
+      Notice gap = Notice.warning("unreachable: " + obstacle).about(Notice.Subject.COVERAGE);
+      count(obstaclesByKind, gap, replay);
+    }
+    boolean mustPersist = TestName.requiresPersistence(scenario.part());
+    Optional<String> violation =
+        trial.violations().stream()
+            .filter(it -> it.isSure() && (mustPersist || !it.isAboutPersistence()))
+            .map(Violation::headline)
+            .findFirst();
+    if (violation.isPresent()) {
+      String outcome =
+          trial.wasAttacked()
+              ? "targeted fault injection did not turn this into a failure"
+              : "this violation did not fail the run";
+      Notice warning = Notice.warning(violation.get() + ", but " + outcome);
+      count(violationsByKind, warning.about(Notice.Subject.VIOLATION), replay);
+    }
+    Set<String> kinds = new HashSet<>();
+    for (Notice notice : trial.result().warnings()) {
+      boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
+      if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
+        count(noticesByKind, notice, replay);
+      }
+    }
+  }
+
+  private static void count(Map<String, Noticed> byKind, Notice notice, String replay) {
+    byKind.merge(Failure.groupingKey(notice.line()), new Noticed(notice, replay, 1), Noticed::plus);
+  }
+
+  /** Warnings come first, so that no number of notes can hide one. */
+  private static Stream<Noticed> mostFrequent(Map<String, Noticed> byKind) {
+    return byKind.values().stream()
+        .sorted(
+            Comparator.comparing((Noticed it) -> it.first.level())
+                .thenComparing(Noticed::runs, Comparator.reverseOrder()))
+        .limit(MAX_NOTICES_SHOWN);
+  }
+
+  /** The most frequent ones of each group. Obstacles matter only if they left gaps. */
+  List<Noticed> toShow(boolean hasGaps) {
+    return Stream.of(
+            violationsByKind, hasGaps ? obstaclesByKind : Map.<String, Noticed>of(), noticesByKind)
+        .flatMap(ExplorationNotices::mostFrequent)
+        .toList();
+  }
+}
