@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import labkit.Lab;
-import labkit.Rules;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
@@ -16,6 +15,7 @@ import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
+import labkit.runner.workers.Search;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
@@ -29,21 +29,18 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
 
   static SandboxedWorker start(
-      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Rules rules, Jit jit)
+      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
       throws IOException, Worker.NotStartedException {
-    return connect(
-        sandbox, boot(sandbox, classPath, limits, rules, jit.options()), testClass, limits);
+    return connect(sandbox, boot(sandbox, classPath, limits, jit.options()), testClass, limits);
   }
 
   /** Starts a JVM, which loads none of the submission's classes until it is connected. */
-  static Process boot(
-      Sandbox sandbox, String classPath, RunLimits limits, Rules rules, List<String> options)
+  static Process boot(Sandbox sandbox, String classPath, RunLimits limits, List<String> options)
       throws IOException {
     List<String> command =
         WorkerCommand.withOptions(
             options,
             WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
-    command.add(1, rules.jvmOption());
     return sandbox.startMerged(
         command,
         /* writable= */ List.of(),
@@ -81,7 +78,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
     String method = TestList.methodName(test);
     String flags = "-run '^" + method + "$'";
     ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(makeVariable), flags);
-    return new Task(number, method, seed, replay);
+    return new Task(number, method, seed, replay).searching(Search.UNTIL_FAILURE);
   }
 
   /** Kills the worker and all its descendants. */
