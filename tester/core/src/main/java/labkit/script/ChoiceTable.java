@@ -19,6 +19,7 @@ import labkit.Rules;
 import labkit.SourceText;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A script with alternatives, from which {@code make explore} builds one {@link Scenario} for each
@@ -38,7 +39,7 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
       Pattern.compile("table ([a-z]+) (\\d[A-Z])(?: since (\\S+))?");
   private static final Pattern OPTION =
       Pattern.compile(
-          "(?:(?<mark>[-*]) )?(?:\\[(?<part>\\d[A-Z])] )?(?:(?<sentence>.*?) ?=>)?(?<lines>.*)");
+          "(?:since (?<since>[\\d.]+): )?(?:(?<mark>[-*]) )?(?:\\[(?<part>\\d[A-Z])] )?(?:(?<sentence>.*?) ?=>)?(?<lines>.*)");
 
   /**
    * One alternative.
@@ -46,8 +47,10 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
    * @param sentence says what the lines do; may be empty
    * @param part the part of the lab that it needs
    * @param allowsStalls whether it is also combined with thread stalls
+   * @param since earlier rules leave it out of the script
    */
-  record Option(String sentence, String part, boolean allowsStalls, List<String> lines) {}
+  record Option(
+      String sentence, String part, boolean allowsStalls, List<String> lines, Rules since) {}
 
   /** The kit's tables for a lab; none if the lab cannot be explored. */
   public static List<ChoiceTable> bundled(String labPackage) {
@@ -68,11 +71,7 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
       String row = StringUtils.normalizeSpace(line);
       Matcher header = HEADER.matcher(row);
       if (header.matches()) {
-        Rules since =
-            header.group(3) == null
-                ? Rules.V1_2_0
-                : Rules.named(header.group(3))
-                    .orElseThrow(() -> new IllegalArgumentException("unknown version in " + row));
+        Rules since = since(header.group(3), row);
         tables.add(new ChoiceTable(header.group(1), header.group(2), since, new ArrayList<>()));
         isInChoice = false;
       } else if (!row.isEmpty() && !row.startsWith("#")) {
@@ -90,13 +89,21 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
     return tables;
   }
 
+  private static Rules since(@Nullable String version, String row) {
+    return version == null
+        ? Rules.V1_2_0
+        : Rules.named(version)
+            .orElseThrow(() -> new IllegalArgumentException("unknown version in " + row));
+  }
+
   private Option option(String row) {
     MatchResult match = OPTION.matcher(row).results().findFirst().orElseThrow();
     return new Option(
         Objects.toString(match.group("sentence"), ""),
         Objects.toString(match.group("part"), part),
         !"-".equals(match.group("mark")),
-        Stream.of(match.group("lines").split(";")).map(String::strip).toList());
+        Stream.of(match.group("lines").split(";")).map(String::strip).toList(),
+        since(match.group("since"), row));
   }
 
   /**
@@ -107,14 +114,14 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
     Map<String, List<Scenario>> byName = new LinkedHashMap<>();
     for (ChoiceTable table : tables) {
       if (table.since.compareTo(rules) <= 0) {
-        table.addScenarios(byName.computeIfAbsent(table.name, _ -> new ArrayList<>()));
+        table.addScenarios(byName.computeIfAbsent(table.name, _ -> new ArrayList<>()), rules);
       }
     }
     return byName.values().stream().flatMap(List::stream).toList();
   }
 
   /** Adds the meaningful combinations, starting with those closest to the first options. */
-  private void addScenarios(List<Scenario> scenarios) {
+  private void addScenarios(List<Scenario> scenarios, Rules rules) {
     List<List<Option>> combinations = List.of(List.of());
     for (List<Option> step : steps) {
       combinations =
@@ -127,7 +134,8 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
     for (List<Option> chosen :
         combinations.stream().sorted(Comparator.comparingLong(this::departures)).toList()) {
       if (since == Rules.V1_2_0 || departures(chosen) <= MAX_DEPARTURES) {
-        Scenario.of(name, scenarios.size() + 1, chosen).ifPresent(scenarios::add);
+        List<Option> rows = chosen.stream().filter(it -> rules.isAtLeast(it.since)).toList();
+        Scenario.of(name, scenarios.size() + 1, rows).ifPresent(scenarios::add);
       }
     }
   }

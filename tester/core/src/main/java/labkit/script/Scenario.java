@@ -110,12 +110,13 @@ public record Scenario(
   }
 
   /** The script with a name such as {@code submits-17} or {@code submits-17-stall-5}. */
-  static Optional<ScriptFile> findScript(String labPackage, String name) {
+  static Optional<ScriptFile> findScript(String labPackage, String name, Rules rules) {
     Matcher match = NAME.matcher(name);
     if (!match.matches()) {
       return Optional.empty();
     }
-    return bundled(labPackage, match.group(1)::equals, Rules.LATEST)
+    return Stream.of(rules, Rules.LATEST) // earlier rules may lack the scenario
+        .flatMap(each -> bundled(labPackage, match.group(1)::equals, each))
         .filter(scenario -> scenario.number == Integer.parseInt(match.group(2)))
         .filter(scenario -> scenario.allowsStalls || match.group(3) == null)
         .findFirst()

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.SourceText;
 import org.apache.commons.lang3.Strings;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,12 @@ public record ScriptFile(String name, String text, @Nullable String part) {
    */
   public static List<ScriptFile> find(ProjectLayout project, Path argument, String labPackage)
       throws ScriptException {
+    return find(project, argument, labPackage, Rules.LATEST);
+  }
+
+  /** The same, but a scenario has the lines that these rules give it. */
+  public static List<ScriptFile> find(
+      ProjectLayout project, Path argument, String labPackage, Rules rules) throws ScriptException {
     Path labFolder = project.scripts().resolve(labPackage);
     boolean isBareName = argument.getParent() == null;
     if (Files.isRegularFile(argument)) {
@@ -63,7 +70,7 @@ public record ScriptFile(String name, String text, @Nullable String part) {
     if (file.isPresent()) {
       return List.of(of(file.get()));
     }
-    Optional<ScriptFile> generated = Scenario.findScript(labPackage, argument.toString());
+    Optional<ScriptFile> generated = Scenario.findScript(labPackage, argument.toString(), rules);
     if (generated.isPresent()) {
       return List.of(generated.get());
     }

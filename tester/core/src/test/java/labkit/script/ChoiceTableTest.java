@@ -7,6 +7,7 @@ import java.util.List;
 import labkit.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChoiceTableTest {
@@ -97,11 +98,19 @@ class ChoiceTableTest {
   }
 
   @Test
-  void findsAScenarioByTheNameInItsReplayCommand() {
+  void earlierRulesLeaveOutALaterRow() {
+    String rows = "a\nsince 1.4.0: b\nc";
+    assertThat(scenarios(rows, Rules.V1_3_0).getFirst().lines()).containsExactly("a", "c");
+    assertThat(scenarios(rows, Rules.V1_4_0).getFirst().lines()).containsExactly("a", "b", "c");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void findsAScenarioByTheNameInItsReplayCommand(Rules rules) {
     ScriptFile script =
-        Scenario.ofTest("rsm", "TestExploreSubmits4A", Rules.LATEST).getFirst().script(5);
-    assertThat(Scenario.findScript("rsm", script.name())).contains(script);
-    assertThat(Scenario.findScript("rsm", "submits-99999")).isEmpty();
-    assertThat(Scenario.findScript("kvsrv", script.name())).isEmpty();
+        Scenario.ofTest("raft", "TestExploreReplication3B", rules).getFirst().script(5);
+    assertThat(Scenario.findScript("raft", script.name(), rules)).contains(script);
+    assertThat(Scenario.findScript("rsm", "submits-99999", rules)).isEmpty();
+    assertThat(Scenario.findScript("kvsrv", script.name(), rules)).isEmpty();
   }
 }
