@@ -5,6 +5,7 @@ import static labkit.cluster.Cluster.Net.RELIABLE;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import labkit.cluster.LabTest;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
@@ -27,6 +28,7 @@ class TorturePromisesTest {
   private static final Duration TORTURE = Duration.ofSeconds(60);
   private static final Duration HEARTBEAT = Duration.ofMillis(150);
   private static final Duration ELECTION = Duration.ofMillis(1500);
+  private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
   private static final Duration LONGEST_AGREEMENT = Duration.ofMillis(400);
 
   /** The Raft under test. */
@@ -135,12 +137,41 @@ class TorturePromisesTest {
   private static void restartVoterAfterItVotes(
       RaftCluster cluster, TortureSteps torture, int voter, List<Integer> candidates)
       throws InterruptedException {
-    Watch watch = cluster.run().crashPoints().watch(List.of(voter), Moment.ANSWERED, 1);
-    if (watch.await(ELECTION, cluster::crash)) {
+    boolean hasCrashed =
+        cluster.run().hasRulesOf("1.4.0")
+            ? crashAfterVote(cluster, voter, candidates)
+            : watchReply(cluster, voter).await(ELECTION, cluster::crash);
+    if (hasCrashed) {
       cluster.restart(voter);
       cluster.servers().star(voter, candidates);
       torture.checkLeadersFor(ELECTION);
     }
+  }
+
+  /**
+   * Waits as long as an election may take, and lets replies to pre-votes pass, which raise no term.
+   * Returns false if nobody asks for a vote, as happens if the voter itself is elected.
+   */
+  private static boolean crashAfterVote(RaftCluster cluster, int voter, List<Integer> candidates)
+      throws InterruptedException {
+    IntSupplier highestTerm = () -> candidates.stream().mapToInt(cluster::term).max().orElseThrow();
+    int before = highestTerm.getAsInt();
+    long deadline = System.nanoTime() + LONGEST_ELECTION.toNanos();
+    while (cluster.servers().isRunning(voter) && System.nanoTime() < deadline) {
+      watchReply(cluster, voter)
+          .await(
+              Duration.ofNanos(deadline - System.nanoTime()),
+              _ -> {
+                if (highestTerm.getAsInt() > before) {
+                  cluster.crash(voter);
+                }
+              });
+    }
+    return !cluster.servers().isRunning(voter);
+  }
+
+  private static Watch watchReply(RaftCluster cluster, int server) {
+    return cluster.run().crashPoints().watch(List.of(server), Moment.ANSWERED, 1);
   }
 
   private static void restartWinnerAfterElection(RaftCluster cluster, TortureSteps torture)
