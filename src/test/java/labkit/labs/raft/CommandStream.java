@@ -199,13 +199,13 @@ public final class CommandStream {
       }
       expect(
           System.nanoTime() - progressNanos[server] <= deadline.toNanos() || hasNewerTerm(),
-          "server %d applied nothing for %d s %s; it has applied %d of the %d entries of server %d, the leader",
+          "server %d applied nothing for %d s %s; it has applied %d entries, and the leader, server %d, has accepted %d",
           server,
           deadline.toSeconds(),
           when,
           index,
-          lastIndex,
-          leader);
+          leader,
+          lastIndex);
     }
   }
 }
