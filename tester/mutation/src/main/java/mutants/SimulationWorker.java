@@ -18,6 +18,7 @@ import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.ReplayLine;
+import labkit.runner.workers.Search;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
@@ -172,11 +173,12 @@ final class SimulationWorker implements AutoCloseable {
   }
 
   /**
-   * Runs a test, but stops it with {@link Failure.Kind#STOPPED} soon after it exceeds the limit.
-   * Returns empty if the process dies, unless the solution has exhausted its heap.
+   * Gets a test's verdict, but stops it with {@link Failure.Kind#STOPPED} soon after it exceeds the
+   * limit. Returns empty if the process dies, unless the solution has exhausted its heap.
    */
   Optional<TaskResult> tryRun(String test, int seed, Duration cpuLimit) {
-    return tryRun(new Task(++lastTaskNumber, test, seed, NO_REPLAY), cpuLimit)
+    Task task = new Task(++lastTaskNumber, test, seed, NO_REPLAY).searching(Search.UNTIL_FAILURE);
+    return tryRun(task, cpuLimit)
         .or(() ->
             Optional.of(worker.causeOfDeath())
                 .filter(cause -> cause.reason().contains("OutOfMemoryError"))
