@@ -161,7 +161,7 @@ class TortureNumbersTest {
       }
       if (System.nanoTime() >= stallsAt && torture.highestTerm() > term) {
         return Optional.of(
-            "a new leader was elected before all servers had the old one's entries, and Part 3B lets it backtrack slowly");
+            "a new leader was elected before all servers had the old one's entries, and it need not commit those or backtrack quickly");
       }
       expect(
           System.nanoTime() < stallsAt,
