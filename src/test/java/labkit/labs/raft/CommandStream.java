@@ -199,7 +199,7 @@ public final class CommandStream {
       }
       expect(
           System.nanoTime() - progressNanos[server] <= deadline.toNanos() || hasNewerTerm(),
-          "server %d applied nothing for %d s %s; it has applied %d entries, and the leader, server %d, has accepted %d",
+          "server %d applied nothing for %d s %s; it is at index %d, and the log of the leader, server %d, ends at index %d",
           server,
           deadline.toSeconds(),
           when,
