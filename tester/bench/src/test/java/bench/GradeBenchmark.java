@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import labkit.FileTree;
@@ -32,6 +33,8 @@ public final class GradeBenchmark implements Callable<Integer> {
   private static final String GRADE_LAB_4 = "exec make J=2 RUN='-run 4' grade";
   private static final String WATCH = "exec make J=2 WATCH=1 grade";
   private static final String REPLAY = "    replay: ";
+  private static final String STILL_FAILS = "still fails";
+  private static final String NOW_PASSES = "now passes";
   private static final int ROUNDS = 3;
 
   /** Roughly the time it takes to read a failure. */
@@ -95,7 +98,7 @@ public final class GradeBenchmark implements Callable<Integer> {
     timeUntil("A new bug in 4C, to its first failure", REPLAY);
     for (int i = 0; i < ROUNDS; i++) {
       setLimit(0);
-      timeUntil("An edit that does not fix it", REPLAY);
+      timeUntil("An edit that does not fix it", STILL_FAILS, REPLAY);
     }
     Path lastFailures = handout.resolve("target/grader/last-failures.json");
     byte[] failing = Files.readAllBytes(lastFailures);
@@ -109,15 +112,18 @@ public final class GradeBenchmark implements Callable<Integer> {
         boolean isFix = i == ROUNDS;
         setLimit(isFix ? HARMLESS_LIMIT : 0);
         long startNanos = System.nanoTime();
-        awaitLine(out, isFix ? "now passes" : REPLAY);
-        printTime("WATCH=1: an edit that " + (isFix ? "fixes it" : "does not fix it"), startNanos);
+        if (isFix) {
+          printTimes("WATCH=1: an edit that fixes it", out, startNanos, NOW_PASSES);
+        } else {
+          printTimes("WATCH=1: an edit that does not fix it", out, startNanos, STILL_FAILS, REPLAY);
+        }
       }
     } finally {
       terminate(watch);
     }
     setLimit(HARMLESS_LIMIT);
     Files.write(lastFailures, failing); // as if the watch had not fixed it
-    timeUntil("An edit that fixes it", "now passes");
+    timeUntil("An edit that fixes it", NOW_PASSES);
   }
 
   /** Each edit gets its own number, because undoing one would only bring its results back. */
@@ -191,20 +197,25 @@ public final class GradeBenchmark implements Callable<Integer> {
     return cost;
   }
 
-  private void timeUntil(String label, String text) throws IOException, InterruptedException {
+  private void timeUntil(String label, String... texts) throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     Process process = start(GRADE);
     try {
-      awaitLine(process.inputReader(StandardCharsets.UTF_8), text);
-      printTime(label, startNanos);
+      printTimes(label, process.inputReader(StandardCharsets.UTF_8), startNanos, texts);
     } finally {
       terminate(process);
     }
   }
 
-  private static void printTime(String label, long startNanos) {
-    System.out.printf(
-        Locale.ROOT, "| %s | %.1f | | |%n", label, (System.nanoTime() - startNanos) / 1e9);
+  /** Prints when each text appears, such as a verdict and then the end of its report. */
+  private static void printTimes(String label, BufferedReader out, long startNanos, String... texts)
+      throws IOException {
+    StringJoiner times = new StringJoiner(", then ");
+    for (String text : texts) {
+      awaitLine(out, text);
+      times.add(String.format(Locale.ROOT, "%.1f", (System.nanoTime() - startNanos) / 1e9));
+    }
+    System.out.printf("| %s | %s | | |%n", label, times);
   }
 
   private static void awaitLine(BufferedReader out, String text) throws IOException {
