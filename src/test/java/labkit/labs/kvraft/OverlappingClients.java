@@ -20,8 +20,10 @@ public final class OverlappingClients {
   private static final int PUTS = 100;
   private static final String VALUE = "v".repeat(100);
 
-  /** At least as long as a client's pause, so that others arrive while its Put is replicated. */
-  private static final int REPLY_DELAY_MS = 30;
+  private static final int MAX_PAUSE_MS = 20;
+
+  /** Well above a client's pause, so that it is back while the others' Puts are replicated. */
+  private static final Duration REPLY_DELAY = Duration.ofMillis(50);
 
   /** For a server that has a backlog, or takes its snapshots in the background. */
   private static final Duration GRACE = Duration.ofSeconds(2);
@@ -37,7 +39,7 @@ public final class OverlappingClients {
   /** Checks that each server trims its log to this size without waiting for the clients to stop. */
   public void checkLogsTrimmed(int maxBytes) throws InterruptedException, ExecutionException {
     kv.cluster().run().step(CLIENTS + " clients make overlapping Puts");
-    delayReplies(Duration.ofMillis(REPLY_DELAY_MS));
+    delayReplies(REPLY_DELAY);
     List<CompletableFuture<Long>> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       RecordedClerk clerk = kv.makeClerk();
@@ -67,7 +69,7 @@ public final class OverlappingClients {
     Random random = kv.cluster().run().random();
     long version = 0;
     while (!stop.get()) {
-      Thread.sleep(random.nextInt(REPLY_DELAY_MS));
+      Thread.sleep(random.nextInt(MAX_PAUSE_MS));
       version = clerk.putAtLeastOnce("k" + clerk.client(), VALUE, version);
       putsLeft.countDown();
     }
