@@ -8,11 +8,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kvraft.Clerk;
 import kvraft.KvServer;
 import labkit.checker.CheckResult;
+import labrpc.ClientEnd;
+import labrpc.Transport;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class PowerFailureTest {
 
-  private static final Replica.Solution REFERENCE =
-      new Replica.Solution(KvServer::new, Clerk::new, "");
   private static final int PUTS_PER_ROUND = 100;
 
   @Test
@@ -43,6 +45,32 @@ class PowerFailureTest {
     assertThat(run(data, 2, withoutSync)).isInstanceOf(CheckResult.Illegal.class);
   }
 
+  /** A clerk retries until its process ends, which here would be after all other tests. */
+  private static Replica.Solution reference(AtomicBoolean isOff) {
+    return new Replica.Solution(
+        KvServer::new,
+        ends ->
+            new Clerk(
+                ends.stream()
+                    .map(end -> ClientEnd.over(new Switched(end.transport(), isOff)))
+                    .toList()),
+        "");
+  }
+
+  private record Switched(Transport server, AtomicBoolean isOff) implements Transport {
+    @Override
+    public byte @Nullable [] exchange(
+        String method, String argsType, String replyType, byte[] request)
+        throws InterruptedException {
+      return server.exchange(method, argsType, replyType, request);
+    }
+
+    @Override
+    public boolean isClosed() {
+      return isOff.get() || server.isClosed();
+    }
+  }
+
   private static CheckResult run(Path data, int rounds, Supplier<VolatileStorage> newStorage)
       throws Exception {
     Layout layout = FreePorts.layout(3, data);
@@ -50,9 +78,10 @@ class PowerFailureTest {
       for (int round = 0; round < rounds; round++) {
         List<VolatileStorage> disks = Stream.generate(newStorage).limit(layout.servers()).toList();
         List<Replica> replicas = new ArrayList<>();
+        AtomicBoolean isOff = new AtomicBoolean();
         try {
           for (int me = 0; me < layout.servers(); me++) {
-            replicas.add(Replica.start(layout, me, REFERENCE, disks.get(me), _ -> {}));
+            replicas.add(Replica.start(layout, me, reference(isOff), disks.get(me), _ -> {}));
           }
           int goal = clients.stored() + PUTS_PER_ROUND;
           await().atMost(Duration.ofMinutes(1)).until(() -> clients.stored() >= goal);
@@ -63,6 +92,7 @@ class PowerFailureTest {
           for (Replica replica : replicas) {
             replica.close();
           }
+          isOff.set(true);
         }
         if (!disks.getFirst().honorsSyncs()) {
           // Otherwise the replicas would notice the loss, and refuse to start.
