@@ -1,7 +1,7 @@
 # The targets for testing, formatting and releasing the kit; see CONTRIBUTING.md.
 
-.PHONY: help-dev quick-tests quick-labs test-all more-seeds kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated \
-  smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze
+.PHONY: help-dev quick-tests ci-tests quick-labs test-all more-seeds kit-tests long-kit-tests ci-kit-tests soak-kit-tests \
+  all-kit-tests simulated smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze
 
 help-dev:
 	@cat build/usage-dev
@@ -14,11 +14,15 @@ ALL_SEEDS := 1-5
 # Maven tests most modules one after another, so the labs use the idle core. Unlike a background job, a pipeline stops
 # on Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
 LABS_LOG := target/quick-labs.log
-quick-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
-quick-tests:
+quick-tests ci-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
+quick-tests: KIT_TESTS := kit-tests
+# With the long tests in the same Maven run, each module's JVMs start and warm up only once.
+ci-tests: KIT_TESTS := ci-kit-tests
+ci-tests: jvm-caches
+quick-tests ci-tests:
 	@sh build/kit verbose
 	@rm -f $(LABS_LOG).failed; \
-	  { nice $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) kit-tests; status=$$?; \
+	  { nice $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) $(KIT_TESTS); status=$$?; \
 	  if [ -e $(LABS_LOG).failed ]; then cat $(LABS_LOG); exit 1; fi; \
 	  grep -E '^(ok |note:|warning:)' $(LABS_LOG); exit $$status
 
@@ -41,14 +45,14 @@ more-seeds:
 TEST :=
 MODULE :=
 SUITE = $(if $(TEST),-Dtest='$(TEST)',$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
-kit-tests long-kit-tests soak-kit-tests all-kit-tests:
+kit-tests long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests:
 	@rm -rf target/surefire-reports target/handouts
 	@echo "Building and testing the kit..."
 	@sh build/kit test -T2 $(SUITE) $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
 	  sh build/test-results && exit $$built
 
 # These suites start hundreds of JVMs, so the JVM caches pay off.
-long-kit-tests soak-kit-tests all-kit-tests: jvm-caches
+long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests: jvm-caches
 jvm-caches: target/kit.jar
 	@$(BRIEF_JAVA) labkit.command.LabCommand record-caches
 

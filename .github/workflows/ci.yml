@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, test, long, designs, examples]
+        stage: [lint, test, designs, examples]
     runs-on: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'macos-latest' || 'ubuntu-latest' }}
     timeout-minutes: 90
     steps:
