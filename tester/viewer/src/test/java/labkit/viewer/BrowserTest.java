@@ -22,22 +22,27 @@ abstract class BrowserTest {
   static final int WIDTH = 1366;
   static final int HEIGHT = 768;
 
+  /** Shared by all test classes in this JVM. */
   private static Optional<Chromium> started = Optional.empty();
 
   @TempDir Path folder;
 
   @BeforeAll
   static void startBrowser() throws IOException {
-    started = Chromium.start();
+    if (started.isEmpty()) {
+      started = Chromium.start();
+      started.ifPresent(it -> Runtime.getRuntime().addShutdownHook(new Thread(it::close)));
+    }
     if (started.isEmpty()) {
       System.err.println(Chromium.MISSING);
     }
     RequiredTools.require(started.isPresent(), Chromium.MISSING);
   }
 
+  /** A page may keep drawing, or polling a server. */
   @AfterAll
-  static void stopBrowser() {
-    started.ifPresent(Chromium::close);
+  static void leavePage() {
+    started.ifPresent(Chromium::closePage);
   }
 
   @AfterEach

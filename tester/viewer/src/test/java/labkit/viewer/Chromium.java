@@ -65,6 +65,9 @@ final class Chromium implements AutoCloseable {
           "--disable-component-update",
           "--disable-sync",
           "--disable-extensions",
+          // Starting a renderer takes longer than most tests.
+          "--renderer-process-limit=1",
+          "--disable-site-isolation-trials",
           "--remote-debugging-port=0");
 
   /** The protocol's bit masks for modifier keys. */
@@ -150,17 +153,22 @@ final class Chromium implements AutoCloseable {
 
   /** The same for a URL, such as that of a local server. */
   void open(URI address, int width, int height) {
-    if (session != null) {
-      send("Page.close", Map.of());
-      session = null;
-    }
+    // The old page is closed second, because a renderer exits with its last page.
     String target = string(send("Target.createTarget", Map.of("url", "about:blank")), "targetId");
+    closePage();
     Map<String, ?> attach = Map.of("targetId", target, "flatten", true);
     session = string(send("Target.attachToTarget", attach), "sessionId");
     problems.clear();
     List.of("Runtime", "Log", "Page").forEach(events -> send(events + ".enable", Map.of()));
     resize(width, height);
     navigate(() -> send("Page.navigate", Map.of("url", address.toString())));
+  }
+
+  void closePage() {
+    if (session != null) {
+      send("Page.close", Map.of());
+      session = null;
+    }
   }
 
   /** Clicks the link that an expression returns, and waits for the next page to load. */
