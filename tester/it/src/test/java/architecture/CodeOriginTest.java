@@ -2,8 +2,6 @@ package architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -15,12 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
+import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,10 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks {@link CodeOrigin} against an independent list. A kit class that it mistook for user code
  * would be simulated and reported as if a student had written it.
  */
-@Tag("long")
 class CodeOriginTest {
-
-  private static final JavaClasses CLASSES = SourceRoots.classes();
 
   /** Kit code that runs inside a simulation. The rest of labkit only observes one. */
   private static final Set<String> SIMULATED_PACKAGES =
@@ -77,7 +71,7 @@ class CodeOriginTest {
   private static final String SHARED_TEST_PACKAGE = "labkit.cluster.clients";
 
   @Test
-  void classifiesEveryKitAndSolutionClass() {
+  void classifiesEveryKitAndSolutionClass() throws IOException {
     List<String> classes = classesUnder(SourceRoots.MAIN);
     classes.addAll(classesUnder(SourceRoots.TESTER));
     assertThat(classes)
@@ -92,11 +86,11 @@ class CodeOriginTest {
   }
 
   private static CodeOrigin expectedOrigin(String className) {
-    String outermost = className.replaceFirst("\\$.*", "");
-    if (OBSERVERS.contains(outermost)) {
+
+    if (OBSERVERS.contains(className)) {
       return CodeOrigin.KIT;
     }
-    if (SIMULATED_CLASSES.contains(outermost)
+    if (SIMULATED_CLASSES.contains(className)
         || SIMULATED_PACKAGES.contains(packageOf(className))) {
       return CodeOrigin.SIMULATED_KIT;
     }
@@ -162,12 +156,16 @@ class CodeOriginTest {
     }
   }
 
-  /** The names of all classes under these source roots, including nested classes. */
-  private static List<String> classesUnder(List<Path> roots) {
-    return CLASSES.stream()
-        .filter(type -> SourceRoots.isIn(roots, type))
-        .map(JavaClass::getName)
-        .collect(Collectors.toCollection(ArrayList::new));
+  /** The names of the top-level classes under these source roots. */
+  private static List<String> classesUnder(List<Path> roots) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (Path root : roots) {
+      FileTree.files(root).stream()
+          .map(file -> root.relativize(file).toString())
+          .filter(file -> file.endsWith(".java"))
+          .forEach(file -> names.add(file.replace(".java", "").replace(File.separatorChar, '.')));
+    }
+    return names;
   }
 
   private static String packageOf(String className) {

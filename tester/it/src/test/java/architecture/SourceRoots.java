@@ -58,6 +58,11 @@ final class SourceRoots {
                 .filter(SourceRoots::isModule)
                 // The skeletons have the same names as the reference solutions.
                 .filter(entry -> !entry.toString().contains("labkit-skeletons"))
+                // No rule is about the kit's own tests.
+                .filter(entry ->
+                    !entry
+                        .toString()
+                        .matches(".*labkit-(?!labs)[a-z]+/(test-classes|.*-tests\\.jar)"))
                 .map(SourceRoots::url)
                 .toList());
   }

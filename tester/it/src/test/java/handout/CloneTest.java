@@ -65,9 +65,9 @@ class CloneTest {
   @Test
   @Tag("soak")
   void workflowPassesOnTheReference() throws IOException {
-    clone.withReference();
+    clone.withReference().withQuickPlan(256); // PartsTest grades by the default plan
     for (String step : workflowSteps()) {
-      assertThat(clone.run("SOME_SEEDS=1 " + step).status()).as(step).isZero();
+      assertThat(clone.run(step).status()).as(step).isZero();
     }
   }
 

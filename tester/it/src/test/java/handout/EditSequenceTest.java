@@ -10,11 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -107,9 +105,7 @@ class EditSequenceTest {
     NavigableMap<String, String> files = read(handout);
     assertThat(handout.run(GRADE).status()).isZero();
 
-    assertThat(testsRunAfter(COMMENT, files, handout)).isEmpty();
-    assertThat(testsRunAfter(CONSTANT, files, handout))
-        .containsExactlyInAnyOrder("TestContractGet4B", "TestContractVersions4B");
+    List<Run> before = runs(handout);
 
     NavigableMap<String, String> buggy = new TreeMap<>(files);
     replace(buggy, CLERK, "Err err = response.reply().err();", "Err err = Err.valueOf(key + 1);");
@@ -122,10 +118,18 @@ class EditSequenceTest {
     assertThat(again.out()).anyMatch(row -> row.matches("4B +FAIL +at least 0 .*stopped early"));
     assertThat(Integer.parseInt(clerkLineIn(again))).isEqualTo(Integer.parseInt(line) + 1);
 
+    COMMENT.change.accept(files);
+    CONSTANT.change.accept(files);
     write(files, handout);
     Output fixed = handout.run(GRADE);
     assertThat(fixed.err()).contains("now passes");
     assertThat(fixed.status()).isZero();
+    List<Run> added = new ArrayList<>(runs(handout));
+    before.forEach(added::remove);
+    assertThat(added)
+        .as("every file has a new comment, but only the clerk has new code")
+        .extracting(Run::test)
+        .containsOnly("TestContractGet4B", "TestContractVersions4B");
   }
 
   @ParameterizedTest
@@ -187,17 +191,6 @@ class EditSequenceTest {
     return report.stream().anyMatch(row -> row.endsWith("stopped early"))
         ? handout.run(GRADE).out()
         : report;
-  }
-
-  private static Set<String> testsRunAfter(
-      Edit edit, NavigableMap<String, String> files, HandoutCopy handout) throws IOException {
-    List<Run> before = runs(handout);
-    edit.change.accept(files);
-    write(files, handout);
-    assertThat(handout.run(GRADE).status()).isZero();
-    List<Run> added = new ArrayList<>(runs(handout));
-    before.forEach(added::remove);
-    return new HashSet<>(added.stream().map(Run::test).toList());
   }
 
   private static String clerkLineIn(Output graded) {

@@ -24,7 +24,7 @@ class ExternalSolutionsTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1";
 
-  private static final HandoutCopy HANDOUT = HandoutCopy.build("solutions");
+  private static final HandoutCopy HANDOUT = HandoutCopy.shared().copy("solutions").withJvmCaches();
 
   // ---- Hostile solutions and variables
 
@@ -149,7 +149,7 @@ class ExternalSolutionsTest {
 
   @Test
   void treatsAJarInLibAsALibrary() throws IOException {
-    HandoutCopy own = HandoutCopy.build("dependency");
+    HandoutCopy own = HandoutCopy.shared().copy("dependency").withJvmCaches();
     Files.copy(Path.of("target/hooks.jar"), own.folder().resolve("lib/mine.jar"));
     assertThat(own.run("./lab class-path raft1").out())
         .singleElement()

@@ -52,6 +52,9 @@ class FirstStepsTest {
   @CsvSource({"4, TestBasic4A", "3 4, TestInitialElection3A", "2, TestReliablePut"})
   void theFirstTestFailsAsDocumented(String parts, String test) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("first-steps-" + parts.replace(" ", ""));
+    if (parts.contains("4")) {
+      handout.withJvmCaches(); // other tests need the same ones
+    }
     String readme = Files.readString(handout.folder().resolve("README.md"));
     String command = firstCodeBlock(readme).getFirst();
     String failure = StringUtils.substringBetween(readme, "fails with `", "`");

@@ -1,5 +1,6 @@
 package handout;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import handout.HandoutCopy.Output;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import javax.tools.ToolProvider;
+import labkit.FileTree;
 import labkit.packaging.Archive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,33 +20,69 @@ import org.junit.jupiter.api.io.TempDir;
 class HandInTest {
 
   private static final String LIBRARY = "package com.acme; public class Text {}";
+  private static final String USES_LIBRARY =
+      "package rsm;\nimport com.acme.Text;\nclass Uses { Object it = new Text(); }";
+
+  private static HandoutCopy handout(String name) {
+    return HandoutCopy.shared("4").copy(name).withJvmCaches();
+  }
 
   @Test
-  void packsAPartAlthoughALaterOneDoesNotCompile() throws IOException {
+  void packsTheStudentsFilesAlthoughALaterPartDoesNotCompileAndKeepsEveryEarlierZip()
+      throws IOException {
     HandoutCopy handout =
-        HandoutCopy.shared("4")
-            .copy("hand-in-4a")
-            .withJvmCaches()
-            .withSource("kvraft/Clerk.java", "oops");
+        handout("hand-in-4a")
+            .withSource("kvraft/Clerk.java", "oops")
+            .withSource("rsm/notes.txt", "");
+    Path zip = handout.folder().resolve("target/handin/lab4a.zip");
+    Files.writeString(FileTree.withParents(zip), "the student's own");
+    Archive.write(
+        handout.folder().resolve("src/main/java/backup.zip"),
+        Map.of("rsm/Op.java", "package rsm; class Op { not Java }".getBytes(UTF_8)));
 
-    Output packed = handout.run("./lab lab4a");
+    Output packed = handout.run("make lab4a");
 
     assertThat(packed.status()).isZero();
-    assertThat(handout.folder().resolve("target/handin/lab4a.zip")).exists();
     assertThat(packed.out())
+        .anyMatch(line -> line.contains("rsm/Rsm.java"))
         .anyMatch(line -> line.startsWith("note: ") && line.contains("kvraft/Clerk.java:1"))
         .anyMatch(
             line -> line.startsWith("warning: ") && line.contains("rsm is still the starter"));
+    assertThat(Archive.read(zip, _ -> true).keySet())
+        .map(name -> name.replace("src/main/java/", ""))
+        .containsExactly(
+            "kvraft/Clerk.java", "kvraft/KvServer.java", "rsm/Op.java", "rsm/Rsm.java");
+    assertThat(zip.resolveSibling("earlier/lab4a-1.zip")).hasContent("the student's own");
     assertThat(handout.run("./lab lab4b").status()).isEqualTo(1);
   }
 
   @Test
-  void packsAPartAlthoughAnUngradedOneBreaksARule() throws IOException {
+  void refusesCodeThatBreaksARuleAndKeepsTheZip() throws IOException {
     HandoutCopy handout =
-        HandoutCopy.shared("4")
-            .copy("hand-in-ungraded")
-            .withJvmCaches()
+        handout("hand-in-refused")
+            .withQuickPlan(256)
+            .withSource(
+                "rsm/Env.java", "package rsm; class Env { String x = System.getenv(\"X\"); }");
+    Path zip = handout.folder().resolve("target/handin/lab4a.zip");
+    Files.writeString(FileTree.withParents(zip), "an accepted version");
+
+    Output refused = handout.run("./lab lab4a");
+
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(String.join(" ", refused.out())).contains("getenv", "earlier version");
+    assertThat(zip).hasContent("an accepted version");
+    assertThat(handout.run("./lab J=1 grade").out())
+        .map(line -> line.strip().replaceAll(" +", " "))
+        .startsWith("code FAIL", "4A not graded - of 2");
+  }
+
+  @Test
+  void packsALibrarysSourceAndAPartAlthoughAnUngradedOneBreaksARule() throws IOException {
+    HandoutCopy handout =
+        handout("hand-in-ungraded")
             .withReference()
+            .withSource("rsm/Uses.java", USES_LIBRARY)
+            .withSource("com/acme/Text.java", LIBRARY)
             .withQuickPlan(256)
             .withSource(
                 "kvraft/Home.java",
@@ -53,19 +91,15 @@ class HandInTest {
     Output packed = handout.run("./lab lab4a");
 
     assertThat(packed.status()).isZero();
-    assertThat(packed.out()).noneMatch(line -> line.startsWith("warning: "));
+    assertThat(packed.out())
+        .anyMatch(line -> line.contains("com/acme/Text.java"))
+        .noneMatch(line -> line.startsWith("warning: "));
   }
 
   @Test
   void saysThatTheGraderTakesALibraryOnlyAsSourceCode(@TempDir Path folder) throws IOException {
     HandoutCopy handout =
-        HandoutCopy.shared("4")
-            .copy("hand-in-library")
-            .withJvmCaches()
-            .withQuickPlan(256)
-            .withSource(
-                "rsm/Uses.java",
-                "package rsm;\nimport com.acme.Text;\nclass Uses { Object it = new Text(); }");
+        handout("hand-in-library").withQuickPlan(256).withSource("rsm/Uses.java", USES_LIBRARY);
     Path source = Files.writeString(folder.resolve("Text.java"), LIBRARY);
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, source.toString()))
         .isZero();
@@ -77,10 +111,5 @@ class HandInTest {
         .contains("rsm/Uses.java uses lib/acme.jar, but the grader uses no jars");
     assertThat(String.join("\n", handout.run("./lab lab4a").out()))
         .contains("if com.acme is a library's package", "No zip");
-
-    Files.delete(jar);
-    Output packed = handout.withSource("com/acme/Text.java", LIBRARY).run("./lab lab4a");
-    assertThat(packed.out()).anyMatch(line -> line.contains("com/acme/Text.java"));
-    assertThat(packed.status()).isZero();
   }
 }

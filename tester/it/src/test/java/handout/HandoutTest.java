@@ -17,6 +17,7 @@ import labkit.TesterSources;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,22 +34,17 @@ class HandoutTest {
   /** A zone in which no machine that builds the shared handouts is likely to be. */
   private static final String OTHER_TIME_ZONE = "TZ=Pacific/Chatham";
 
+  private static final ReferenceLines REFERENCE = Failable.get(HandoutTest::referenceLines);
+
   // ---- Contents
 
+  /** Without Lab 3, a handout also has a compiled Raft. */
   @Test
   @Tag("soak")
   void zipIsReproducible() throws IOException {
-    Path first = HandoutCopy.shared().zip();
-    Path second = HandoutCopy.build("elsewhere", "PARTS='3 4'", OTHER_TIME_ZONE).zip();
-    assertThat(Files.mismatch(first, second)).isEqualTo(-1);
-  }
-
-  // This handout includes a compiled Raft.
-  @Test
-  @Tag("soak")
-  void zipIsReproducibleWithoutLab3() throws IOException {
     Path first = HandoutCopy.shared("4").zip();
     Path second = HandoutCopy.build("elsewhere", "PARTS=4", OTHER_TIME_ZONE).zip();
+
     assertThat(Files.mismatch(first, second)).isEqualTo(-1);
   }
 
@@ -172,9 +168,9 @@ class HandoutTest {
   @ValueSource(strings = {"3 4", "2", "5"})
   void leaksNoLineOfTheReference(String parts) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts);
-    ReferenceLines reference = referenceLines();
+
     for (Path file : handout.files()) {
-      assertThat(reference.leakedIn(handout.folder().resolve(file))).as(file.toString()).isEmpty();
+      assertThat(REFERENCE.leakedIn(handout.folder().resolve(file))).as(file.toString()).isEmpty();
     }
   }
 
@@ -200,10 +196,10 @@ class HandoutTest {
 
   @Test
   void leakCheckDetectsReferenceLines() throws IOException {
-    ReferenceLines reference = referenceLines();
-    assertThat(reference.size()).isGreaterThan(400);
+
+    assertThat(REFERENCE.size()).isGreaterThan(400);
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "kvraft/Clerk.java")) {
-      assertThat(reference.leakedIn(CURRENT.mainSources().resolve(file))).hasSizeGreaterThan(10);
+      assertThat(REFERENCE.leakedIn(CURRENT.mainSources().resolve(file))).hasSizeGreaterThan(10);
     }
   }
 
@@ -328,7 +324,7 @@ class HandoutTest {
   @Test
   @Tag("soak")
   void omitsLab4TargetsWithoutLab4() throws IOException {
-    HandoutCopy handout = HandoutCopy.build("lab3", "PARTS=3");
+    HandoutCopy handout = HandoutCopy.shared("3").copy("lab3");
     assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
     assertThat(handout.run("make rsm1").status()).isNotZero();
     assertThat(handout.run("make SIM=1 RUN='-run TestInitialElection3A' raft1").out())

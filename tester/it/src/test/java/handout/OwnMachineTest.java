@@ -17,26 +17,33 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class OwnMachineTest {
 
-  private static final int HEAP_MB = 256;
+  /** No machine has this much memory, so the runs get a reduced heap. */
+  private static final int HEAP_MB = 100_000_000;
 
   private static HandoutCopy handout(String name) {
     return HandoutCopy.shared("4").copy(name);
   }
 
   @Test
-  void gradesInAnOddFolderWithALocaleThatIsNotInstalled() throws IOException {
-    HandoutCopy handout = handout("odd-folder").withReference().withQuickPlan(HEAP_MB);
+  void gradesWithAnOddFolderAndLocaleButStoresNoFailureThatTheMachineMayHaveCaused()
+      throws IOException {
+    HandoutCopy handout = handout("odd-folder").withJvmCaches().withQuickPlan(HEAP_MB);
 
     Output graded =
         handout.run(
             """
             cd .. && odd=$(printf '\\303\\234bung! 100%% #1; "a\\047s"') && mv raft-labs "$odd" &&
-            (cd "$odd" && unset LC_ALL && LANG=xx_XX.UTF-8 LC_CTYPE=C.UTF-8 make grade)
+            (cd "$odd" && unset LC_ALL && LANG=xx_XX.UTF-8 LC_CTYPE=C.UTF-8 make J=1 grade)
             status=$? && mv "$odd" raft-labs && exit $status
             """);
 
-    assertThat(graded.out()).as(graded.err()).anyMatch(line -> line.matches("4A +PASS.*"));
-    assertThat(graded.status()).isZero();
+    assertThat(graded.out())
+        .as(graded.err())
+        .anyMatch(line -> line.matches("4A +FAIL.*"))
+        .anyMatch(line -> line.contains("expected 0 instead of 0"));
+    assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
+        .isNotEmpty()
+        .noneMatch(file -> file.toString().endsWith(".jsonl"));
   }
 
   @Test
@@ -48,17 +55,6 @@ class OwnMachineTest {
       assertThat(refused.err()).hasLineCount(1).contains("':'", "rename");
       assertThat(refused.status()).isEqualTo(2);
     }
-  }
-
-  @Test
-  void storesNoFailureThatTheMachineMayHaveCaused() throws IOException {
-    // No machine has this much memory, so the skeleton fails with a reduced heap.
-    HandoutCopy handout = handout("small-machine").withJvmCaches().withQuickPlan(100_000_000);
-
-    assertThat(handout.run("./lab grade").out()).anyMatch(line -> line.matches("4A +FAIL.*"));
-    assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
-        .isNotEmpty()
-        .noneMatch(file -> file.toString().endsWith(".jsonl"));
   }
 
   /** Stands in for a newer JDK, by making the kit believe that it was built for Java 24. */

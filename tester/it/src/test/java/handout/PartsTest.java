@@ -13,26 +13,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("soak")
 class PartsTest {
 
+  /** One test of each lab. */
+  private static final String FIRST_TESTS =
+      "^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A|Basic4[AB]|InitQuery5A|ReplicatedStore5D)$";
+
   @ParameterizedTest
   @ValueSource(strings = {"1", "2", "3", "4", "5"})
   void skeletonFailsAndReferencePasses(String part) throws IOException {
-    HandoutCopy.Output solved = solve(part, "make SOME_SEEDS=1 test");
+    HandoutCopy.Output solved =
+        solve(HandoutCopy.shared(part).copy("parts"), "make SOME_SEEDS=1 test");
 
     assertThat(solved.out().getLast()).matches("Next: (everything passes|no test fails), so .*");
   }
 
-  /** Grading and exploring these labs again would take longer than all the rest. */
+  /** The test above runs the rest of these labs' tests. */
   @ParameterizedTest
   @ValueSource(strings = {"3 4", "2 5", "2 4 5", "1 2 3 4 5"})
   void labsCanBeCombined(String parts) throws IOException {
-    solve(parts, "make SEEDS=1-1 all");
+    HandoutCopy handout = HandoutCopy.shared(parts).copy("parts");
+
+    assertThat(handout.run("./lab J=1 grade").out())
+        .anyMatch(line -> line.matches("Next: Test\\w+ fails.*"));
+    solve(handout, "./lab SOME_SEEDS=1 test -run '%s'".formatted(FIRST_TESTS));
   }
 
   /** Checks that the skeleton fails, and returns what the command prints for the reference. */
-  private static HandoutCopy.Output solve(String parts, String command) throws IOException {
-    HandoutCopy handout = HandoutCopy.build("parts", "PARTS='" + parts + "'");
-
-    HandoutCopy.Output skeletons = handout.run("make SOME_SEEDS=1 test");
+  private static HandoutCopy.Output solve(HandoutCopy handout, String command) throws IOException {
+    HandoutCopy.Output skeletons = handout.run(command);
     assertThat(resultLines(skeletons)).isNotEmpty().allMatch(line -> line.startsWith("FAIL"));
     assertThat(skeletons.out()).noneMatch(line -> line.contains("Exception"));
     assertThat(skeletons.status()).isNotZero();

@@ -12,15 +12,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Launches the editors' "Simulated test" configurations as the editors do. */
 @Tag("long")
 class RunConfigurationsTest {
 
-  private static final HandoutCopy HANDOUT = HandoutCopy.shared("4").copy("run-configurations");
+  private static final HandoutCopy HANDOUT =
+      HandoutCopy.shared("4").copy("run-configurations").withJvmCaches();
   private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+  private static final String VS_CODE = ".vscode/launch.json";
+  private static final String INTELLIJ = ".run/simulated-test.run.xml";
   private static final String ARGUMENTS = "-sim -seed 1 -run '^TestBasic4A$' rsm.RsmTest";
 
   private static String mainClassPath = "";
@@ -42,19 +43,21 @@ class RunConfigurationsTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    ".vscode/launch.json, mainClass\": , vmArgs\": ",
-    ".run/simulated-test.run.xml, MAIN_CLASS_NAME\" value=, VM_PARAMETERS\" value="
-  })
-  void runsATest(String file, String mainKey, String optionsKey) throws IOException {
-    String value = " ?\"([^\"]*)\"";
+  @Test
+  void bothEditorsRunATestInTheSameWay() throws IOException {
+    String options = valueIn(VS_CODE, "vmArgs\":");
+    String mainClass = valueIn(VS_CODE, "mainClass\":");
 
-    Output output =
-        launch(find(file, optionsKey + value).getFirst(), find(file, mainKey + value).getFirst());
+    Output output = launch(options, mainClass);
 
     assertThat(output.out()).as(output.err()).contains("=== RUN   TestBasic4A", "PASS");
     assertThat(output.status()).isZero();
+    assertThat(valueIn(INTELLIJ, "VM_PARAMETERS\" value=")).isEqualTo(options);
+    assertThat(valueIn(INTELLIJ, "MAIN_CLASS_NAME\" value=")).isEqualTo(mainClass);
+  }
+
+  private static String valueIn(String file, String key) throws IOException {
+    return find(file, key + " ?\"([^\"]*)\"").getFirst();
   }
 
   @Test

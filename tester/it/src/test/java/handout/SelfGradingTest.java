@@ -1,6 +1,5 @@
 package handout;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import handout.HandoutCopy.Output;
@@ -8,13 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import labkit.FileTree;
 import labkit.course.GradeCommand;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
-import labkit.packaging.Archive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,11 +29,13 @@ class SelfGradingTest {
         {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 0, "seeds": 1}]},
         {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 4}]},
         {"name": "4B", "withFailures": 0.9, "tests": [
-          {"name": "TestBasic4B", "points": 3}, {"name": "TestScriptDuplicatePut4B", "points": 3}]},
+          {"name": "TestContractGet4B", "points": 3}, {"name": "TestContractVersions4B", "points": 3}]},
         {"name": "4C", "tests": [{"name": "TestSnapshot4C", "points": 5, "seeds": 1}]}]}
       """;
 
   private static final String CLERK = "src/main/java/kvraft/Clerk.java";
+
+  private static final String SERVER = "src/main/java/kvraft/KvServer.java";
 
   @TempDir private static Path folder;
 
@@ -70,19 +69,28 @@ class SelfGradingTest {
   @Test
   void stopsAtAFailingPartWithThePointsThatTheGraderGivesTheZip() throws Exception {
     HandoutCopy handout = original.copy("self grading with a bug").withJvmCaches().withReference();
-    edit(handout, CLERK, "Err.ErrMaybe", "Err.ErrVersion");
+    edit(handout, SERVER, "put.version() != version", "put.version() < version");
 
-    Output graded = handout.run("./lab grade");
+    Output partly = handout.run("make J=1 RUN='-run 4A' grade");
+
+    assertThat(partly.status()).isZero();
+    assertThat(rows(partly))
+        .as("a part that did not run is never shown as passed")
+        .containsSequence("4A PASS 4 of 4", "4B not graded - of 6", "4C not graded - of 5")
+        .contains("total 4 of 15 so far", "Next: pack 4A for upload with make lab4a");
+    assertThat(handout.run("./lab grade -run 9Z").status()).isEqualTo(2);
+
+    Output graded = handout.run("./lab J=1 grade");
     List<Path> files = FileTree.files(handout.folder().resolve("target/grader/own"));
 
     assertThat(graded.status()).isEqualTo(1);
     assertThat(rows(graded))
         .startsWith("code PASS", "4A PASS 4 of 4")
-        .contains("Next: TestScriptDuplicatePut4B fails.")
-        .anyMatch(row ->
-            row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=1 .*DuplicatePut4B.* kvraft1"));
+        .contains("Next: TestContractVersions4B fails.")
+        .anyMatch(
+            row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=1 .*Versions4B.* kvraft1"));
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
-    assertThat(handout.run("./lab grade").out()).isEqualTo(graded.out());
+    assertThat(handout.run("./lab J=1 grade").out()).isEqualTo(graded.out());
     assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
         .as("unchanged code starts no new journal")
         .isEqualTo(files);
@@ -111,30 +119,22 @@ class SelfGradingTest {
   }
 
   @Test
-  void aPartThatDidNotRunIsNeverShownAsPassed() throws IOException {
-    HandoutCopy handout = original.copy("self-grading-4a").withJvmCaches().withReference();
-
-    Output graded = handout.run("make J=1 RUN='-run 4A' grade");
-
-    assertThat(graded.status()).isZero();
-    assertThat(rows(graded))
-        .containsSequence("4A PASS 4 of 4", "4B not graded - of 6", "4C not graded - of 5")
-        .contains("total 4 of 15 so far", "Next: pack 4A for upload with make lab4a");
-    assertThat(handout.run("./lab grade -run 9Z").status()).isEqualTo(2);
-  }
-
-  @Test
   void showsNotesFromStoredRunsButNeverWithAnOldLineNumber() throws IOException {
-    HandoutCopy handout = original.copy("self-grading-notes").withReference();
-    edit(handout, "build/plan.json", "TestBasic4B", "TestTortureReads4B");
+    HandoutCopy handout = original.copy("self-grading-notes").withJvmCaches().withReference();
+    Files.writeString(
+        handout.folder().resolve("build/plan.json"),
+        """
+        {"name": "notes", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+          {"name": "4B", "tests": [{"name": "TestTortureReads4B", "points": 6}]}]}
+        """);
     edit(handout, CLERK, "LockSupport.parkNanos(PAUSE_NANOS);", "");
     edit(
         handout,
         CLERK,
         "String value, long version) {",
-        "String value, long version) { if (value.equals(\"a\")) { try { servers.getFirst().call(\"KvServer.none\", key, String.class); } catch (RuntimeException _) {} }");
+        "String value, long version) { if (version == 0) { try { servers.getFirst().call(\"KvServer.none\", key, String.class); } catch (RuntimeException _) {} }");
 
-    Output graded = handout.run("./lab grade -run 4B");
+    Output graded = handout.run("./lab J=1 grade");
 
     assertThat(graded.status()).isZero();
     assertThat(rows(graded))
@@ -142,45 +142,15 @@ class SelfGradingTest {
         .anyMatch(row -> row.matches("note in .*: a clerk retries without pausing.*"))
         .anyMatch(row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=. .* torture4"))
         .anyMatch(row -> row.startsWith("Next: look into the notes"));
-    assertThat(handout.run("./lab grade -run 4B").out()).isEqualTo(graded.out());
+    assertThat(handout.run("./lab J=1 grade").out()).isEqualTo(graded.out());
 
     edit(handout, CLERK, "package kvraft;", "// A comment.\npackage kvraft;");
-    assertThat(lineOfClerk(handout.run("./lab grade -run 4B"))).isEqualTo(lineOfClerk(graded) + 1);
+    assertThat(lineOfClerk(handout.run("./lab J=1 grade"))).isEqualTo(lineOfClerk(graded) + 1);
   }
 
   private static int lineOfClerk(Output output) {
     String text = String.join(" ", output.out());
     return Integer.parseInt(text.replaceFirst(".*Clerk\\.java:(\\d+).*", "$1"));
-  }
-
-  @Test
-  void packsOnlyTheStudentsFilesAndKeepsEveryEarlierZip() throws IOException {
-    HandoutCopy handout = original.copy("self-grading-pack").withJvmCaches();
-    Path zip = handout.folder().resolve("target/handin/lab4a.zip");
-    Files.writeString(FileTree.withParents(zip), "the student's own");
-    Files.writeString(handout.folder().resolve("src/main/java/rsm/notes.txt"), "");
-    Archive.write(
-        handout.folder().resolve("src/main/java/backup.zip"),
-        Map.of("rsm/Op.java", "package rsm; class Op { not Java }".getBytes(UTF_8)));
-
-    assertThat(handout.run("make lab4a").out()).anyMatch(line -> line.contains("rsm/Rsm.java"));
-    assertThat(Archive.read(zip, _ -> true).keySet())
-        .map(name -> name.replace("src/main/java/", ""))
-        .containsExactly(
-            "kvraft/Clerk.java", "kvraft/KvServer.java", "rsm/Op.java", "rsm/Rsm.java");
-    assertThat(zip.resolveSibling("earlier/lab4a-1.zip")).hasContent("the student's own");
-
-    edit(
-        handout,
-        CLERK,
-        "public final class Clerk implements KvClerk {",
-        "public final class Clerk implements KvClerk { String x = System.getenv(\"X\");");
-    Output refused = handout.run("./lab lab4a");
-    assertThat(refused.status()).isEqualTo(1);
-    assertThat(String.join(" ", refused.out())).contains("getenv", "earlier version");
-    assertThat(new String(Archive.read(zip, CLERK::equals).get(CLERK), UTF_8))
-        .doesNotContain("getenv");
-    assertThat(rows(handout.run("./lab grade"))).startsWith("code FAIL", "4A not graded - of 4");
   }
 
   @Test
@@ -200,7 +170,7 @@ class SelfGradingTest {
         "public final class Clerk implements KvClerk { static final java.util.Set<String> PUT = new java.util.HashSet<>();");
     edit(
         handout,
-        "src/main/java/kvraft/KvServer.java",
+        SERVER,
         "public PutReply put(PutArgs args) {",
         "public PutReply put(PutArgs args) { if (!Clerk.PUT.contains(args.key())) { throw new IllegalStateException(); }");
     edit(
@@ -209,7 +179,7 @@ class SelfGradingTest {
         "String value, long version) {",
         "String value, long version) { PUT.add(key);");
 
-    Output graded = handout.run("./lab grade -run 4B");
+    Output graded = handout.run("./lab J=1 grade -run 4B");
 
     assertThat(graded.status()).isEqualTo(1);
     assertThat(rows(graded)).contains("4B PASS 6 of 6", "audit FAIL").hasSizeLessThan(24);

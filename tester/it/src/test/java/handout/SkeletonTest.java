@@ -48,14 +48,23 @@ class SkeletonTest {
 
   private static final String OR_SCRIPT_FAILURE = "|[a-z0-9-]+\\.play:\\d+: .*";
 
-  // A fresh handout, so that the first command builds everything, as it does for a student.
-  private static final HandoutCopy HANDOUT = HandoutCopy.build("skeleton", "PARTS='1 2 3 4 5'");
+  @TempDir private static Path folder;
 
-  @TempDir private Path folder;
+  private static String compilerMessages = "";
 
   @BeforeAll
-  static void buildFromScratch() {
-    HandoutCopy.Output output = HANDOUT.run("make SIM=1 SEED=1 RUN='-run TestBasic4B' kvraft1");
+  static void compileOnce() throws IOException {
+    compilerMessages = compile();
+  }
+
+  @Test
+  void lab4BCompilesAndFailsWithItsMessage() {
+    HandoutCopy.Output output =
+        HandoutCopy.shared("4")
+            .copy("skeleton-4b")
+            .withJvmCaches()
+            .run("make SIM=1 SEED=1 RUN='-run TestBasic4B' kvraft1");
+
     assertThat(output.err()).startsWith("make: ***"); // all other output goes to stdout
     assertThat(output.out())
         .anyMatch(line -> line.startsWith("seed 1: Fatal: Wrong error ErrWrongLeader"));
@@ -77,7 +86,8 @@ class SkeletonTest {
   @Tag("soak")
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {
-    HandoutCopy.Output output = HANDOUT.run("make SIM=1 SEED=1 " + lab);
+    HandoutCopy.Output output =
+        HandoutCopy.shared("1 2 3 4 5").copy("skeleton").run("make SIM=1 SEED=1 " + lab);
 
     Map<String, List<String>> tests = linesByTest(output.out());
     assertThat(tests.keySet()).containsExactlyInAnyOrderElementsOf(testsOf(testClass));
@@ -163,8 +173,7 @@ class SkeletonTest {
   }
 
   /** Loads the skeletons in isolation, because the reference is on this test's class path. */
-  private URLClassLoader skeletonLoader() throws IOException {
-    assertThat(compile()).isEmpty();
+  private static URLClassLoader skeletonLoader() throws IOException {
     List<URL> urls = new ArrayList<>(List.of(url(folder), url(Path.of("target", "kit.jar"))));
     for (Path entry : KitJar.classPath()) {
       if (entry.toString().endsWith(".jar")) {
@@ -179,11 +188,11 @@ class SkeletonTest {
   }
 
   @Test
-  void compilesWithoutAWarning() throws IOException {
-    assertThat(compile()).isEmpty();
+  void compilesWithoutAWarning() {
+    assertThat(compilerMessages).isEmpty();
   }
 
-  private String compile() throws IOException {
+  private static String compile() throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter messages = new StringWriter();
     List<String> options = List.of("-Xlint:all,-processing", "-d", folder.toString());

@@ -38,12 +38,11 @@ class DeterminismTest {
   @Test
   void hashesAreTheSameInEachProcessAndDifferBetweenSeeds() throws Exception {
     Lab lab = RunnerProcess.lab("lock1");
-    Pattern all = Pattern.compile("");
-    assertThat(RunHashes.run(lab, all, 2))
-        .isEqualTo(RunHashes.run(lab, all, 2))
+    Pattern test = Pattern.compile("^TestManyClientsUnreliable$");
+    assertThat(RunHashes.run(lab, test, 2))
+        .isEqualTo(RunHashes.run(lab, test, 2))
         .map(RunHashes.Run::toString)
         .allMatch(line -> line.matches(".* seed [12]: PASSED \\p{XDigit}+"))
-        .filteredOn(line -> line.contains(" TestManyClientsUnreliable "))
         .map(line -> line.substring(line.lastIndexOf(' ')))
         .hasSize(2)
         .doesNotHaveDuplicates();

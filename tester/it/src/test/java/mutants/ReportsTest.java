@@ -92,10 +92,13 @@ class ReportsTest {
 
   /** In Lab 6, Node.submit() passes each request on to Rsm.submit(). */
   @Test
-  void recordsADelegatedSubmitOnce() throws IOException {
-    PatchedSolution mutant = Catalog.mutant("read-waits-for-a-write");
+  void recordsADelegatedSubmitOnceAndDoesNotClaimThatAnUnloggedReadHasAnEntry() throws IOException {
+    PatchedSolution mutant = Catalog.mutant("read-never-signaled");
 
-    assertThat(log(mutant.compile(), mutant.detector()))
+    List<String> log = log(mutant.compile(), mutant.detector());
+
+    assertThat(causeIn(log)).isEqualTo(ViolationKind.NO_REPLY_WHILE_WAITING);
+    assertThat(log)
         .anyMatch(it -> it.contains("submit 1: start() returns"))
         .anyMatch(it -> it.contains("submit 1: returns "));
   }
@@ -129,14 +132,6 @@ class ReportsTest {
 
     assertThat(causeIn(report(classes, mutant.detector())))
         .isEqualTo(ViolationKind.NO_REPLY_AFTER_APPLYING);
-  }
-
-  @Test
-  void doesNotClaimThatAnUnloggedReadHasAnEntry() {
-    PatchedSolution mutant = Catalog.mutant("read-never-signaled");
-
-    assertThat(causeIn(report(mutant.compile(), mutant.detector())))
-        .isEqualTo(ViolationKind.NO_REPLY_WHILE_WAITING);
   }
 
   @ParameterizedTest

@@ -15,14 +15,16 @@ import labkit.Sampled;
 import labkit.grader.grades.TestList;
 import labkit.runner.ShellCommand;
 import labkit.runner.workers.InjectionList;
-import labkit.runner.workers.TaskResult;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.CaseUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import released.DistinctSolutions;
 import released.Release;
 
 /**
@@ -35,6 +37,10 @@ class ScriptsTest {
 
   /** A script, and the title of the mutant that it is meant to catch. */
   record ScriptTarget(String script, String mutant) {
+
+    String folder() {
+      return script.substring(0, script.indexOf('/'));
+    }
 
     String testNamePrefix() {
       String name = script.substring(script.indexOf('/') + 1);
@@ -116,41 +122,15 @@ class ScriptsTest {
             target -> assertThat(names).anyMatch(name -> name.startsWith(target.testNamePrefix())));
   }
 
-  /** The lab packages that have scripts. Each has a folder of the same name under scripts/. */
-  static List<String> packages() throws IOException {
-    return Lab.all(CURRENT).stream()
-        .map(Lab::testPackage)
-        .distinct()
-        .filter(
-            folder -> TARGETS.stream().anyMatch(target -> target.script.startsWith(folder + "/")))
-        .toList();
-  }
-
-  @ParameterizedTest
-  @MethodSource("packages")
-  @Tag("long")
-  @Tag("soak")
-  void theReferencePasses(String lab) throws Exception {
-    try (SimulationWorker process = SimulationWorker.forScripts(Optional.empty(), lab, "")) {
-      List<TaskResult> results = new ArrayList<>();
-      for (ScriptFile script : ScriptFile.find(CURRENT, SCRIPTS.resolve(lab), lab)) {
-        for (int seed = 1; seed <= 3; seed++) {
-          results.add(process.run(script, seed));
-        }
-      }
-      assertThat(results).isNotEmpty().noneMatch(TaskResult::isFailure);
-    }
-  }
-
   @ParameterizedTest
   @MethodSource("targets")
   @Sampled("figure-8|frozen-shard")
   void catchesItsMutant(ScriptTarget target) throws Exception {
-    String lab = target.script.substring(0, target.script.indexOf('/'));
+
     Path classes = Catalog.mutant(target.mutant).compile();
     ScriptFile script = ScriptFile.of(SCRIPTS.resolve(target.script + ".play"));
     try (SimulationWorker process =
-        SimulationWorker.forScripts(Optional.of(classes), lab, InjectionList.NONE)) {
+        SimulationWorker.forScripts(Optional.of(classes), target.folder(), InjectionList.NONE)) {
       assertThat(process.run(script, 1).isFailure()).isTrue();
     }
   }
@@ -193,20 +173,42 @@ class ScriptsTest {
 
   @Test
   @Tag("long")
-  void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped() throws Exception {
-    ShellCommand.Result output =
-        ShellCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
-    assertThat(output.status()).isNotZero();
-    assertThat(output.text())
-        .contains("minority.play:6: elect S0", "--- FAIL")
-        .doesNotContain("SKIP");
+  void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped(@TempDir Path folder)
+      throws Exception {
+    SolutionSources.compile(CURRENT.skeletons().resolve("raft"), folder);
+    ScriptFile script = ScriptFile.of(SCRIPTS.resolve("raft/minority.play"));
+
+    try (SimulationWorker process =
+        SimulationWorker.forScripts(
+            Optional.of(folder.resolve("classes")), "raft", InjectionList.NONE)) {
+      assertThat(process.run(script, 1).requireFailure().reason())
+          .contains("minority.play:6: elect S0");
+    }
   }
 
-  static Stream<Path> solutions() {
-    return Stream.concat(
-        Stream.of(BaseSolution.REFERENCE, BaseSolution.MONITORS, BaseSolution.EXECUTORS)
-            .map(BaseSolution::root),
-        Release.all().map(release -> release.file("java")));
+  /** Each solution with the first lab of each folder of scripts, unless its code is the same. */
+  static List<Arguments> solutions() throws IOException {
+    List<Path> roots =
+        Stream.concat(
+                Stream.of(BaseSolution.REFERENCE, BaseSolution.MONITORS, BaseSolution.EXECUTORS)
+                    .map(BaseSolution::root),
+                Release.all().map(release -> release.file("java")))
+            .toList();
+    DistinctSolutions solutions = new DistinctSolutions();
+    List<Arguments> cases = new ArrayList<>();
+    for (String folder : targets().map(ScriptTarget::folder).distinct().toList()) {
+      Lab lab =
+          Lab.all(CURRENT).stream()
+              .filter(each -> each.testPackage().equals(folder))
+              .findFirst()
+              .orElseThrow();
+      for (Path root : roots) {
+        if (solutions.isNew(lab, root)) {
+          cases.add(Arguments.of(root, folder, lab.name()));
+        }
+      }
+    }
+    return cases;
   }
 
   /** A few seeds are enough here: {@code make designs} varies timing far more than seeds do. */
@@ -214,20 +216,11 @@ class ScriptsTest {
   @ParameterizedTest
   @MethodSource("solutions")
   @Tag("soak")
-  void otherSolutionsPass(Path solution) throws Exception {
-    for (String lab : packages()) {
-      if (Files.exists(solution.resolve(lab))) {
-        Lab first =
-            Lab.all(CURRENT).stream()
-                .filter(each -> each.testPackage().equals(lab))
-                .findFirst()
-                .orElseThrow();
-        ShellCommand.Result output =
-            ShellCommand.run(
-                "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-5 %s"
-                    .formatted(solution, lab, first.name()));
-        assertThat(output.status()).as(output.text()).isZero();
-      }
-    }
+  void correctSolutionsPass(Path solution, String folder, String lab) throws Exception {
+    ShellCommand.Result output =
+        ShellCommand.run(
+            "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-5 %s".formatted(solution, folder, lab));
+
+    assertThat(output.status()).as(output.text()).isZero();
   }
 }

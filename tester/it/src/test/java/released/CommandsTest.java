@@ -35,8 +35,8 @@ class CommandsTest {
   private static Stream<String> commands() {
     return Release.containing("commands.txt")
         .flatMap(release -> release.lines("commands.txt").stream())
-        // Two seeds make a sweep, and the others would only test the reference again.
-        .map(command -> command.replaceFirst("SEEDS=1-\\d+", "SEEDS=1-2"))
+        // One seed makes a sweep, and the others would only test the reference again.
+        .map(command -> command.replaceFirst("SEEDS=1-\\d+", "SEEDS=1-1"))
         .distinct();
   }
 

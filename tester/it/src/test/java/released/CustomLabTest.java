@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.ProjectLayout;
@@ -28,8 +30,18 @@ class CustomLabTest {
 
   @TempDir private Path folder;
 
-  static Stream<Path> labs() {
-    return Release.containing("own-lab").map(release -> release.file("own-lab"));
+  /** Most releases left the tutorial's lab as it was. */
+  static Collection<Path> labs() throws IOException {
+    Map<List<String>, Path> byContent = new LinkedHashMap<>();
+    for (Path lab :
+        Release.containing("own-lab").map(release -> release.file("own-lab")).toList()) {
+      List<String> content = new ArrayList<>();
+      for (Path file : FileTree.files(lab).stream().sorted().toList()) {
+        content.add(lab.relativize(file) + Files.readString(file));
+      }
+      byContent.putIfAbsent(content, lab);
+    }
+    return byContent.values();
   }
 
   @ParameterizedTest

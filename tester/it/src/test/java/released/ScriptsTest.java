@@ -3,7 +3,9 @@ package released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
@@ -13,6 +15,7 @@ import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import labkit.script.Script;
 import labkit.script.ScriptFile;
+import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,12 +27,30 @@ class ScriptsTest {
     return Release.containing("scripts");
   }
 
-  static Stream<Arguments> folders() {
-    return releases()
-        .flatMap(release ->
-            Release.sortedEntries(release.file("scripts")).stream()
-                .filter(folder -> !folder.endsWith("production")) // it has only a table
-                .map(folder -> Arguments.of(release, folder)));
+  /** Leaves out a folder if neither its scripts nor their solution changed in that release. */
+  static List<Arguments> folders() throws IOException {
+    DistinctSolutions solutions = new DistinctSolutions();
+    List<Arguments> cases = new ArrayList<>();
+    for (Release release : releases().toList()) {
+      for (Path folder : Release.sortedEntries(release.file("scripts"))) {
+        String[] scripts =
+            scriptsIn(folder).stream()
+                .map(file -> Failable.get(() -> Files.readString(file)))
+                .sorted()
+                .toArray(String[]::new);
+        if (scripts.length > 0 && solutions.isNew(labOf(folder), release.file("java"), scripts)) {
+          cases.add(Arguments.of(release, folder));
+        }
+      }
+    }
+    return cases;
+  }
+
+  private static Lab labOf(Path folder) throws IOException {
+    return Lab.all(ProjectLayout.CURRENT).stream()
+        .filter(lab -> folder.endsWith(lab.testPackage()))
+        .findFirst()
+        .orElseThrow();
   }
 
   @ParameterizedTest
@@ -46,16 +67,11 @@ class ScriptsTest {
   @MethodSource("folders")
   @Sampled("2a5a5ba.*/kvraft")
   void stillPassOnTheSolutionOfTheirRelease(Release release, Path folder) throws Exception {
-    Lab lab =
-        Lab.all(ProjectLayout.CURRENT).stream()
-            .filter(each -> folder.endsWith(each.testPackage()))
-            .findFirst()
-            .orElseThrow();
 
     ShellCommand.Result printed =
         ShellCommand.run(
             "make SOLUTION=%s SCRIPT=%s SEED=1 %s"
-                .formatted(release.file("java"), folder, lab.name()));
+                .formatted(release.file("java"), folder, labOf(folder).name()));
 
     assertThat(printed.text().lines().filter(line -> line.startsWith("--- PASS")))
         .as(printed.text())

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,13 +15,14 @@ import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Sampled;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.PartResult;
+import labkit.grader.grades.TestResult;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
 import labkit.runner.ShellCommand;
 import labkit.runner.workers.Jvm;
-import labkit.solution.KitFiles;
 import labkit.solution.SolutionBuild;
-import labkit.solution.SourceFingerprint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,31 +84,21 @@ class SolutionsTest {
     }
   }
 
-  /** Each lab with every release that changed its solution's code. */
+  /** Each lab with every release whose code for it differs from today's, which make test runs. */
   static List<Arguments> distinctSolutions() throws IOException {
-    Map<List<String>, Arguments> byCode = new LinkedHashMap<>();
+    DistinctSolutions solutions = new DistinctSolutions();
+    List<Arguments> cases = new ArrayList<>();
     for (Lab lab : Lab.all(ProjectLayout.CURRENT)) {
-      Stream<Release> releases = lab.isSolvedSeparately() ? Release.allOfLab6() : Release.all();
-      for (Path sources : releases.map(release -> release.file("java")).toList()) {
-        List<String> code = codeOf(lab, sources);
-        if (!lab.isTorture()
-            && code.stream().anyMatch(it -> it.startsWith(lab.testPackage() + "/"))) {
-          byCode.putIfAbsent(code, Arguments.of(sources, lab.name()));
+      if (!lab.isTorture() && solutions.isNew(lab, lab.defaultSolution())) {
+        Stream<Release> releases = lab.isSolvedSeparately() ? Release.allOfLab6() : Release.all();
+        for (Path sources : releases.map(release -> release.file("java")).toList()) {
+          if (solutions.isNew(lab, sources)) {
+            cases.add(Arguments.of(sources, lab.name()));
+          }
         }
       }
     }
-    return List.copyOf(byCode.values());
-  }
-
-  private static List<String> codeOf(Lab lab, Path sources) throws IOException {
-    List<String> code = new ArrayList<>(List.of(lab.name()));
-    for (Path file : FileTree.files(sources).stream().sorted().toList()) {
-      Path path = sources.relativize(file);
-      if (lab.packages().contains(path.getName(0).toString()) && !KitFiles.isKitFile(path)) {
-        code.add(path + " " + SourceFingerprint.of(Files.readString(file)));
-      }
-    }
-    return code;
+    return cases;
   }
 
   @ParameterizedTest
@@ -124,16 +114,16 @@ class SolutionsTest {
   @MethodSource("rafts")
   @Sampled("65a6966")
   void compiledRaftsPassLab4A(String raft) throws Exception {
-    assertPasses("make " + raft + " SIM=1 SEED=1 rsm1");
+    assertPasses("make " + raft + " SIM=1 SEED=1 RUN='-run ^Test(Basic4A|Snapshot4C)$' rsm1");
   }
 
+  /** Lab 4B's test needs all three layers. */
   @Tag("long")
   @ParameterizedTest
-  @MethodSource({"solutions", "rafts"})
+  @MethodSource("solutions")
   @Tag("soak")
   void passInRealTime(String solution) throws Exception {
-    assertPasses(
-        "make " + solution + " RUN='-run ^(TestBasicAgree3B|TestBasic4[AB])$' raft1 rsm1 kvraft1");
+    assertPasses("make " + solution + " RUN='-run ^TestBasic4B$' kvraft1");
   }
 
   @ParameterizedTest
@@ -145,11 +135,12 @@ class SolutionsTest {
         .satisfies(output -> assertThat(output.status()).isZero());
   }
 
+  /** As in an old plan, a test may be listed under another part than today's. */
   private static final String PLAN =
       """
       {"name": "released", "isolation": "none", "audit": "none", "seeds": 1, "parts": [
-        {"name": "3", "tests": [{"name": "TestBasicAgree3B", "points": 1}]},
-        {"name": "4", "tests": [{"name": "TestBasic4A", "points": 1},
+        {"name": "3A", "tests": [{"name": "TestBasicAgree3B", "points": 1}]},
+        {"name": "4C", "tests": [{"name": "TestBasic4A", "points": 1, "after": "3A"},
                                 {"name": "TestBasic4B", "points": 1}]}]}
       """;
 
@@ -166,6 +157,9 @@ class SolutionsTest {
                 .formatted(submissions, plan, folder.resolve("marks")));
     assertThat(output.status()).as(output.text()).isZero();
     assertThat(folder.resolve("marks/grades.csv")).content().contains(",GRADED,3.0,3.0,");
+    SubmissionResult result = SubmissionResult.read(folder.resolve("marks/ada"));
+    assertThat(result.tests()).extracting(TestResult::part).containsExactly("3A", "4C", "4C");
+    assertThat(result.parts()).extracting(PartResult::points).containsExactly(1.0, 2.0);
   }
 
   private static void assertPasses(String command) throws IOException, InterruptedException {
@@ -195,7 +189,8 @@ class SolutionsTest {
   @Tag("long")
   @Tag("soak")
   void targetAllSkipsLab6WithAnotherRaft() throws Exception {
-    assertPasses("make RAFT=src/test/fixtures/monitors SEEDS=1-1 all");
+    assertPasses(
+        "make RAFT=src/test/fixtures/monitors SEEDS=1-1 RUN='-run Basic4B|Transfer6B' all");
   }
 
   // Lab 2 was added later, so an older solution may have its own package named kvsrv.

@@ -14,7 +14,7 @@ class ReplayTest extends GradingTestBase {
 
   private static final String TEST = "TestContractGet4B";
 
-  /** Under 1.3.0's rules, this clerk fails sooner, with a livelock. */
+  /** Under 1.3.0's rules, this clerk fails with a livelock before it gives up. */
   @Test
   void followsThePlansRulesAndTheRaftThatCounted() throws Exception {
     out = folder.resolve("Ada's R&D grades");
@@ -30,12 +30,13 @@ class ReplayTest extends GradingTestBase {
         "if (reply.isPresent() &&",
         """
         if (reply.map(errOf).orElse(Err.OK) == Err.ErrNoKey) {
-          LockSupport.parkNanos(200_000_000);
+          if (attempt > 150) { throw new IllegalStateException("gave up"); }
+          continue;
         } else if (reply.isPresent() &&\
         """);
     assertThat(grade(arguments(out, 0)).status()).isZero();
     String graded = result("ada").tests().getFirst().failures().getFirst().reason();
-    assertThat(graded).contains("longer than 120 seconds");
+    assertThat(graded).contains("gave up");
     assertThat(Files.exists(out.resolve("ada/src/raft"))).isFalse();
 
     String key = folder.resolve("plan.json.key").toString();

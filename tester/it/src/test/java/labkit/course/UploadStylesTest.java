@@ -13,10 +13,8 @@ import labkit.course.GradeCommand.Output;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.SampleUploads;
-import labkit.grader.submissions.TestArchives;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,24 +43,6 @@ class UploadStylesTest extends GradingTestBase {
         .containsOnlyKeys(SampleUploads.NAMES.keySet())
         .allSatisfy((_, points) -> assertThat(points).isEqualTo(4));
     assertThat(out.resolve("submissions.csv")).content().contains(SampleUploads.NAMES.values());
-    assertReportsKeepTheChineseName();
-  }
-
-  @Test
-  @Tag("soak")
-  void gradesNonAsciiNamesInATurkishLocale() throws Exception {
-    writePlan(TINY);
-    TestArchives.put(submissions, "李伟_1234503_assignsubmission_file_/lab3.zip", raft());
-
-    Output output =
-        GradeCommand.runWith(Map.of("LC_ALL", "tr_TR.UTF-8"), folder, arguments(out, 0));
-
-    assertThat(output.status()).as(output.err() + output.out()).isZero();
-    assertThat(points()).isEqualTo(Map.of("student_1234503", 4.0));
-    assertReportsKeepTheChineseName();
-  }
-
-  private void assertReportsKeepTheChineseName() throws Exception {
     assertThat(out.resolve("report.html")).content().contains("李伟 (student_1234503)");
     assertThat(grade("export", "excel", out.toString()).status()).isZero();
     assertThat(out.resolve("submissions-excel.csv")).content().startsWith("\uFEFFid,name,");

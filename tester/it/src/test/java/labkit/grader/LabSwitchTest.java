@@ -100,21 +100,12 @@ class LabSwitchTest {
 
       assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
       // The second JVM supplied the order, and stays on for the determinism checks.
-      assertThat(workers()).hasSize(2).containsAll(before);
-    }
-  }
+      List<Long> both = workers();
+      assertThat(both).hasSize(2).containsAll(before);
 
-  @Test
-  void checksDeterminismWithoutANewJvmOnceTheOrderIsKnown() throws Exception {
-
-    try (SubmissionRunner runner = runner()) {
-      for (String lab : List.of("RedFirst", "BlueFirst", "RedFirst")) {
-        run(runner, lab);
-      }
-      List<Long> before = workers();
-
+      run(runner, "RedFirst");
       assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
-      assertThat(workers()).hasSize(2).containsAll(before);
+      assertThat(workers()).as("once the order is known").hasSameElementsAs(both);
     }
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -172,7 +173,7 @@ class SubmissionRunnerTest {
       if (child.isPresent()) {
         return child.get().destroyForcibly() ? 1 : 0;
       }
-      Thread.onSpinWait();
+      LockSupport.parkNanos(1_000_000);
     }
   }
 
@@ -181,12 +182,9 @@ class SubmissionRunnerTest {
   }
 
   @Test
-  void aDisabledTestDoesNotPass() throws Exception {
+  void neitherADisabledTestNorOneWithoutRpcsPasses() throws Exception {
     assertThat(run("isLeftOut", 1).kind()).isEqualTo("SKIPPED");
-  }
 
-  @Test
-  void aPassWithoutRpcsCountsAsAFailure() throws Exception {
     CompletedRun run = run("doesNothing", 1);
 
     assertThat(run.hasPassed()).isFalse();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import labkit.runner.workers.Jvm;
 import labkit.runner.workers.Jvm.Cache;
 import org.apache.commons.lang3.concurrent.ConcurrentUtils;
@@ -200,6 +201,15 @@ final class Child {
   /** The events printed with {@code -json}. */
   List<JsonObject> events() {
     return rawOut().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
+  }
+
+  /** The text in the events printed with {@code -json}, with times replaced by #. */
+  String textOfEvents() {
+    return withoutTimes(
+        events().stream()
+            .filter(event -> event.has("Output"))
+            .map(event -> event.get("Output").getAsString())
+            .collect(Collectors.joining()));
   }
 
   /**

@@ -22,7 +22,24 @@ class MainTest {
 
   /** A single run of {@link Verdicts}, shared by the tests that check only part of its output. */
   private static final Supplier<Child> ALL_VERDICTS =
-      Child.shared(() -> Child.start(Verdicts.class, "-target", "kvraft1"));
+      Child.shared(() -> Child.start(Verdicts.class, "-target", "kvraft1", "-vis", "always"));
+
+  /** Two repetitions of the tests that stress the JVM. */
+  private static final Supplier<Child> EXTREMES =
+      Child.shared(() ->
+          Child.start(
+              Map.of("SEED", "7"), Extremes.class, "-skip", "Line", "-count", "2", "-seed", "41"));
+
+  private static final Supplier<Child> HUGE_OUTPUT =
+      Child.shared(() -> Child.start(Extremes.class, "-run", "Line"));
+
+  /** Selects one passing test, twice. */
+  private static final Supplier<Child> PASSES =
+      Child.shared(() ->
+          Child.start(
+              Map.of("RUN", "-run 'Passes$|^No Such$' -count \"2\""),
+              Verdicts.class,
+              "--skip=^Another"));
 
   @TempDir private Path folder;
 
@@ -30,38 +47,29 @@ class MainTest {
 
   @Test
   void printsTestOutputAsWholeLinesBeforeTheVerdict() {
-    Child child = Child.start(Verdicts.class, "-run", "^TestPasses$");
+    String repetition =
+        """
+        === RUN   TestPasses
+        a line on the output
+        a line on the error output
+        a line without an end
+        --- PASS: TestPasses (#s)
+        """;
 
-    child
-        .assertPasses()
-        .isEqualTo(
-            """
-            === RUN   TestPasses
-            a line on the output
-            a line on the error output
-            a line without an end
-            --- PASS: TestPasses (#s)
-            PASS
-            ok  \tfixtures\t#s
-            """);
-    assertThat(child.err()).isEmpty();
+    PASSES.get().assertPasses().isEqualTo(repetition.repeat(2) + "PASS\nok  \tfixtures\t#s\n");
+    assertThat(PASSES.get().err()).isEmpty();
   }
 
   @Test
   void printsFileLineAndMessageOfAFailedAssertion() {
-    Child.start(Verdicts.class, "-run", "^TestFails$")
-        .assertFails()
-        .isEqualTo(
-            """
-            === RUN   TestFails
-            before the failure
-                Verdicts.java:22: expected 0 instead of 1
-                replay: labkit.runner.Main fixtures.Verdicts -seed # -run '^TestFails$'
-                hunt: labkit.runner.Main fixtures.Verdicts -seeds 1-200 -failfast -run '^TestFails$'
-            --- FAIL: TestFails (#s)
-            FAIL
-            FAIL\tfixtures\t#s
-            """);
+    assertThat(ALL_VERDICTS.get().outOf("TestFails"))
+        .startsWith(
+            "before the failure\n    Verdicts.java:22: expected 0 instead of 1\n    replay: ");
+  }
+
+  @Test
+  void testWithoutServersHasNoTimeline() {
+    assertThat(ALL_VERDICTS.get().out()).doesNotContain("visualization", "server  role");
   }
 
   @Test
@@ -104,22 +112,29 @@ class MainTest {
   }
 
   @Test
-  void failsATestWhoseThreadThrows() {
-    Child.start(Threads.class, "-run", "ThrowsInAnotherThread")
+  void failsATestWhoseThreadThrowsAndExitsDespiteLeftoverThreads() {
+    Child child = Child.start(Threads.class, "-skip", "Hangs");
+
+    child
         .assertFails()
-        .contains("panic: java.lang.IllegalStateException: in a thread of its own\n")
-        .contains("--- FAIL: TestThrowsInAnotherThread");
+        .contains("panic: java.lang.IllegalStateException: in a thread of its own\n");
+    assertThat(child.verdicts())
+        .containsExactly(
+            "--- FAIL: TestThrowsInAnotherThread (#s)",
+            "--- PASS: TestLeavesAThreadBehind (#s)",
+            "--- PASS: TestLeavesAnInterruptBehind (#s)",
+            "--- PASS: TestLeavesNothingToTheNext (#s)");
   }
 
   @Test
   void continuesAfterStackOverflowAndOutOfMemory() {
-    Child child = Child.start(Extremes.class, "-run", "Overflows|Memory|ClosesStandardOutput|Seed");
+    Child child = EXTREMES.get();
 
     assertThat(child.out())
         .contains("panic: java.lang.StackOverflowError\n")
         .contains("panic: java.lang.OutOfMemoryError: as if\n")
         .containsPattern("\\nseed \\d+\n--- PASS: TestPrintsItsSeed");
-    assertThat(child.out().lines().count()).isLessThan(35);
+    assertThat(child.out().lines().count()).isLessThan(2 * 35);
   }
 
   // ---- Selecting and repeating tests
@@ -139,58 +154,31 @@ class MainTest {
   }
 
   @Test
-  void omitsTestsThatMatchSkip() {
-    assertThat(Child.start(Verdicts.class, "-run=Passes", "--skip=^Another").out())
-        .contains("TestPasses")
-        .doesNotContain("AnotherPasses");
+  void selectsTestsByQuotedFlagsInTheRunVariableAndBySkip() {
+    assertThat(PASSES.get().verdicts())
+        .containsExactly("--- PASS: TestPasses (#s)", "--- PASS: TestPasses (#s)");
   }
 
   @Test
-  void failsIfThereIsNothingToRun() {
-    Child.start(Verdicts.class, "-run", "4Z")
+  void failsIfThereIsNothingToRunAndSuggestsASimilarName() {
+    Child.start(Verdicts.class, "-run", "^TestPases$")
         .assertFails()
-        .isEqualTo(
-            """
-            testing: warning: no tests to run
-            FAIL
-            FAIL\tfixtures\t#s
-            """);
-  }
-
-  @Test
-  void suggestsASimilarTestName() {
-    assertThat(Child.start(Verdicts.class, "-run", "^TestPases$").out())
         .startsWith("testing: warning: no tests to run")
-        .contains("TestPasses?\nFAIL\n");
+        .endsWith("TestPasses?\nFAIL\nFAIL\tfixtures\t#s\n");
   }
 
   @Test
   void givesEachRepetitionTheNextSeed() {
-    assertThat(
-            Child.start(Extremes.class, "-run", "Seed", "-count", "3", "-seed", "41")
-                .out()
-                .lines()
-                .filter(line -> line.startsWith("seed ")))
-        .containsExactly("seed 41", "seed 42", "seed 43");
+    assertThat(EXTREMES.get().out().lines().filter(line -> line.startsWith("seed ")))
+        .containsExactly("seed 41", "seed 42");
   }
 
   @Test
   void takesTheSeedFromTheEnvironmentUnlessAFlagGivesIt() {
-    Map<String, String> environment = Map.of("SEED", "7");
+    List<String> noFlags = List.of(Extremes.class.getName());
 
-    Child without = Child.start(environment, Extremes.class, "-run", "Seed");
-    Child with = Child.start(environment, Extremes.class, "-run", "Seed", "-seed", "8");
-
-    assertThat(without.out()).contains("seed 7\n");
-    assertThat(with.out()).contains("seed 8\n");
-  }
-
-  @Test
-  void parsesQuotedFlagsInTheRunVariable() {
-    assertThat(
-            Child.start(Map.of("RUN", "-run '^TestPasses$|^No Such$' -count \"2\""), Verdicts.class)
-                .verdicts())
-        .containsExactly("--- PASS: TestPasses (#s)", "--- PASS: TestPasses (#s)");
+    assertThat(Flags.parse(Map.of("SEED", "7"), noFlags, Launch.DIRECT).seed).isEqualTo(7);
+    assertThat(EXTREMES.get().out()).doesNotContain("seed 7\n");
   }
 
   @Test
@@ -203,18 +191,35 @@ class MainTest {
   // ---- Output formats
 
   @Test
-  void printsFailuresOnlyIfNotVerbose() { // that is, nothing but failures
-    assertThat(Child.start(Verdicts.class, "-v=false", "-skip", "AssertJ|Fatally|Panics").out())
-        .isEqualTo(
-            """
-            before the failure
-                Verdicts.java:22: expected 0 instead of 1
-                replay: labkit.runner.Main fixtures.Verdicts -seed # -run '^TestFails$'
-                hunt: labkit.runner.Main fixtures.Verdicts -seeds 1-200 -failfast -run '^TestFails$'
-            --- FAIL: TestFails (#s)
-            FAIL
-            FAIL\tfixtures\t#s
-            """);
+  void printsOnlyFailuresIfNotVerboseAndWritesAJUnitReportForEachRepetition() throws IOException {
+    String failure =
+        """
+        before the failure
+            Verdicts.java:22: expected 0 instead of 1
+            replay: labkit.runner.Main fixtures.Verdicts -seed # -run '^TestFails$'
+            hunt: labkit.runner.Main fixtures.Verdicts -seeds 1-200 -failfast -run '^TestFails$'
+        --- FAIL: TestFails (#s)
+        """;
+
+    Child.start(
+            Verdicts.class,
+            "-v=false",
+            "-run",
+            "TestPasses|Fails$|Skipped",
+            "-count",
+            "2",
+            "-xml",
+            xml())
+        .assertFails()
+        .startsWith(failure + "before the failure\n")
+        .doesNotContain("a line on", "PASS", "SKIP")
+        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
+
+    for (String name : List.of("report.xml", "report-2.xml")) {
+      assertThat(Files.readString(folder.resolve(name)))
+          .contains("tests=\"3\" skipped=\"1\" failures=\"1\" errors=\"0\"")
+          .contains("<testcase name=\"TestFails()\"", "expected 0 instead of 1");
+    }
   }
 
   @Test
@@ -235,21 +240,9 @@ class MainTest {
   }
 
   @Test
-  void writesAJUnitReportForEachRepetition() throws IOException {
-    Child.start(Verdicts.class, "-xml", xml(), "-run", "Fails$|Skipped|Another", "-count", "2")
-        .status();
-
-    for (String name : List.of("report.xml", "report-2.xml")) {
-      assertThat(Files.readString(folder.resolve(name)))
-          .contains("tests=\"3\" skipped=\"1\" failures=\"1\" errors=\"0\"")
-          .contains("<testcase name=\"TestFails()\"", "expected 0 instead of 1");
-    }
-  }
-
-  @Test
   void truncatesHugeOutputButPrintsTheFailure() {
-    Child.start(Extremes.class, "-run", "ManyLines")
-        .assertFails()
+    HUGE_OUTPUT.get().assertFails();
+    assertThat(HUGE_OUTPUT.get().outOf("TestPrintsManyLinesAndFails"))
         .hasSizeBetween(1 << 20, (1 << 20) + 1000)
         .containsPattern("\nnote: .*1 MB")
         .contains("\nwarning: what the harness says is not cut\n")
@@ -267,8 +260,8 @@ class MainTest {
 
   @Test
   void truncatesAnEndlessLine() {
-    Child.start(Extremes.class, "-run", "EndlessLine")
-        .assertPasses()
+    assertThat(HUGE_OUTPUT.get().outOf("TestPrintsOneEndlessLine"))
+        .contains("--- PASS: ")
         .hasSizeBetween(1 << 20, (1 << 20) + (1 << 17));
   }
 

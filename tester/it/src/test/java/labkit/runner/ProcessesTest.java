@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProcessesTest {
 
   private static final String FIXTURE = "fixtures.Misbehaving$";
+
+  /** Several rows may check one run. */
+  private static final Map<String, Child> FAILED_RUNS = new HashMap<>();
 
   private Child start(String fixture) {
     return Child.startMain(
@@ -47,7 +52,8 @@ class ProcessesTest {
           CallsForever       | Fatal: server-0-1 .*5,000
           """)
   void failsWhenAServerBreaksItsProcess(String fixture, String text) {
-    start(fixture)
+    FAILED_RUNS
+        .computeIfAbsent(fixture, this::start)
         .assertFails()
         .containsPattern(text)
         .contains("--- FAIL: TestServers")

@@ -10,7 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import labkit.Sampled;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,13 +29,18 @@ class RunEndTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TestExitsDirectly, System.exit(0), Exits.java:15",
-    "TestExitsInAnotherThread, System.exit(3), Exits.java:50",
+    "TestExitsDirectly, System.exit(0), Exits.java:15, true",
+    "TestExitsInAnotherThread, System.exit(3), Exits.java:50, false",
   })
-  void failsIfTheCodeUnderTestEndsTheProcess(String test, String call, String location)
-      throws IOException {
-    Child.start(Exits.class, "-run", "^" + test + "$|NeverRuns", "-xml", xml())
-        .assertFails()
+  void failsIfTheCodeUnderTestEndsTheProcess(
+      String test, String call, String location, boolean isJson) throws IOException {
+    List<String> flags =
+        new ArrayList<>(List.of("-run", "^" + test + "$|NeverRuns", "-xml", xml()));
+    flags.addAll(isJson ? List.of("-json") : List.of());
+    Child child = Child.start(Exits.class, flags.toArray(String[]::new));
+
+    child.assertFails();
+    assertThat(isJson ? textOfFailedEvents(child) : child.out())
         .containsSubsequence("panic: " + call, test + " (")
         .contains("(" + location + ")\n")
         .contains("--- FAIL: " + test)
@@ -52,8 +58,10 @@ class RunEndTest {
 
   @Test
   void doesNotPassIfTheProcessIsHalted() throws IOException {
-    Child.start(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml())
-        .assertFails()
+    Child child = Child.start(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml(), "-json");
+
+    child.assertFails();
+    assertThat(textOfFailedEvents(child))
         .containsPattern("panic: .*exit status 0\n")
         .contains("--- FAIL: TestHalts")
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
@@ -62,21 +70,10 @@ class RunEndTest {
         .contains("<skipped message=\"not run\">");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "fixtures.Exits, TestHalts",
-    "fixtures.Exits, TestExitsDirectly",
-    "fixtures.Threads, TestHangs",
-  })
-  @Sampled("TestHalts")
-  void jsonEndsWithAFailureAfterAnExitOrTimeout(Class<?> fixture, String test) {
-    assertEndsWithTwoFailures(Child.start(fixture, "-run", test, "-timeout", "5s", "-json").out());
-  }
-
-  @Test
-  void jsonEndsWithAFailureAfterASignal() {
-    Child child = Child.start(Threads.class, "-run", "Hangs", "-json");
-    assertEndsWithTwoFailures(child.awaitOutput("about to hang").terminate().out());
+  /** The text that a run printed with {@code -json}, which must end as a failed run does. */
+  private static String textOfFailedEvents(Child child) {
+    assertEndsWithTwoFailures(child.out());
+    return child.textOfEvents();
   }
 
   /** Expects one failure event for the test, and one for the whole run. */
@@ -122,11 +119,11 @@ class RunEndTest {
 
   @Test
   void reportsTheRunningTestOnSigterm() throws IOException {
-    Child child = Child.start(Threads.class, "-run", "Hangs|Leaves", "-xml", xml());
+    Child child = Child.start(Threads.class, "-run", "Hangs|Leaves", "-xml", xml(), "-json");
     child.awaitOutput("about to hang").terminate();
 
-    child
-        .assertExitsWith(143)
+    child.assertExitsWith(143);
+    assertThat(textOfFailedEvents(child))
         .contains("signal: terminated\n", "--- STOPPED: TestHangs")
         .endsWith("FAIL\tfixtures\t#s\n");
     assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
@@ -160,23 +157,17 @@ class RunEndTest {
   @Test
   void printsAThreadDumpOnTimeout() throws IOException {
     Child child =
-        Child.start(Threads.class, "-run", "Hangs|Leaves", "-timeout", "3s", "-xml", xml());
+        Child.start(
+            Threads.class, "-run", "Hangs|Leaves", "-timeout", "3s", "-xml", xml(), "-json");
 
-    child
-        .assertExitsWith(2)
+    child.assertExitsWith(2);
+    assertThat(textOfFailedEvents(child))
         .contains("panic: test timed out after 3s\nrunning: TestHangs (#s)\n")
         .containsPattern("thread raft-\\d+-ticker .*49.* \\[WAITING]\n")
         .contains("    fixtures.Threads.waitForever(Threads.java:")
         .contains("--- FAIL: TestHangs");
-    assertThat(child.out().lines().count()).isLessThan(50);
+    assertThat(child.textOfEvents().lines().count()).isLessThan(50);
     assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
-  }
-
-  @Test
-  void exitsDespiteLeftoverThreads() {
-    Child.start(Threads.class, "-run", "Leaves")
-        .assertPasses()
-        .contains("--- PASS: TestLeavesNothingToTheNext");
   }
 
   private String xml() {

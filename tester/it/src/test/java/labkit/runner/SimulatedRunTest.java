@@ -8,7 +8,7 @@ import fixtures.HasLifecycleMethod;
 import fixtures.HiddenErrors;
 import fixtures.Inheriting;
 import fixtures.Seeded;
-import fixtures.UnstableSnapshots;
+import fixtures.UnstableRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulatedRunTest {
 
   private static final Supplier<Child> HIDDEN_ERRORS =
-      Child.shared(() -> Child.startSimulated(HiddenErrors.class, "-skip", "DependsOn|Warns"));
+      Child.shared(() -> Child.startSimulated(HiddenErrors.class, "-skip", "Warns"));
+
+  /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
+  private static final Supplier<Child> WHY =
+      Child.shared(
+          () -> Child.startSimulated(Seeded.class, "-run", "FailsInSome", "-seed", "7", "-why"));
+
+  private static final Supplier<Child> TWICE =
+      Child.shared(() -> Child.startSimulated(UnstableRuns.class, "-twice"));
 
   @Test
   void printsVirtualTimesInTheCourseFormat() {
@@ -75,7 +83,7 @@ class SimulatedRunTest {
   // the minimized run.
   @Test
   void failureReportMatchesItsReplay() {
-    Child first = run("-run", "FailsInSome", "-seed", "7");
+    Child first = WHY.get();
     Child replay = run("-run", "FailsInSome", "-seed", "7", "-only", "none");
 
     assertThat(beforeTheReplayLine(first)).anyMatch(line -> line.contains("seed 7: Fatal:"));
@@ -132,29 +140,23 @@ class SimulatedRunTest {
 
   @Test
   void comparesTwoRunsOfASeedAndShowsOne() {
-    Child child = run("-run", "Minute|LeaksState", "-twice");
-
-    assertThat(child.out())
+    assertThat(TWICE.get().out())
         .containsOnlyOnce("good night")
-        .contains("--- PASS: TestSleepsForAMinute")
+        .contains("--- PASS: TestStable")
         .containsPattern("    seed \\d+: not deterministic: ")
-        .contains("RUN=\"-twice -run '^TestLeaksStateIntoTheNextRun$'\" rsm1")
-        .contains("--- FAIL: TestLeaksStateIntoTheNextRun");
+        .contains("RUN=\"-twice -run '^TestSleepsByRun$'\" rsm1")
+        .contains("--- FAIL: TestSleepsByRun");
   }
 
   @Test
-  @Tag("soak")
   void comparesWithARunInAnotherProcess() {
-    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "DependsOn", "-twice").out())
-        .contains(": not deterministic: ")
-        .contains("--- FAIL: TestDependsOnItsPid");
+    assertThat(TWICE.get().out()).contains("--- FAIL: TestDiffersByProcess");
   }
 
   @Test
   void comparesSnapshotsToo() {
-    assertThat(Child.startSimulated(UnstableSnapshots.class, "-twice").out())
-        .contains("--- PASS: TestStable", "different bytes were sent or persisted")
-        .contains("--- FAIL: TestDiffersByRun", "--- FAIL: TestDiffersByProcess");
+    assertThat(TWICE.get().outOf("TestDiffersByRun"))
+        .contains("different bytes were sent or persisted", "--- FAIL");
   }
 
   /** The runner reruns a failure to collect details, and the rerun may pass. */
@@ -166,12 +168,9 @@ class SimulatedRunTest {
         .contains("--- FAIL: TestFailsOnlyTheFirstTime");
   }
 
-  /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
   @Test
   void whyFlagCountsSeedsThatFailWithoutInjectedFaults() {
-    run("-run", "FailsInSome", "-seed", "7", "-why")
-        .assertFails()
-        .containsPattern("why: .*\n +5 of 20 ");
+    WHY.get().assertFails().containsPattern("why: .*\n +5 of 20 ");
   }
 
   @Test

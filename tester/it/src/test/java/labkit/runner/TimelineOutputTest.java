@@ -3,7 +3,6 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Pictured;
-import fixtures.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +34,9 @@ class TimelineOutputTest {
   }
 
   @Test
-  void failureShowsServerStatesAndLastEvents() {
-    assertThat(run("-run", "Fails", "-seed", "7").out())
+  void failureShowsServerStatesAndLastEventsAndWritesALog() throws IOException {
+    run("-run", "Fails", "-seed", "7")
+        .assertFails()
         .containsSubsequence(
             "=== RUN   TestFailsWithServers\n",
             "Fatal: it had to fail\n",
@@ -52,11 +52,6 @@ class TimelineOutputTest {
             "info: wrote history visualization to " + timeline(),
             "--- FAIL: TestFailsWithServers (#s)\nFAIL\n")
         .hasLineCount(21);
-  }
-
-  @Test
-  void logContainsRequestReplyAndStudentNote() throws IOException {
-    assertThat(run("-run", "Fails").status()).isEqualTo(1);
 
     assertThat(Files.readAllLines(log()))
         .anyMatch(line -> line.matches(".* C7 .*say .*hello.* -> S0 #1 .*"))
@@ -69,19 +64,25 @@ class TimelineOutputTest {
   }
 
   @Test
-  void passingTestWritesNoTimeline() {
-    assertThat(run("-run", "Passes").status()).isZero();
-
+  void passingTestWritesNoTimelineEvenIfItTracesEveryTopic() {
+    run("-run", "Passes", "-trace", "all")
+        .assertPasses()
+        .contains("[echo] said hello", "[other] nobody asked for this");
     assertThat(timeline()).doesNotExist();
   }
 
   @Test
-  void visAlwaysWritesATimelineForAPassingTest() {
-    Map<String, String> always = Map.of("VIS_ENABLE", "always", "VIS_FILE", timeline().toString());
+  void visAlwaysWritesATimelineForAPassingTestWithOnlyTheRequestedTraceTopics() throws IOException {
+    Map<String, String> always =
+        Map.of("VIS_ENABLE", "always", "VIS_FILE", timeline().toString(), "TRACE", "append, echo");
 
     assertThat(run(always, "-run", "Passes").out())
-        .contains("info: wrote history visualization to " + timeline() + "\n");
+        .contains("info: wrote history visualization to " + timeline() + "\n")
+        .containsPattern("(?m)^ +#s S0 \\[echo\\] said hello$")
+        .doesNotContain("nobody asked");
     assertThat(timeline()).exists();
+    assertThat(Files.readAllLines(log()))
+        .anyMatch(line -> line.contains("[echo] said hello  [handler "));
   }
 
   @Test
@@ -106,28 +107,5 @@ class TimelineOutputTest {
     Files.createFile(folder.resolve("sub")); // where a folder is needed
 
     run("-run", "Fails").assertFails().containsPattern("info: .*Exception");
-  }
-
-  @Test
-  void testWithoutServersHasNoTimeline() {
-    assertThat(Child.start(Verdicts.class, "-run", "^TestFails$", "-vis", "always").out())
-        .doesNotContain("visualization", "server  role");
-  }
-
-  @Test
-  void printsOnlyTheRequestedTraceTopics() throws IOException {
-    Map<String, String> trace = Map.of("TRACE", "append, echo", "VIS_FILE", timeline().toString());
-
-    assertThat(run(trace, "-run", "Fails").out())
-        .containsPattern("(?m)^ +#s S0 \\[echo\\] said hello$")
-        .doesNotContain("nobody asked");
-    assertThat(Files.readAllLines(log()))
-        .anyMatch(line -> line.contains("[echo] said hello  [handler "));
-  }
-
-  @Test
-  void traceAllPrintsEveryTopic() {
-    assertThat(run("-run", "Passes", "-trace", "all").out())
-        .contains("[echo] said hello", "[other] nobody asked for this");
   }
 }

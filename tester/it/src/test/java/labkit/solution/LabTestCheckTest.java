@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.Sampled;
+import labkit.course.GradeCommand;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +30,12 @@ class LabTestCheckTest {
     SolutionSources.writePackages(solution, packages.split(" "));
     Files.delete(solution.resolve(missing));
 
-    ShellCommand.Result byGrader =
-        ShellCommand.run("build/grade check --isolation none " + solution);
+    GradeCommand.Output byGrader =
+        GradeCommand.runInProcess("check", "--isolation=none", solution.toString());
     ShellCommand.Result byMake =
         ShellCommand.run("make SOLUTION=" + solution + " check-submission");
 
-    assertThat(byGrader.text()).containsPattern("ada: .*" + labs + ".*" + missing);
+    assertThat(byGrader.out() + byGrader.err()).containsPattern("ada: .*" + labs + ".*" + missing);
     assertThat(byGrader.status()).isOne();
     assertThat(byMake.text()).contains(makeMessage);
     assertThat(byMake.status()).isNotZero();

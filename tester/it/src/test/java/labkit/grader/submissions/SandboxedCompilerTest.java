@@ -46,7 +46,7 @@ class SandboxedCompilerTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void compilesTheSkeleton(Isolation isolation) throws IOException {
     assertThat(compile(isolation, Path.of("src", "skeleton", "java"))).isEmpty();
     assertThat(classes().resolve("raft/Raft.class")).isRegularFile();
@@ -54,28 +54,17 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  void reportsCompileErrors() throws IOException {
-    assertThat(compileErrors("class Raft { int x = \"\"; }"))
-        .startsWith("raft/Raft.java:2: error: incompatible types");
+  void reportsCompileErrorsAndFindsNoTestsAndNoLibraries() throws IOException {
+    assertThat(
+            compileErrors("class Raft { int x = \"\";\nvoid f() { RaftTest test; picocli.X x; } }"))
+        .startsWith("raft/Raft.java:2: error: incompatible types")
+        .contains("cannot find symbol", "package picocli does not exist");
   }
 
   @Test
-  void findsNoTestsAndNoLibraries() throws IOException {
-    assertThat(compileErrors("class Raft { RaftTest test; }")).contains("cannot find symbol");
-    assertThat(compileErrors("class Raft { picocli.X x; }"))
-        .contains("package picocli does not exist");
-  }
-
-  @Test
-  void runsNoAnnotationProcessor() throws IOException {
+  void treatsOptionLikeNamesAsFilesAndRunsNoAnnotationProcessor() throws IOException {
     writeSource("META-INF/services/javax.annotation.processing.Processor", "raft.Evil");
-    Path sources = writeSource("raft/Raft.java", "package raft; @Deprecated class Raft {}");
-    assertThat(compile(Isolation.NONE, sources)).isEmpty();
-  }
-
-  @Test
-  void treatsOptionLikeNamesAsFiles() throws IOException {
-    writeSource("raft/-version.java", "package raft; class A {}");
+    writeSource("raft/-version.java", "package raft; @Deprecated class A {}");
     Path sources = writeSource("raft/@x \"y.java", "package raft; class B {}");
     assertThat(compile(Isolation.NONE, sources)).isEmpty();
     assertThat(classes().resolve("raft/A.class")).isRegularFile();
