@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import labkit.Rules;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
-import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
@@ -115,8 +114,7 @@ final class Judge {
         rerunsOf(task)
             .filter(_ -> setup.monitorMode() == MonitorMode.ATTACK && !attackable.isEmpty())
             .map(reruns -> reruns.attack(attackable, report));
-    ThreadStall.Summary stalls =
-        stallsToExplore(Rules.OF_THIS_JVM, outcome.stalls(), stallsOfRerun);
+    ThreadStall.Summary stalls = stallsToExplore(task.rules(), outcome.stalls(), stallsOfRerun);
     return new Judgment(outcome, null, false, attackNote, stalls);
   }
 
@@ -140,9 +138,7 @@ final class Judge {
   }
 
   private TestOutcome execute(Task task) {
-    // If a failure will be rerun with full traces, a cheap partial recording is enough for now.
-    RunSettings settings =
-        setup.settings(task, setup.rerunsForTraces() ? TraceLevel.EVENTS_ONLY : setup.traces());
+    RunSettings settings = setup.settings(task, setup.tracesForVerdict());
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && isRetryable(task.test())) {
       outcome = retryWithOtherSeeds(task.test(), settings, outcome);
