@@ -10,11 +10,6 @@
   <artifactId>labkit-checker</artifactId>
   <description>The linearizability checker, and the history files that it reads.</description>
 
-  <properties>
-    <!-- These tests spend their time in a few hot loops. -->
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>raftlab</groupId>

@@ -57,15 +57,9 @@ class PrivateFilesTest {
 
     append("src/handout/docs/echo.md", "# Echo\n\nRead about [calls](rpc.md#calls).");
 
-    String undecided = Files.readString(folder.resolve("build/kit-files"));
+    ShellCommand.Result refused = kit.run("make handout PARTS=echo");
     append("build/kit-files", "!kvraft/rpc/SecretArgs.java");
-
     ShellCommand.Result made = kit.run("make handout PARTS=echo");
-    Files.writeString(folder.resolve("build/kit-files"), undecided);
-    // Unlike make, this does not build the kit again first.
-    ShellCommand.Result refused =
-        kit.run(
-            "sh build/kit run -XX:TieredStopAtLevel=1 labkit.handout.HandoutCommand target/handout echo");
 
     assertThat(refused.text()).contains("add the line !kvraft/rpc/SecretArgs.java");
     assertThat(refused.status()).isEqualTo(2);
