@@ -125,14 +125,15 @@ class SelfGradingTest {
         handout.folder().resolve("build/plan.json"),
         """
         {"name": "notes", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
-          {"name": "4B", "tests": [{"name": "TestTortureReads4B", "points": 6}]}]}
+          {"name": "4B", "tests": [
+            {"name": "TestTortureReads4B", "points": 3}, {"name": "TestScriptDuplicatePut4B", "points": 3}]}]}
         """);
     edit(handout, CLERK, "LockSupport.parkNanos(PAUSE_NANOS);", "");
     edit(
         handout,
         CLERK,
         "String value, long version) {",
-        "String value, long version) { if (version == 0) { try { servers.getFirst().call(\"KvServer.none\", key, String.class); } catch (RuntimeException _) {} }");
+        "String value, long version) { if (value.equals(\"a\")) { try { servers.getFirst().call(\"KvServer.none\", key, String.class); } catch (RuntimeException _) {} }");
 
     Output graded = handout.run("./lab J=1 grade");
 

@@ -18,13 +18,13 @@ class AuditedGradingTest extends GradingTestBase {
 
   private static final String ONE_TEST =
       """
-      {"name": "one", "seeds": 1, "isolation": "none", "audit": "%s", "parts": [
+      {"name": "one", "seeds": 1, "isolation": "none", "audit": "%s", "rules": "1.3.0", "parts": [
         {"name": "all", "tests": [{"name": "%s", "points": 2}]}]}
       """;
 
   @Test
   void serversThatNeedEachOthersMemoryNeedReview() throws Exception {
-    // Failing at startup keeps the audit's repeated attempts short.
+    // Failing at startup keeps the audit's attempts short, and under these rules there are few.
     Path raft = submitPackages("ada", "raft").resolve("raft");
     Files.writeString(
         raft.resolve("Shared.java"), "package raft; class Shared { static Raft first; }");

@@ -6,16 +6,20 @@ import fixtures.Groups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs clusters with several server groups in simulation, in real time and in process mode. */
 class GroupsTest {
+  private static final Supplier<Child> SIMULATED =
+      Child.shared(
+          () -> Child.startSimulated(Groups.class, "-run", "ComeAndGo|Forgets", "-seed", "1"));
 
   @Test
   @Tag("long")
   void groupsComeAndGo() {
-    assertPasses(Child.startSimulated(Groups.class, "-run", "ComeAndGo", "-seed", "1"));
+    assertPasses(SIMULATED.get());
   }
 
   @Tag("long")
@@ -34,8 +38,7 @@ class GroupsTest {
   }
 
   private static void assertPasses(Child child) {
-    child
-        .assertPasses()
+    assertThat(child.outOf("TestGroupsComeAndGo"))
         .contains(" #peers 3 ")
         .contains("--- PASS: TestGroupsComeAndGo")
         .doesNotContain("warning:", "note:");
@@ -44,7 +47,7 @@ class GroupsTest {
   @Test
   @Tag("long")
   void firstViolationNamesTheServerAndItsGroup() throws IOException {
-    Child child = Child.startSimulated(Groups.class, "-run", "Forgets", "-seed", "1");
+    Child child = SIMULATED.get();
 
     assertThat(child.rawOut())
         .contains("Fatal: group 2 has lost a key")

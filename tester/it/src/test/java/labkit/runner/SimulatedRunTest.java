@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulatedRunTest {
 
   private static final Supplier<Child> HIDDEN_ERRORS =
-      Child.shared(() -> Child.startSimulated(HiddenErrors.class, "-skip", "Warns"));
+      Child.shared(() -> Child.startSimulated(HiddenErrors.class));
 
   /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
   private static final Supplier<Child> WHY =

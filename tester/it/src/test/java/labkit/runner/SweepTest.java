@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import fixtures.HasLifecycleMethod;
-import fixtures.HiddenErrors;
 import fixtures.Seeded;
 import java.time.Duration;
 import java.util.List;
@@ -59,15 +58,16 @@ class SweepTest {
 
   @Tag("long")
   @Test
-  void survivesSeedsThatEndTheProcessOrHang() {
+  void survivesSeedsThatEndTheProcessOrHangAndCountsWarnings() {
     String failsInSeed3 = " +6 seeds  5 passed  1 FAILED  # s\n    seed 3: panic: ";
 
-    sweep("1-6", "-run", "Exits|Kills|Hangs", "-patience", "3s")
+    sweep("1-6", "-run", "Exits|Kills|Hangs|Warns", "-patience", "3s")
         .assertFails()
         .containsPattern(
             "TestExitsInSomeSeeds" + failsInSeed3 + "System.exit\\(3\\).*Seeded.java:37")
         .containsPattern("TestKillsTheProcessInSomeSeeds" + failsInSeed3 + ".*exit status 7\n")
-        .containsPattern("TestHangsInSomeSeeds" + failsInSeed3 + ".*TestHangsInSomeSeeds.* 3 s");
+        .containsPattern("TestHangsInSomeSeeds" + failsInSeed3 + ".*TestHangsInSomeSeeds.* 3 s")
+        .contains("    warning for 6 seeds, starting with seed 1: seed 1 is strange\n");
   }
 
   @Tag("long")
@@ -77,14 +77,6 @@ class SweepTest {
     assertThat(sweep("1-2", "-run", "LeaksState", "-twice").rawOut())
         .contains("2 seeds  0 passed  2 FAILED", "seed 1", ": not deterministic: ")
         .contains("-sim -seed 1 -twice -run '^TestLeaksStateIntoTheNextRun$'");
-  }
-
-  @Tag("long")
-  @Test
-  void countsWarningsAcrossSeeds() {
-    Child.start(ONE_WORKER, HiddenErrors.class, "-seeds", "4-6", "-run", "Warns")
-        .assertPasses()
-        .contains("    warning for 3 seeds, starting with seed 4: seed 4 is strange\n");
   }
 
   @Tag("long")
