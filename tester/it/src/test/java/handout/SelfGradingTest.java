@@ -124,7 +124,7 @@ class SelfGradingTest {
     Files.writeString(
         handout.folder().resolve("build/plan.json"),
         """
-        {"name": "notes", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+        {"name": "notes", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
           {"name": "4B", "tests": [
             {"name": "TestTortureReads4B", "points": 3}, {"name": "TestScriptDuplicatePut4B", "points": 3}]}]}
         """);

@@ -42,7 +42,7 @@ class ProcessesTest {
       delimiter = '|',
       textBlock =
           """
-          Exits              | Fatal: server-0-1 .*System.exit[(]3[)].* Misbehaving.java:
+          Exits              | Fatal: server-0-1 .*System.exit[(]3[)].*Misbehaving.java:
           Exits              |     Misbehaving.java:
           Halts              | Fatal: server-0-1 .*status 4.*I have had enough
           Halts              | server-0-1: I have had enough
