@@ -1,6 +1,6 @@
 # The targets for testing, formatting and releasing the kit; see CONTRIBUTING.md.
 
-.PHONY: help-dev quick-tests ci-tests quick-labs test-all more-seeds kit-tests long-kit-tests ci-kit-tests soak-kit-tests \
+.PHONY: help-dev quick-tests quick-labs test-all more-seeds kit-tests long-kit-tests ci-kit-tests soak-kit-tests \
   all-kit-tests simulated smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze
 
 help-dev:
@@ -14,12 +14,11 @@ ALL_SEEDS := 1-5
 # Maven tests most modules one after another, so the labs use the idle core. Unlike a background job, a pipeline stops
 # on Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
 LABS_LOG := target/quick-labs.log
-quick-tests ci-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
-quick-tests: KIT_TESTS := kit-tests
-# With the long tests in the same Maven run, each module's JVMs start and warm up only once.
-ci-tests: KIT_TESTS := ci-kit-tests
-ci-tests: jvm-caches
-quick-tests ci-tests:
+quick-tests: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
+# LONG=1 adds the long tests to the same Maven run, so that each module's JVMs start and warm up only once.
+LONG :=
+KIT_TESTS := $(if $(LONG),ci-kit-tests,kit-tests)
+quick-tests: $(if $(LONG),jvm-caches)
 	@sh build/kit verbose
 	@rm -f $(LABS_LOG).failed; \
 	  { nice $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) $(KIT_TESTS); status=$$?; \
