@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -89,7 +90,11 @@ class ExplorationTest {
             4,
             TASK.searching(search),
             task -> {
-              String name = task.script().name().replace("sample-", "").replace("-stall-", ":");
+              String name =
+                  Objects.requireNonNull(task.script())
+                      .name()
+                      .replace("sample-", "")
+                      .replace("-stall-", ":");
               runs.add(name);
               return trial(task, name.equals(failing) ? Kind.FAILED : Kind.PASSED, points);
             });
