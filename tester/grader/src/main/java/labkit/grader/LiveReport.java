@@ -3,6 +3,7 @@ package labkit.grader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import labkit.TestName;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -25,6 +26,7 @@ final class LiveReport {
   // Guarded by this.
   private final ProgressLine progress;
   private boolean hasReportedSuspect;
+  private boolean hasReportedCleared;
   private boolean hasReportedFailure;
 
   LiveReport(
@@ -63,19 +65,27 @@ final class LiveReport {
       if (test.runs().stream().anyMatch(CompletedRun::hasPassed)) {
         print(test.name() + " now passes.");
       }
-    } else if (latest.filter(run -> run.key().equals(failed) && run.hasPassed()).isPresent()) {
+    } else if (!hasReportedCleared
+        && latest.filter(run -> run.key().equals(failed) && run.hasPassed()).isPresent()) {
       print(
           "%s now passes with seed %d, which failed last time. Trying its other seeds."
               .formatted(test.name(), failed.seedNumber()));
     }
   }
 
-  synchronized void reportScenarioPassed(RunKey exploration) {
-    if (!hasReportedSuspect && exploration.equals(order.suspects().getFirst())) {
-      print(
-          exploration.test()
-              + " now passes the scenario that failed last time. Trying its others.");
+  /** Says that what failed last time has passed, although its test has no verdict yet. */
+  synchronized void reportCleared(RunKey key) {
+    if (hasReportedSuspect
+        || hasReportedCleared
+        || !order.suspects().stream().limit(1).toList().contains(key)) {
+      return;
     }
+    hasReportedCleared = true;
+    print(
+        TestName.of(key.test()).isExploration()
+            ? key.test() + " now passes the scenario that failed last time. Trying its others."
+            : "%s now passes with seed %d, which failed last time. Checking it further."
+                .formatted(key.test(), key.seedNumber()));
   }
 
   private Optional<TestProgress> undecidedSuspect(List<PartProgress> parts) {

@@ -140,13 +140,18 @@ final class SelfGrading {
         .tryingFirst(
             new SubmissionRunner.Suspects() {
               @Override
-              public Optional<Search.Run> in(RunKey exploration) {
-                return Optional.ofNullable(failedScenarios.get(exploration));
+              public boolean contains(RunKey key) {
+                return order.stopsEarly() && order.suspects().contains(key);
               }
 
               @Override
-              public void onCleared(RunKey exploration) {
-                live.reportScenarioPassed(exploration);
+              public Optional<Search.Run> scenarioOf(RunKey key) {
+                return Optional.ofNullable(failedScenarios.get(key));
+              }
+
+              @Override
+              public void onCleared(RunKey key) {
+                live.reportCleared(key);
               }
             });
   }
