@@ -146,8 +146,7 @@ public final class LedgerCluster implements AttackTarget {
     int stride = cluster.run().hasRulesOf("1.4.0") ? POLLS_PER_LEADER_SEARCH : 1;
     BooleanSupplier isFound =
         () -> {
-          Optional<Integer> found =
-              polls[0]++ % stride == 0 ? findLeader() : Optional.empty();
+          Optional<Integer> found = polls[0]++ % stride == 0 ? findLeader() : Optional.empty();
           found.ifPresent(leader::set);
           return found.isPresent();
         };
