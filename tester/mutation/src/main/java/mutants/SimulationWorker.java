@@ -71,7 +71,7 @@ final class SimulationWorker implements AutoCloseable {
 
   SimulationWorker(Optional<Path> classes, String testClass, Rules rules) {
     this(classes, testClass);
-    follow(rules);
+    this.rules = rules;
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, SimulationSetup simulation) {
@@ -137,11 +137,6 @@ final class SimulationWorker implements AutoCloseable {
     } catch (Worker.NotStartedException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  /** Sets the rules of all later runs. */
-  void follow(Rules version) {
-    rules = version;
   }
 
   /** The names of the tests in the worker's test class. */
