@@ -135,7 +135,7 @@ class SolutionsTest {
         .satisfies(output -> assertThat(output.status()).isZero());
   }
 
-  /** As in an old plan, a test may be listed under another part than today's. */
+  /** An old plan may list a test under a different part than today's plan does. */
   private static final String PLAN =
       """
       {"name": "released", "isolation": "none", "audit": "none", "seeds": 1, "parts": [
