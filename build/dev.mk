@@ -60,7 +60,7 @@ SHARD :=
 ifneq ($(SHARD),)
 SOAK_CLASSES = $(shell grep -rlF --include='*Test.java' -e '@Tag("soak")' -e @Sampled tester | sed 's|.*/src/test/java/||' | sort | \
   awk -v shard=$(SHARD) 'BEGIN { split(shard, s, "/") } (NR - s[1]) % s[2] == 0' | paste -s -d , -)
-soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dtest='$(SOAK_CLASSES)'
+soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dsampled.cases=rest -Dtest='$(SOAK_CLASSES)'
 endif
 
 # Solutions in other styles show that the kit does not depend on the reference's. `make test` omits them.

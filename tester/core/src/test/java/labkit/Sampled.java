@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
  * A parameterized test whose cases are slow and take the same path through the kit. The long suite
- * runs a sample of them, and the soak suite runs them all.
+ * runs a sample of them, and the soak suite runs the rest.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -29,16 +29,17 @@ public @interface Sampled {
   /** A regular expression that is found in the display name of each case in the sample. */
   String value();
 
-  /** Skips the other cases if the build has set this configuration parameter. */
+  /** Skips some cases if the build has set this configuration parameter to "sample" or "rest". */
   final class Condition implements ExecutionCondition {
 
-    static final String PARAMETER = "labkit.sample";
+    static final String PARAMETER = "labkit.cases";
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
       ExtensionContext parent = context.getParent().orElseThrow();
       boolean isCase = parent.getTestMethod().isPresent();
-      if (!isCase || !context.getConfigurationParameter(PARAMETER).orElse("").equals("true")) {
+      String cases = context.getConfigurationParameter(PARAMETER).orElse("all");
+      if (!isCase || cases.equals("all")) {
         return enabled("not sampling");
       }
       String regex = context.getRequiredTestMethod().getAnnotation(Sampled.class).value();
@@ -46,9 +47,10 @@ public @interface Sampled {
           parent
               .getStore(Namespace.create(Sampled.class))
               .getOrComputeIfAbsent(regex, Sample::new, Sample.class);
-      return sample.offer(context.getDisplayName())
-          ? enabled("in the sample")
-          : disabled("left to the soak suite");
+      boolean isInSample = sample.offer(context.getDisplayName());
+      return isInSample == cases.equals("sample")
+          ? enabled("in this suite")
+          : disabled(isInSample ? "left to the long suite" : "left to the soak suite");
     }
 
     /** Fails the test if no case was chosen, as would happen after a case is renamed. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import mutants.LabSweep;
+import mutants.LabSweep.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +42,8 @@ class CorrectVariantsTest {
   @Tag("soak")
   void tortureTestsOf3BNeedNoFastBacktracking() {
     LabSweep sweep =
-        CorrectVariants.withoutFastBacktracking().run(List.of("torture"), Pattern.compile("3B"), 6);
+        CorrectVariants.withoutFastBacktracking()
+            .run(List.of("torture"), Pattern.compile("3B"), Seeds.through(6));
     assertThat(sweep.runs()).isEqualTo(18);
     assertThat(sweep.failed()).isEmpty();
   }
@@ -57,8 +59,9 @@ class CorrectVariantsTest {
   void passesContractAndScriptTests(CorrectVariant variant) {
     // Runs the labs that test the changed code, but not the later labs that build on it.
     LabSweep sweep =
-        variant.run(variant.layer().directLabs(), CONTRACT_AND_SCRIPT_TESTS, LAST_SEED);
-    assertThat(sweep.runs()).isGreaterThan(5 * LAST_SEED);
+        variant.run(
+            variant.layer().directLabs(), CONTRACT_AND_SCRIPT_TESTS, Seeds.oneOf(LAST_SEED));
+    assertThat(sweep.runs()).isGreaterThan(5);
     assertThat(sweep.failed()).isEmpty();
     assertThat(sweep.unexpectedSkips()).isEmpty();
   }

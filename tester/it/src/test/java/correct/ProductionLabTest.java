@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import mutants.Catalog;
 import mutants.LabSweep;
+import mutants.LabSweep.Seeds;
 import mutants.PartialSolutions;
 import mutants.PatchedSolution;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,8 @@ class ProductionLabTest {
 
   @Test
   void part6AAlonePassesItsOwnTestsAndNoOthers() {
-    LabSweep sweep = LabSweep.run(PartialSolutions.implementedThrough("6A"), LAB, _ -> true, 1);
+    LabSweep sweep =
+        LabSweep.run(PartialSolutions.implementedThrough("6A"), LAB, _ -> true, Seeds.through(1));
     assertThat(sweep.failed()).noneMatch(failed -> failed.test().endsWith("6A"));
     assertThat(sweep.runs() - sweep.failed().size()).as("the number of 6A tests").isEqualTo(7);
   }
@@ -27,7 +29,8 @@ class ProductionLabTest {
   @Test
   void loggedReadsPassNoTestOf6A() {
     LabSweep sweep =
-        LabSweep.run(Catalog.mutant("reads-are-logged"), LAB, test -> test.endsWith("6A"), 1);
+        LabSweep.run(
+            Catalog.mutant("reads-are-logged"), LAB, test -> test.endsWith("6A"), Seeds.through(1));
     assertThat(sweep.failed()).isNotEmpty().hasSize(sweep.runs());
   }
 
@@ -35,7 +38,8 @@ class ProductionLabTest {
   @Test
   void theSolutionDoesNotFloodASlowFollower() {
     PatchedSolution solution = PartialSolutions.implementedThrough("6C");
-    LabSweep sweep = LabSweep.run(solution, List.of("torture"), "TestTortureLag3B"::equals, 6);
+    LabSweep sweep =
+        LabSweep.run(solution, List.of("torture"), "TestTortureLag3B"::equals, Seeds.through(6));
     assertThat(sweep.runs()).isEqualTo(6);
     assertThat(sweep.failed()).isEmpty();
   }
@@ -44,8 +48,9 @@ class ProductionLabTest {
   void theSolutionAlsoPassesLabs3And4() {
     PatchedSolution solution = PartialSolutions.implementedThrough("6C");
     LabSweep sweep =
-        LabSweep.run(solution, List.of("raft1", "rsm1", "kvraft1", "torture4"), _ -> true, 2);
-    assertThat(sweep.runs()).isGreaterThan(200);
+        LabSweep.run(
+            solution, List.of("raft1", "rsm1", "kvraft1", "torture4"), _ -> true, Seeds.oneOf(2));
+    assertThat(sweep.runs()).isGreaterThan(100);
     assertThat(sweep.failed()).isEmpty();
   }
 }

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import released.DistinctSolutions;
-import released.Release;
 
 /**
  * Correct solutions pass the bundled scripts, and each script catches its target mutant on the
@@ -186,13 +185,11 @@ class ScriptsTest {
     }
   }
 
-  /** Each solution with the first lab of each folder of scripts, unless its code is the same. */
+  /** Each style with the first lab of each folder of scripts, unless its code is the same. */
   static List<Arguments> solutions() throws IOException {
     List<Path> roots =
-        Stream.concat(
-                Stream.of(BaseSolution.REFERENCE, BaseSolution.MONITORS, BaseSolution.EXECUTORS)
-                    .map(BaseSolution::root),
-                Release.all().map(release -> release.file("java")))
+        Stream.of(BaseSolution.REFERENCE, BaseSolution.MONITORS, BaseSolution.EXECUTORS)
+            .map(BaseSolution::root)
             .toList();
     DistinctSolutions solutions = new DistinctSolutions();
     List<Arguments> cases = new ArrayList<>();

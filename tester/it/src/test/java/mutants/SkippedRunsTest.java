@@ -9,6 +9,7 @@ import labkit.Rules;
 import labkit.TestName;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.Kind;
+import mutants.LabSweep.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class SkippedRunsTest {
             PatchedSolution.named("pre-vote", Catalog.variants()),
             List.of("raft1"),
             test -> TestName.of(test).isScript() || test.equals(TERMS),
-            1);
+            Seeds.through(1));
 
     assertThat(sweep.failed()).isEmpty();
     assertThat(sweep.skips().total()).isPositive();

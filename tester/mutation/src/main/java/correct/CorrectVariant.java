@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import mutants.LabSweep;
+import mutants.LabSweep.Seeds;
 import mutants.PartialSolutions;
 import mutants.PatchedSolution;
 
@@ -82,9 +83,9 @@ record CorrectVariant(PatchedSolution solution, Pattern tests) {
   }
 
   /** Runs the variant on these labs' tests whose names match the filter. */
-  LabSweep run(List<String> labs, Pattern testFilter, int lastSeed) {
+  LabSweep run(List<String> labs, Pattern testFilter, Seeds seeds) {
     Predicate<String> chosen = testFilter.asPredicate().and(tests.asPredicate());
-    return LabSweep.run(solution, labs, chosen, lastSeed);
+    return LabSweep.run(solution, labs, chosen, seeds);
   }
 
   @Override

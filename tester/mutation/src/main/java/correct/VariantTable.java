@@ -3,6 +3,7 @@ package correct;
 import java.util.List;
 import java.util.regex.Pattern;
 import mutants.LabSweep;
+import mutants.LabSweep.Seeds;
 import mutants.TableOptions;
 
 /**
@@ -24,12 +25,12 @@ final class VariantTable {
 
   private static int print(TableOptions options) throws Exception {
     Pattern tests = Pattern.compile(options.tests().orElse(""));
-    int lastSeed = options.lastSeedOr(LAST_SEED);
+    Seeds seeds = Seeds.through(options.lastSeedOr(LAST_SEED));
     System.out.println(HEADER);
     List<LabSweep> sweeps =
         options.printRows(
             options.select(CorrectVariants.all()),
-            variant -> variant.run(variant.layer().allLabs(), tests, lastSeed),
+            variant -> variant.run(variant.layer().allLabs(), tests, seeds),
             VariantTable::row);
     if (sweeps.stream().allMatch(sweep -> sweep.runs() == 0)) {
       throw new IllegalArgumentException("no test matches " + tests);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import labkit.Lab;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
@@ -18,7 +19,6 @@ import labkit.runner.workers.WorkerSetup.RaceDetection;
  * The result of simulating some labs' tests on several seeds, for a solution that should pass them
  * all.
  *
- * @param runs the number of tests times the number of seeds
  * @param cpu the CPU time of the runs, excluding process startup
  */
 public record LabSweep(
@@ -52,15 +52,27 @@ public record LabSweep(
     }
   }
 
+  /** The seeds on which each test runs, until {@code verdicts} of its runs were not skipped. */
+  public record Seeds(List<Integer> inOrder, int verdicts) {
+
+    public static Seeds through(int lastSeed) {
+      return new Seeds(IntStream.rangeClosed(1, lastSeed).boxed().toList(), lastSeed);
+    }
+
+    /** This week's seed, and the next of these if a test skips it. */
+    public static Seeds oneOf(int lastSeed) {
+      return new Seeds(Week.current().seeds(lastSeed), 1);
+    }
+  }
+
   /**
    * Compiles a solution and runs the tests, continuing after failures.
    *
    * @param targets make targets, such as raft1
    * @param tests selects tests by name
-   * @param lastSeed each test runs on seeds 1 through this one
    */
   public static LabSweep run(
-      PatchedSolution solution, List<String> targets, Predicate<String> tests, int lastSeed) {
+      PatchedSolution solution, List<String> targets, Predicate<String> tests, Seeds seeds) {
     Path copy = SOLUTION_COPIES.resolve(solution.title());
     List<String> command =
         SimulationWorker.command(Optional.of(solution.compileIn(copy)), RaceDetection.OFF);
@@ -72,17 +84,21 @@ public record LabSweep(
       Lab lab = RunnerProcess.lab(target);
       try (SimulationWorker process =
           new SimulationWorker(
-              lastSeed >= MANY_SEEDS ? WorkerCommand.withJit(Jit.LIGHT, command) : command,
+              seeds.verdicts >= MANY_SEEDS ? WorkerCommand.withJit(Jit.LIGHT, command) : command,
               lab.testClass(),
               SimulationWorker.simulation(RaceDetection.OFF, /* only= */ "", Minimization.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {
-          for (int seed = 1; seed <= lastSeed; seed++) {
+          int verdicts = 0;
+          for (int seed : seeds.inOrder) {
             runs++;
             TaskResult result = process.run(test, seed);
             skips.add(test, result.kind());
             if (result.isFailure()) {
               String replay = replay(copy, lab, test, seed);
               failed.add(new Failed(test, seed, result.requireFailure().headlines(), replay));
+            }
+            if (result.kind() != TaskResult.Kind.SKIPPED && ++verdicts == seeds.verdicts) {
+              break;
             }
           }
         }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import labkit.grader.grades.Plan.PlannedTest;
+import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalRuns.Run;
 import mutants.MechanicalRuns.Verdict;
 
@@ -25,7 +26,11 @@ final class MechanicalSearch {
   private static final int MIN_COST_MS = 10;
 
   /** The run that catches a mutant, if any, and how many others were tried. */
-  record Result(MechanicalMutant mutant, Optional<Run> failure, int passed, int undecided) {}
+  record Result(MechanicalMutant mutant, Optional<Run> failure, int passed, int undecided) {
+    Optional<TestSeed> caughtBy() {
+      return failure.map(run -> new TestSeed(run.key().test(), run.key().seed()));
+    }
+  }
 
   /** A test's runs on the reference, and the mutants that it has caught so far. */
   private record GradedTest(List<Run> references, List<MechanicalMutant> caught) {
@@ -40,11 +45,32 @@ final class MechanicalSearch {
   private record Attempt(GradedTest test, Run reference, int round) {}
 
   private final MechanicalRuns runs;
+  private final List<PlannedTest> plan;
+
+  /** Empty until a mutant needs a search. */
   private final List<GradedTest> tests = new ArrayList<>();
 
-  /** Runs the tests on the reference, each with as many seeds as the plan gives it. */
-  MechanicalSearch(MechanicalRuns runs, List<PlannedTest> plan) throws IOException {
+  MechanicalSearch(MechanicalRuns runs, List<PlannedTest> plan) {
     this.runs = runs;
+    this.plan = List.copyOf(plan);
+  }
+
+  /** Repeats a run that has caught the mutant before. Empty unless it is graded and still fails. */
+  Optional<Result> confirm(MechanicalMutant mutant, TestSeed known) throws IOException {
+    if (plan.stream()
+        .noneMatch(it -> it.name().equals(known.test()) && known.seed() <= it.seeds())) {
+      return Optional.empty();
+    }
+    Run reference = runs.reference(known.test(), known.seed());
+    Optional<Run> journaled = runs.find(reference, mutant);
+    Run run = journaled.isPresent() ? journaled.get() : runs.repeat(reference, mutant);
+    return run.verdict() == Verdict.FAILED
+        ? Optional.of(new Result(mutant, Optional.of(run), 0, 0))
+        : Optional.empty();
+  }
+
+  /** Runs the tests on the reference, each with as many seeds as the plan gives it. */
+  private void runReference() throws IOException {
     for (PlannedTest test : plan) {
       List<Run> references = new ArrayList<>();
       for (int seed = 1; seed <= test.seeds(); seed++) {
@@ -55,6 +81,9 @@ final class MechanicalSearch {
   }
 
   Result search(MechanicalMutant mutant, int seedsPerTest) throws IOException {
+    if (tests.isEmpty()) {
+      runReference();
+    }
     int passed = 0;
     int undecided = 0;
     for (Attempt attempt : attempts(mutant)) {

@@ -1,12 +1,14 @@
 package mutants;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
@@ -15,6 +17,7 @@ import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.KitClasses;
+import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalSearch.Result;
 import mutants.Survivors.Category;
 
@@ -39,40 +42,84 @@ final class MechanicalTable {
           UNEXPLAINED,
           MISLABELED);
 
-  private MechanicalTable() {}
+  /** A survivor gets one seed of every test that triggers it, which takes about a minute. */
+  private static final int WEEKS_TO_RECHECK_SURVIVORS = 26;
 
-  public static void main(String[] arguments) throws Exception {
-    TableOptions.run(arguments, MechanicalTable::print);
+  private final TableOptions options;
+  private final Survivors survivors = Survivors.read();
+  private final KnownFailures knownFailures = KnownFailures.read();
+  private final List<MutatedLab> labs = MutatedLab.all();
+  private final List<MechanicalMutant> all =
+      labs.stream().flatMap(lab -> lab.mutants().stream()).toList();
+
+  private MechanicalTable(TableOptions options) throws IOException {
+    this.options = options;
   }
 
-  private static int print(TableOptions options) throws IOException {
-    Survivors survivors = Survivors.read();
-    List<MutatedLab> labs = MutatedLab.all();
-    List<MechanicalMutant> selected =
-        select(labs.stream().flatMap(lab -> lab.mutants().stream()).toList(), options);
-    StringBuilder table = new StringBuilder("\n| lab | mutants | ");
-    table
-        .append(String.join(" | ", COLUMNS))
-        .append(" |\n| --- |")
-        .append(" ---: |".repeat(COLUMNS.size() + 1));
-    boolean agrees = true;
-    for (MutatedLab lab : labs) {
-      List<MechanicalMutant> mutants = lab.mutants().stream().filter(selected::contains).toList();
-      if (!mutants.isEmpty()) {
-        List<String> statuses = search(lab, mutants, survivors, options);
-        table.append("\n| %s | %d |".formatted(lab.number(), mutants.size()));
-        COLUMNS.forEach(
-            column -> table.append(" %d |".formatted(Collections.frequency(statuses, column))));
-        agrees &= !statuses.contains(UNEXPLAINED) && !statuses.contains(MISLABELED);
-      }
+  public static void main(String[] arguments) throws Exception {
+    TableOptions.run(arguments, options -> new MechanicalTable(options).print());
+  }
+
+  private int print() throws Exception {
+    List<MechanicalMutant> selected = select(all, options);
+    List<MechanicalMutant> postponed = postponed(selected, survivors, options, Week.current());
+    List<MechanicalMutant> due = selected.stream().filter(it -> !postponed.contains(it)).toList();
+    List<List<Result>> byLab = options.printRows(labs, lab -> search(lab, due), _ -> "");
+
+    System.out.printf("%n| lab | mutants | %s |%n", String.join(" | ", COLUMNS));
+    System.out.println("| --- |" + " ---: |".repeat(COLUMNS.size() + 1));
+    for (int i = 0; i < labs.size(); i++) {
+      printRow(labs.get(i), byLab.get(i).stream().map(this::status).toList());
     }
-    System.out.println(table);
-    if (!agrees) {
+    if (!postponed.isEmpty()) {
       System.out.printf(
-          "%nSome results disagree with %s. Improve a test, or update that file.%n",
-          Survivors.FILE);
+          "%nnote: %d listed survivors were not run, because it is not their week; add LAST_SEED=1"
+              + " to run them all%n",
+          postponed.size());
     }
-    return agrees ? 0 : 1;
+    List<Result> results = byLab.stream().flatMap(List::stream).toList();
+    offer(knownFailures.updatedBy(results, all));
+    if (results.stream().map(this::status).noneMatch(Set.of(UNEXPLAINED, MISLABELED)::contains)) {
+      return 0;
+    }
+    System.out.printf(
+        "%nSome results disagree with %s. Improve a test, or update that file.%n", Survivors.FILE);
+    return 1;
+  }
+
+  private static void printRow(MutatedLab lab, List<String> statuses) {
+    if (!statuses.isEmpty()) {
+      System.out.printf("| %s | %d |", lab.number(), statuses.size());
+      COLUMNS.forEach(it -> System.out.printf(" %d |", Collections.frequency(statuses, it)));
+      System.out.println();
+    }
+  }
+
+  private void offer(KnownFailures updated) throws IOException {
+    if (!updated.equals(knownFailures)) {
+      Path file = Files.createDirectories(HOME).resolve(KnownFailures.FILE.getFileName());
+      Files.write(file, updated.lines());
+      System.out.printf("note: to save the next search: cp %s %s%n", file, KnownFailures.FILE);
+    }
+  }
+
+  /** The listed survivors whose turn it is not. None waits if the user has asked for specifics. */
+  static List<MechanicalMutant> postponed(
+      List<MechanicalMutant> selected, Survivors survivors, TableOptions options, Week week) {
+    if (!options.titles.isEmpty()
+        || options.tests.isPresent()
+        || options.lastSeed.isPresent()
+        || options.sampleSize < Integer.MAX_VALUE) {
+      return List.of();
+    }
+    // In this order, a week's share is mostly of one lab, and needs only that lab's reference runs.
+    List<MechanicalMutant> listed =
+        selected.stream()
+            .filter(mutant -> survivors.categoryOf(mutant).isPresent())
+            .sorted(Comparator.comparing(MechanicalMutant::name))
+            .toList();
+    List<MechanicalMutant> due = week.shareOf(listed, WEEKS_TO_RECHECK_SURVIVORS);
+    return listed.stream().filter(mutant -> !due.contains(mutant)).toList();
   }
 
   /** Samples by hash, so that a larger sample includes a smaller one and reuses its runs. */
@@ -95,10 +142,12 @@ final class MechanicalTable {
             .toList());
   }
 
-  /** Prints a line for each mutant, and returns their statuses. */
-  private static List<String> search(
-      MutatedLab lab, List<MechanicalMutant> mutants, Survivors survivors, TableOptions options)
-      throws IOException {
+  /** Prints a line for each of these mutants that belongs to the lab. */
+  private List<Result> search(MutatedLab lab, List<MechanicalMutant> due) throws IOException {
+    List<MechanicalMutant> mutants = lab.mutants().stream().filter(due::contains).toList();
+    if (mutants.isEmpty()) {
+      return List.of();
+    }
     TestList testList = TestList.read(ProjectLayout.CURRENT);
     String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
     Pattern wanted = Pattern.compile(options.tests.orElse(""));
@@ -109,22 +158,35 @@ final class MechanicalTable {
           "no graded test of Lab " + lab.number() + " matches " + wanted);
     }
     System.out.printf("Lab %s: %d mutants, %d tests%n", lab.number(), mutants.size(), tests.size());
-    List<String> statuses = new ArrayList<>();
+    List<Result> results = new ArrayList<>();
     try (MechanicalRuns runs = new MechanicalRuns(lab, testList, kitHash, HOME)) {
       MechanicalSearch search = new MechanicalSearch(runs, tests);
       for (MechanicalMutant mutant : mutants) {
-        Optional<Category> category = survivors.categoryOf(mutant);
-        // Known survivors take most of the time, so they get only one seed of each test.
-        int seeds = options.lastSeedOr(category.isPresent() ? 1 : DefaultPlan.DEFAULT_SEEDS);
-        Result result = search.search(mutant, seeds);
-        statuses.add(status(result, category));
-        System.out.printf("%-11s %s  [%s]%n", statuses.getLast(), mutant.name(), evidence(result));
-        if (options.showOutput) {
-          result.failure().ifPresent(run -> System.out.println("    " + run.message()));
-        }
+        Result result = confirmOrSearch(search, mutant);
+        results.add(result);
+        String message =
+            result
+                .failure()
+                .filter(_ -> options.showOutput)
+                .map(it -> "\n    " + it.message())
+                .orElse("");
+        System.out.println(
+            "%-11s %s  [%s]%s".formatted(status(result), mutant.name(), evidence(result), message));
       }
     }
-    return statuses;
+    return results;
+  }
+
+  private Result confirmOrSearch(MechanicalSearch search, MechanicalMutant mutant)
+      throws IOException {
+    Optional<TestSeed> known = knownFailures.of(mutant);
+    Optional<Result> confirmed =
+        known.isPresent() ? search.confirm(mutant, known.get()) : Optional.empty();
+    if (confirmed.isPresent()) {
+      return confirmed.get();
+    }
+    boolean isListed = survivors.categoryOf(mutant).isPresent();
+    return search.search(mutant, options.lastSeedOr(isListed ? 1 : DefaultPlan.DEFAULT_SEEDS));
   }
 
   /** Lab 3 has one deadline that it leaves to a test of Lab 4. */
@@ -133,6 +195,10 @@ final class MechanicalTable {
     return lab.number().equals("3")
         ? Stream.concat(own, DefaultPlan.of(testList, List.of("4B")).test("TestSpeed4B").stream())
         : own;
+  }
+
+  private String status(Result result) {
+    return status(result, survivors.categoryOf(result.mutant()));
   }
 
   /** A hole may be caught by chance, but a mutant that is listed as harmless must never fail. */
@@ -144,9 +210,8 @@ final class MechanicalTable {
   }
 
   private static String evidence(Result result) {
-    if (result.failure().isPresent()) {
-      MechanicalRuns.Key key = result.failure().get().key();
-      return key.test() + " SEED=" + key.seed();
+    if (result.caughtBy().isPresent()) {
+      return result.caughtBy().get().toString();
     }
     return result.passed()
         + " runs passed"

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import labkit.ProjectLayout;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
+import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalRuns.Verdict;
 import mutants.MechanicalSearch.Result;
 import mutants.Survivors.Category;
@@ -23,6 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MechanicalMutantsTest {
+
+  private static final List<PlannedTest> ONE_RUN =
+      List.of(new PlannedTest("TestReliablePut", 1, 1, 0));
 
   @Test
   void everyListedSurvivorStillExists() throws IOException {
@@ -33,6 +38,56 @@ class MechanicalMutantsTest {
             "stale entries in %s; remove them, and run make MUTANT=METHOD mechanical-mutants",
             Survivors.FILE)
         .isEmpty();
+  }
+
+  @Test
+  void everySurvivorHasItsWeekAndNoOtherMutantWaits() throws IOException {
+    List<MechanicalMutant> all = MutatedLab.of("2", "kvsrv").mutants();
+    Survivors survivors = Survivors.read();
+    TableOptions options = new TableOptions();
+    List<MechanicalMutant> rechecked = new ArrayList<>();
+    for (int week = 100; week < 126; week++) {
+      List<MechanicalMutant> waiting =
+          MechanicalTable.postponed(all, survivors, options, new Week(week));
+      assertThat(waiting).allMatch(it -> survivors.categoryOf(it).isPresent());
+      all.stream()
+          .filter(it -> survivors.categoryOf(it).isPresent() && !waiting.contains(it))
+          .forEach(rechecked::add);
+    }
+
+    assertThat(rechecked)
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(
+            all.stream().filter(it -> survivors.categoryOf(it).isPresent()).toList());
+    options.lastSeed = Optional.of(1);
+    assertThat(MechanicalTable.postponed(all, survivors, options, new Week(0))).isEmpty();
+  }
+
+  @Test
+  void knownFailuresSurviveTheirFileAndGoWithTheirMutant() {
+    MechanicalMutant kept = new MechanicalMutant(0, "p.C.f", "a[i]  [x] => false");
+    KnownFailures known =
+        new KnownFailures(
+            Map.of(kept.name(), new TestSeed("TestA", 2), "p.C.g: gone", new TestSeed("TestB", 1)));
+
+    assertThat(KnownFailures.parse(known.lines())).isEqualTo(known);
+    assertThat(known.updatedBy(List.of(), List.of(kept)).byMutant()).containsOnlyKeys(kept.name());
+  }
+
+  @Tag("long")
+  @Test
+  void aKnownFailureCountsOnlyIfItIsGradedAndFailsAgain(@TempDir Path home) throws IOException {
+    MutatedLab lab = MutatedLab.of("2", "kvsrv");
+    MechanicalMutant put = firstMutant(lab, "kvsrv.KvServer.put");
+    TestSeed graded = new TestSeed("TestReliablePut", 1);
+    try (MechanicalRuns runs =
+        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home)) {
+      MechanicalSearch search = new MechanicalSearch(runs, ONE_RUN);
+
+      assertThat(search.confirm(put, graded).flatMap(Result::caughtBy)).contains(graded);
+      assertThat(search.confirm(put, new TestSeed(graded.test(), 2))).isEmpty();
+      assertThat(search.confirm(firstMutant(lab, "kvsrv.Lock.release"), graded)).isEmpty();
+    }
   }
 
   @Test
@@ -90,12 +145,13 @@ class MechanicalMutantsTest {
   /** Runs one test on the first mutant of a method. */
   private static Result search(Path home, String method) throws IOException {
     MutatedLab lab = MutatedLab.of("2", "kvsrv");
-    MechanicalMutant mutant =
-        lab.mutants().stream().filter(it -> it.isIn(method)).findFirst().orElseThrow();
     try (MechanicalRuns runs =
         new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home)) {
-      return new MechanicalSearch(runs, List.of(new PlannedTest("TestReliablePut", 1, 1, 0)))
-          .search(mutant, 1);
+      return new MechanicalSearch(runs, ONE_RUN).search(firstMutant(lab, method), 1);
     }
+  }
+
+  private static MechanicalMutant firstMutant(MutatedLab lab, String method) {
+    return lab.mutants().stream().filter(it -> it.isIn(method)).findFirst().orElseThrow();
   }
 }

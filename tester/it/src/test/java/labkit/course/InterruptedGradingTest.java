@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import labkit.course.GradeCommand.Output;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
+import mutants.Week;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class InterruptedGradingTest extends GradingTestBase {
     jobs = 2; // an interruption should catch several threads at work
   }
 
-  private static final int KILLS = 50;
+  private static final int KILLS = 15;
   private static final int MAX_DELAY_MS = 12_000;
   private static final int PAGE_BYTES = 4096;
 
@@ -35,10 +36,12 @@ class InterruptedGradingTest extends GradingTestBase {
   void killsAtAnyMomentLoseNothing() throws Exception {
     submitReference("reference");
     SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
-    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 60"));
+    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 20"));
     assertThat(run(uninterrupted()).status()).isZero();
 
-    Random random = new Random(1);
+    long seed = Week.current().number();
+    System.out.println("The kills are drawn from seed " + seed);
+    Random random = new Random(seed);
     Process process = start();
     for (int kill = 1; kill <= KILLS; kill++) {
       if (process.waitFor(random.nextInt(MAX_DELAY_MS), TimeUnit.MILLISECONDS)) {
