@@ -201,6 +201,20 @@ class SubmissionRunnerTest {
   }
 
   @Test
+  void aSuspectThatFailsAgainNeedsNoSecondProcess() throws Exception {
+    runner.tryingFirst(
+        new SubmissionRunner.Suspects() {
+          @Override
+          public boolean contains(RunKey key) {
+            return true;
+          }
+        });
+
+    assertThat(runChecked("differsByProcess").kind()).isEqualTo("NOTHING_HAPPENED");
+    assertThat(workers()).isOne();
+  }
+
+  @Test
   @Tag("soak")
   void keepsOnlyOneWorkerWhenMemoryIsLow() throws Exception {
     assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");

@@ -28,7 +28,7 @@ class KitHashTest {
     "META-INF/services/labkit.cluster.internal.ServerProcesses, true",
     "labkit/cluster/Cluster.class, true",
     "labkit/grader/RunResultConverter.class, true",
-    "labkit/grader/SubmissionRunner$RunRequest.class, true",
+    "labkit/grader/CachedWorker$RunRequest.class, true",
     "labkit/grader/submissions/ProcessLimits.class, true",
     "labkit/grader/grades/PartScorer.class, false",
     "labkit/grader/grades/package-info.class, false",

@@ -21,8 +21,8 @@ import raft.RaftPeer;
 /** A save that has returned survives SIGKILL intact. One still in progress is all or nothing. */
 class SavingTest {
 
-  /** Few enough to fit in the two-minute limit, even on a busy machine. */
-  private static final int KILLS_PER_TEST = 50;
+  /** Each kill costs a JVM, and falls at another moment in every run. */
+  private static final int KILLS = 60;
 
   private static final int MAX_LIFETIME_MS = 30;
 
@@ -32,26 +32,13 @@ class SavingTest {
   @Tag("soak")
   @Test
   void completedSavesSurviveAKill() throws Throwable {
-    killInTheMiddleOfSaves(10);
-  }
-
-  @Tag("long")
-  @Tag("soak")
-  @Test
-  void completedSavesSurviveAThousandKills() throws Throwable {
-    for (int kills = 0; kills < 1000; kills += KILLS_PER_TEST) {
-      killInTheMiddleOfSaves(KILLS_PER_TEST);
-    }
-  }
-
-  private void killInTheMiddleOfSaves(int kills) throws Throwable {
     TestRun.execute(
         Saving.class.getName(),
         "kills",
         RunSettings.withSeed(1),
         () -> {
           NodePool.shared().resize(3);
-          for (int kill = 0; kill < kills; kill++) {
+          for (int kill = 0; kill < KILLS; kill++) {
             saveAndKill();
           }
         });

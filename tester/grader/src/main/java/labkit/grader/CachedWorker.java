@@ -1,0 +1,273 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import labkit.grader.InitializerOrders.Program;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.Isolation;
+import labkit.grader.grades.Plan.RunLimits;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
+import labkit.grader.submissions.MachineException;
+import labkit.grader.submissions.Sandbox;
+import labkit.runner.execution.Failure;
+import labkit.runner.workers.AwakeClock;
+import labkit.runner.workers.Jit;
+import labkit.runner.workers.Search;
+import labkit.runner.workers.Task;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerSetup;
+import org.apache.commons.lang3.function.FailableFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A worker that is started on demand, and reused for as long as the code stays the same. Runs are
+ * retried if the machine, rather than the submission, ends them.
+ *
+ * <p>Not thread-safe, except for {@link #stop}.
+ */
+@InvalidatesStoredRunsIfChanged
+final class CachedWorker implements AutoCloseable {
+
+  /** Applies when a worker fails to start, or is killed by something other than the grader. */
+  private static final int MAX_WORKER_RETRIES = 5;
+
+  record RunRequest(Program program, Task task, RunResultConverter converter, Duration maxTime) {
+
+    RunRequest searching(Search search) {
+      return new RunRequest(program, task.searching(search), converter, maxTime);
+    }
+  }
+
+  private final RunLimits limits;
+  private final Isolation isolation;
+  private final String referenceClassPath;
+  private FailableFunction<Path, Optional<Process>, IOException> spare = _ -> Optional.empty();
+  private volatile boolean isStopped;
+
+  private Jit jit = Jit.QUICK; // for the next start
+  private Jit jitInUse = Jit.QUICK;
+  private Program loaded = new Program("", "");
+  private volatile @Nullable SandboxedWorker worker;
+  private @Nullable Sandbox sandbox;
+  private int runs; // since the worker started
+  private boolean hasTimedOut; // in the latest run
+  private @Nullable Task lastTask;
+  private Optional<TaskResult> lastResult = Optional.empty();
+
+  CachedWorker(RunLimits limits, Isolation isolation, String referenceClassPath) {
+    this.limits = limits;
+    this.isolation = isolation;
+    this.referenceClassPath = referenceClassPath;
+  }
+
+  /** Before starting a JVM, asks for one that has already booted, given the classes' folder. */
+  void startWith(FailableFunction<Path, Optional<Process>, IOException> booted) {
+    spare = booted;
+  }
+
+  /** A running worker is replaced if these settings optimize more than its own. */
+  void compileWith(Jit wanted) {
+    if (wanted.compareTo(jitInUse) > 0) {
+      discard();
+    }
+    jit = wanted;
+  }
+
+  boolean hasTimedOut() {
+    return hasTimedOut;
+  }
+
+  Optional<TaskResult> lastResult() {
+    return lastResult;
+  }
+
+  CompletedRun run(RunRequest request) throws MachineException {
+    lastTask = request.task();
+    lastResult = Optional.empty();
+    for (int retries = 0; ; retries++) {
+      Worker current;
+      try {
+        current = ensureStarted(request.program());
+      } catch (Worker.NotStartedException e) {
+        if (retries == MAX_WORKER_RETRIES) {
+          return diagnoseFailedStart(request, e);
+        }
+        discard();
+        continue; // not the submission's fault yet, since none of its code has run
+      }
+      Duration cpuBefore = current.cpuTime();
+      runs++;
+      AwakeClock.Alarm limit = AwakeClock.SYSTEM.schedule(request.maxTime(), current::close);
+      Optional<TaskResult> result = current.run(request.task());
+      hasTimedOut = !limit.cancel();
+      Duration cpu = current.cpuTime().minus(cpuBefore);
+      if (result.isPresent()) {
+        lastResult = result;
+        throwIfStopped();
+        if (current.hasEnded()) {
+          discard();
+        }
+        return request.converter().convert(result.get(), cpu);
+      }
+      Failure failure = hasTimedOut ? timeoutFailure(request.maxTime()) : current.causeOfDeath();
+      boolean wasKilled = !hasTimedOut && current.wasKilled();
+      discard();
+      throwIfStopped();
+      if (!wasKilled || retries == MAX_WORKER_RETRIES) {
+        return request.converter().convertDeadWorker(failure, cpu);
+      }
+    }
+  }
+
+  /** Empty if the worker has died, or cannot switch to the other kind of run. */
+  Optional<TaskResult> repeatWithTraces(InitializerOrders orders) {
+    SandboxedWorker warm = worker;
+    List<String> order = orders.get(loaded);
+    if (warm == null || lastTask == null || order.isEmpty()) {
+      return Optional.empty();
+    }
+    WorkerSetup traced =
+        SandboxedWorker.setup(loaded.testClass(), limits).forKnownFailure(limits.timeout());
+    Task task =
+        lastResult
+            .map(it -> it.details().scenario())
+            .map(it -> Search.only(it.run()))
+            .map(lastTask::searching)
+            .orElse(lastTask);
+    Optional<TaskResult> result =
+        warm.worker().trySwitchTo(traced, order) ? warm.worker().run(task) : Optional.empty();
+    discard(); // a diagnosis instruments the code, so this JVM must grade no more runs
+    throwIfStopped();
+    return result;
+  }
+
+  boolean hasRunTestsOn(String classPath) {
+    return isWarmFor(classPath) && runs > 0;
+  }
+
+  private boolean isWarmFor(String classPath) {
+    return worker != null && runs < limits.runsPerWorker() && loaded.classPath().equals(classPath);
+  }
+
+  boolean isWarmForOtherLab(Program program) {
+    return isWarmFor(program.classPath()) && !loaded.equals(program);
+  }
+
+  /** After a worker's first run, its order is still a fresh JVM's, unless it is empty. */
+  void shareOrder(Program program, InitializerOrders orders) {
+    SandboxedWorker fresh = worker;
+    if (fresh != null && runs == 1 && !orders.contains(program)) {
+      List<String> order = fresh.worker().initializerOrder();
+      if (!order.isEmpty()) {
+        orders.put(program, order);
+      }
+    }
+  }
+
+  void switchOrDiscard(Program program, InitializerOrders orders) {
+    List<String> freshOrder = orders.get(program);
+    SandboxedWorker warm = worker;
+    WorkerSetup setup = SandboxedWorker.setup(program.testClass(), limits);
+    // Without an order, an attempt would only repeat a failing or hanging initializer.
+    if (warm != null && !freshOrder.isEmpty() && warm.worker().trySwitchTo(setup, freshOrder)) {
+      loaded = program;
+    } else {
+      discard();
+    }
+  }
+
+  private static Failure timeoutFailure(Duration maxTime) {
+    return Failure.of(
+        Failure.Kind.PANIC,
+        "the test process was killed because it was still running after %d s of real time"
+            .formatted(maxTime.toSeconds()));
+  }
+
+  /** Starts the reference solution, to tell whether the submission or the machine is at fault. */
+  private CompletedRun diagnoseFailedStart(RunRequest request, Worker.NotStartedException why)
+      throws MachineException {
+    discard();
+    throwIfStopped();
+    try {
+      start(new Program(referenceClassPath, request.program().testClass()));
+      discard();
+    } catch (Worker.NotStartedException e) {
+      throw new MachineException(e);
+    }
+    Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(why.getMessage()));
+    return request.converter().convertDeadWorker(failure, Duration.ZERO);
+  }
+
+  Worker ensureStarted(Program program) throws MachineException, Worker.NotStartedException {
+    throwIfStopped();
+    if (!loaded.equals(program) || runs >= limits.runsPerWorker()) {
+      discard();
+    }
+    SandboxedWorker running = worker;
+    if (running == null) {
+      running = start(program);
+    }
+    throwIfStopped();
+    return running.worker();
+  }
+
+  private SandboxedWorker start(Program program)
+      throws MachineException, Worker.NotStartedException {
+    try {
+      Sandbox opened = sandbox == null ? Sandbox.open(isolation) : sandbox;
+      sandbox = opened;
+      Optional<Process> booted =
+          jit == Jit.QUICK
+              ? spare.apply(SandboxedWorker.classPathFolders(program.classPath()).getLast())
+              : Optional.empty();
+      SandboxedWorker started =
+          booted.isPresent()
+              ? SandboxedWorker.connect(opened, booted.get(), program.testClass(), limits)
+              : SandboxedWorker.start(
+                  opened, program.classPath(), program.testClass(), limits, jit);
+      worker = started;
+      loaded = program;
+      jitInUse = jit;
+      runs = 0;
+      if (isStopped) {
+        discard();
+      }
+      return started;
+    } catch (IOException e) {
+      throw new MachineException(e);
+    }
+  }
+
+  synchronized void discard() {
+    SandboxedWorker old = worker;
+    worker = null;
+    if (old != null) {
+      old.close();
+    }
+  }
+
+  /** Cancels the current run and all later ones. */
+  void stop() {
+    isStopped = true;
+    discard();
+  }
+
+  void throwIfStopped() {
+    if (isStopped) {
+      throw new CancellationException();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    stop();
+    if (sandbox != null) {
+      sandbox.close();
+    }
+  }
+}
