@@ -73,7 +73,7 @@ class SkeletonTest {
   @ParameterizedTest
   @CsvSource({
     "raft1, raft.RaftTest, expected one leader<comma> got none|one\\(\\d+\\) failed to reach agreement"
-        + "|.* 40 s.* 0 commands.* 100 .*",
+        + "|.* 40 s.* 0 commands.* 100 .*|after a long outage.* no leader .*",
     "rsm1, rsm.RsmTest, expected 0 instead of 0|submit\\((Inc|Null)\\) returned Done\\(not executed\\).*"
         + "|no leader .* 10 s.*",
     "kvraft1, kvraft.KvRaftTest, Wrong error ErrWrongLeader.*|.*clerk.* ErrWrongLeader.*",
@@ -97,12 +97,13 @@ class SkeletonTest {
                 + messages.replace("<comma>", ",")
                 + OR_SCRIPT_FAILURE
                 + ")");
-    tests.forEach((test, lines) ->
-        assertThat(lines)
-            .as(test)
-            .anyMatch(line -> message.matcher(line).matches())
-            .anyMatch(line -> line.startsWith("--- FAIL: " + test))
-            .noneMatch(line -> line.contains("Exception") || line.contains("... Passed")));
+    assertThat(tests)
+        .allSatisfy((test, lines) ->
+            assertThat(lines)
+                .as(test)
+                .anyMatch(line -> message.matcher(line).matches())
+                .anyMatch(line -> line.startsWith("--- FAIL: " + test))
+                .noneMatch(line -> line.contains("Exception") || line.contains("... Passed")));
     assertThat(output.status()).isEqualTo(2); // make's status for a failed command
   }
 

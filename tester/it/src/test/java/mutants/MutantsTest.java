@@ -57,6 +57,7 @@ class MutantsTest {
         MutantSearch.runFromKnownSeed(
             new PatchedSolution(mutant.title(), "", mutant.base(), mutant.patches(), detector));
 
-    assertThat(search.detection().orElseThrow().firstLine()).contains("without compacting its log");
+    assertThat(search.report().orElseThrow().lines())
+        .anyMatch(line -> line.contains("without compacting its log"));
   }
 }
