@@ -42,7 +42,7 @@ final class MechanicalTable {
           UNEXPLAINED,
           MISLABELED);
 
-  /** A survivor gets one seed of every test that triggers it, which takes about a minute. */
+  /** A survivor gets one seed of every test that triggers it, which can take a minute. */
   private static final int WEEKS_TO_RECHECK_SURVIVORS = 26;
 
   private final TableOptions options;
