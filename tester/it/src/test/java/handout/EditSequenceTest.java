@@ -20,12 +20,13 @@ import java.util.regex.Pattern;
 import labkit.FileTree;
 import labkit.ProjectLayout;
 import mutants.Catalog;
+import mutants.Week;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** After any sequence of edits, {@code make grade} says what it would say with an empty cache. */
 @Tag("long")
@@ -132,8 +133,12 @@ class EditSequenceTest {
         .containsOnly("TestContractGet4B", "TestContractVersions4B");
   }
 
+  static List<Long> seeds() {
+    return Week.current().shareOf(List.of(1L, 3L), 2);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 3})
+  @MethodSource("seeds")
   @Tag("soak")
   void theReportAlwaysEqualsACleanRun(long seed) throws IOException {
     Random random = new Random(seed);

@@ -23,7 +23,7 @@ public record Week(long number) {
   }
 
   /** This week's share of a list. Any {@code weeks} weeks in a row cover all of it once. */
-  <T> List<T> shareOf(List<T> all, int weeks) {
+  public <T> List<T> shareOf(List<T> all, int weeks) {
     int turn = Math.floorMod(number, weeks);
     return all.subList(all.size() * turn / weeks, all.size() * (turn + 1) / weeks);
   }
