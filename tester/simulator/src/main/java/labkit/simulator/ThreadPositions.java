@@ -73,13 +73,7 @@ public final class ThreadPositions {
    * For the rest of the simulation, reports each sleep or timed wait that expires in a solution.
    */
   public static void observeExpiredWaits(Consumer<ExpiredWait> observer) {
-    Simulation.scheduler().timers.waitObserver = observer;
-  }
-
-  static Optional<ThreadPosition> ofSleeper(SimulatedThread thread) {
-    StackTraceElement[] stack = thread.stackTrace();
-    return ThreadPosition.of(
-        serverOf(thread), activityOf(Thread.State.TIMED_WAITING, stack), stack, false);
+    Simulation.scheduler().timers.expiredWaits = new ExpiredWaits(observer);
   }
 
   /**

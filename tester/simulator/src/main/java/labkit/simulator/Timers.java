@@ -5,9 +5,7 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
-import labkit.events.ExpiredWait;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +27,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
   private long earliestNanos;
 
   /** Null unless the run is recorded in full, because it costs a stack trace for each timer. */
-  @Nullable Consumer<ExpiredWait> waitObserver;
+  @Nullable ExpiredWaits expiredWaits;
 
   Timers(Scheduler scheduler) {
     super(
@@ -91,13 +89,12 @@ final class Timers extends ScheduledThreadPoolExecutor {
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
     SimulatedThread sleeper = scheduler.runningOrNull();
     long nanos = unit.toNanos(delay); // by the clock of the sleeper's machine, which may be skewed
-    Consumer<ExpiredWait> observer = waitObserver;
+    ExpiredWaits observer = expiredWaits;
     Runnable wakeUp =
         observer == null || sleeper == null || sleeper.kitCalls.isInNetwork()
             ? command
             : () -> {
-              ThreadPositions.ofSleeper(sleeper)
-                  .ifPresent(it -> observer.accept(new ExpiredWait(sinceStartNanos(), nanos, it)));
+              observer.report(sleeper, sinceStartNanos(), nanos);
               command.run();
             };
     if (sleeper == null || sleeper.host == null) {
