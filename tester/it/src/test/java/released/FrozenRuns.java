@@ -68,6 +68,15 @@ record FrozenRuns(String commit, Rules rules, int jdk, List<Run> runs) {
     return new FrozenRuns(commit, rules, jdk, List.copyOf(byName.values()));
   }
 
+  /**
+   * Leaves out the runs that a later release has frozen too, with the same outcome and hash. No
+   * guard between their rules affects those, so checking them again would show nothing new.
+   */
+  FrozenRuns withoutRunsOf(FrozenRuns later) {
+    return new FrozenRuns(
+        commit, rules, jdk, runs.stream().filter(run -> !later.runs.contains(run)).toList());
+  }
+
   List<Run> runsOf(String testClass) {
     return runs.stream().filter(run -> run.testClass().equals(testClass)).toList();
   }

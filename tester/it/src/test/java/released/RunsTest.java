@@ -29,7 +29,12 @@ class RunsTest {
       List.of("rules 1.2.0, JDK 25", "a.Test A seed 1: PASSED 1", "a.Test B seed 1: PASSED 2");
 
   static Stream<Arguments> testClasses() throws IOException {
-    return FrozenRuns.all().stream()
+    List<FrozenRuns> all = FrozenRuns.all();
+    return all.stream()
+        .map(frozen ->
+            all.stream()
+                .filter(other -> other.rules().compareTo(frozen.rules()) > 0)
+                .reduce(frozen, FrozenRuns::withoutRunsOf))
         .flatMap(frozen ->
             frozen.runs().stream()
                 .map(Run::testClass)
@@ -81,6 +86,16 @@ class RunsTest {
     assertThat(FrozenRuns.parse("old", FROZEN).withChanges(changes).runs())
         .extracting(Run::hash)
         .containsExactly("1", "3");
+  }
+
+  @Test
+  void aRunIsLeftToALaterReleaseOnlyIfItsHashIsTheSame() {
+    FrozenRuns later =
+        FrozenRuns.parse("new", FROZEN).withChanges("# Why.\nnew a.Test B seed 1: PASSED 3");
+
+    assertThat(FrozenRuns.parse("old", FROZEN).withoutRunsOf(later).runs())
+        .extracting(Run::test)
+        .containsExactly("B");
   }
 
   @Test
