@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,20 +14,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("soak")
 class PartsTest {
 
-  /** One test of each lab. */
-  private static final String FIRST_TESTS =
-      "^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A|Basic4[AB]|InitQuery5A|ReplicatedStore5D)$";
+  /** Runs one test of each lab. */
+  private static final String RUN_FIRST_TESTS =
+      "./lab SOME_SEEDS=1 test -run '^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A"
+          + "|Basic4[AB]|InitQuery5A|ReplicatedStore5D)$'";
 
+  /** SkeletonTest and {@code make more-seeds} run the rest of these labs' tests. */
   @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3", "4", "5"})
+  @ValueSource(strings = {"1", "2", "3", "5"})
   void skeletonFailsAndReferencePasses(String part) throws IOException {
+    solve(HandoutCopy.shared(part).copy("parts-" + part), RUN_FIRST_TESTS);
+  }
+
+  @Test
+  void lab4PassesEveryTestOnTheGivenRaft() throws IOException {
     HandoutCopy.Output solved =
-        solve(HandoutCopy.shared(part).copy("parts"), "make SOME_SEEDS=1 test");
+        solve(HandoutCopy.shared("4").copy("parts-4"), "make SOME_SEEDS=1 test");
 
     assertThat(solved.out().getLast()).matches("Next: (everything passes|no test fails), so .*");
   }
 
-  /** The test above runs the rest of these labs' tests. */
   @ParameterizedTest
   @ValueSource(strings = {"3 4", "2 5", "2 4 5", "1 2 3 4 5"})
   void labsCanBeCombined(String parts) throws IOException {
@@ -34,7 +41,7 @@ class PartsTest {
 
     assertThat(handout.run("./lab J=1 grade").out())
         .anyMatch(line -> line.matches("Next: Test\\w+ fails.*"));
-    solve(handout, "./lab SOME_SEEDS=1 test -run '%s'".formatted(FIRST_TESTS));
+    solve(handout, RUN_FIRST_TESTS);
   }
 
   /** Checks that the skeleton fails, and returns what the command prints for the reference. */

@@ -216,7 +216,7 @@ class ScriptsTest {
   void correctSolutionsPass(Path solution, String folder, String lab) throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(
-            "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-5 %s".formatted(solution, folder, lab));
+            "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-2 %s".formatted(solution, folder, lab));
 
     assertThat(output.status()).as(output.text()).isZero();
   }

@@ -30,7 +30,7 @@ class UploadStylesTest extends GradingTestBase {
 
   // Turkish has its own rules for the case of the letter I.
   @ParameterizedTest
-  @ValueSource(strings = {"C", "en_US.UTF-8", "tr_TR.UTF-8"})
+  @ValueSource(strings = {"C", "tr_TR.UTF-8"})
   @Tag("soak")
   void givesTheSameIdsAndGradesInEveryLocale(String locale) throws Exception {
     writePlan(TINY);

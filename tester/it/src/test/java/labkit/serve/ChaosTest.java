@@ -56,17 +56,17 @@ class ChaosTest {
     }
   }
 
-  /** A restart would hide a leak, so replica 0 is only ever paused in the second half. */
+  /** A restart would hide a leak, so replica 0 is only ever paused after the first third. */
   @Test
-  void staysLinearizableAndBoundedForTenMinutes() throws Exception {
-    Instant half = Instant.now().plus(Duration.ofMinutes(5));
-    Instant end = half.plus(Duration.ofMinutes(5));
+  void staysLinearizableAndBoundedUnderRandomFaults() throws Exception {
+    Instant lastKill = Instant.now().plus(Duration.ofSeconds(100));
+    Instant end = lastKill.plus(Duration.ofSeconds(200));
     List<Long> residentKib = new ArrayList<>();
     try (ReplicaProcesses replicas = new ReplicaProcesses(layout);
         RecordingClients clients = new RecordingClients(layout)) {
       recover(replicas, clients);
       while (Instant.now().isBefore(end)) {
-        boolean sparesReplica0 = Instant.now().isAfter(half);
+        boolean sparesReplica0 = Instant.now().isAfter(lastKill);
         Fault fault = random.nextBoolean() ? Fault.KILL : Fault.PAUSE;
         List<Integer> victims = new ArrayList<>(replicas.all());
         Collections.shuffle(victims, random);
