@@ -55,12 +55,12 @@ long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests: jvm-caches
 jvm-caches: target/kit.jar
 	@$(BRIEF_JAVA) labkit.command.LabCommand record-caches
 
-# SHARD=2/4 runs every fourth class that has soak tests, starting with the second.
+# SHARD=2/4 runs every fourth class that has soak tests, starting with the second. With TEST, it runs only the soak tests
+# of those classes.
 SHARD :=
 ifneq ($(SHARD),)
-SOAK_CLASSES = $(shell grep -rlF --include='*Test.java' -e '@Tag("soak")' -e @Sampled tester | sed 's|.*/src/test/java/||' | sort | \
-  awk -v shard=$(SHARD) 'BEGIN { split(shard, s, "/") } (NR - s[1]) % s[2] == 0' | paste -s -d , -)
-soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dsampled.cases=rest -Dtest='$(SOAK_CLASSES)'
+SOAK_CLASSES = $(shell sh build/soak-classes $(SHARD) | sed 's|.*/src/test/java/||' | paste -s -d , -)
+soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dsampled.cases=rest -Dtest='$(or $(TEST),$(SOAK_CLASSES))'
 endif
 
 # Solutions in other styles show that the kit does not depend on the reference's. `make test` omits them.

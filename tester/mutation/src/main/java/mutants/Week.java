@@ -4,15 +4,21 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.commons.lang3.Validate;
 
 /**
- * Spreads checks that are too slow for one weekly run over several. Whatever fails must name its
- * seed or mutant, because the same command may make another choice tomorrow.
+ * Spreads checks that are too slow for one weekly run over several. The environment variable {@code
+ * WEEK} repeats an earlier week's choices.
  */
 public record Week(long number) {
 
   public static Week current() {
-    return new Week(LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7);
+    return of(System.getenv().getOrDefault("WEEK", ""), LocalDate.now(ZoneOffset.UTC));
+  }
+
+  static Week of(String variable, LocalDate today) {
+    Validate.isTrue(variable.matches("\\d{0,9}"), "WEEK must be a number, not %s", variable);
+    return new Week(variable.isEmpty() ? today.toEpochDay() / 7 : Long.parseLong(variable));
   }
 
   /** Seeds 1 through {@code lastSeed}, starting with the one whose turn it is. */

@@ -39,9 +39,7 @@ class InterruptedGradingTest extends GradingTestBase {
     writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 20"));
     assertThat(run(uninterrupted()).status()).isZero();
 
-    long seed = Week.current().number();
-    System.out.println("The kills are drawn from seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Week.current().number());
     Process process = start();
     for (int kill = 1; kill <= KILLS; kill++) {
       if (process.waitFor(random.nextInt(MAX_DELAY_MS), TimeUnit.MILLISECONDS)) {
