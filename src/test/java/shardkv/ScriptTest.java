@@ -1,10 +1,10 @@
 package shardkv;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,8 +57,8 @@ class ScriptTest extends AbstractShardTest {
   private static final Optional<String> DONE = Optional.empty();
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** One per client, because any client in a script can also act as a controller. */
-  private final List<TestController> controllers = new ArrayList<>();
+  /** One per client, since any can act as a controller. Running clients read it while it grows. */
+  private final List<TestController> controllers = new CopyOnWriteArrayList<>();
 
   /** Runs the script that the user named, or else the current test's script. */
   void TestScript() throws InterruptedException {
