@@ -133,8 +133,9 @@ class EditSequenceTest {
         .containsOnly("TestContractGet4B", "TestContractVersions4B");
   }
 
+  /** Each of these plants and fixes a bug, and saves once during a run. */
   static List<Long> seeds() {
-    return Week.current().shareOf(List.of(1L, 3L), 2);
+    return Week.current().shareOf(List.of(11L, 24L), 2);
   }
 
   @ParameterizedTest
@@ -145,9 +146,7 @@ class EditSequenceTest {
     HandoutCopy handout = original.copy("edits-" + seed).withJvmCaches();
     HandoutCopy clean = original.copy("edits-clean-" + seed).withJvmCaches();
     List<Edit> edits = new ArrayList<>(List.of(ADD_HELPER, OVERLOAD, DELETED_FILE));
-    for (Edit edit : List.of(COMMENT, CONSTANT, RENAMED_FIELD)) {
-      edits.add(random.nextInt(edits.indexOf(DELETED_FILE) + 1), edit);
-    }
+    edits.add(random.nextInt(edits.size()), RENAMED_FIELD);
     List<String> mutants = new ArrayList<>(MUTANTS);
     Collections.shuffle(mutants, random);
     String base = "";

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For any choice of labs, {@code make test} fails on the skeleton and passes on the reference. */
@@ -16,47 +17,54 @@ class PartsTest {
 
   /** Runs one test of each lab. */
   private static final String RUN_FIRST_TESTS =
-      "./lab SOME_SEEDS=1 test -run '^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A"
+      "./lab J=1 SOME_SEEDS=1 test -run '^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A"
           + "|Basic4[AB]|InitQuery5A|ReplicatedStore5D)$'";
 
   /** SkeletonTest and {@code make more-seeds} run the rest of these labs' tests. */
   @ParameterizedTest
   @ValueSource(strings = {"1", "2", "3", "5"})
   void skeletonFailsAndReferencePasses(String part) throws IOException {
-    solve(HandoutCopy.shared(part).copy("parts-" + part), RUN_FIRST_TESTS);
+    HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part);
+    int labs = assertSkeletonFails(handout);
+    assertReferencePasses(handout, RUN_FIRST_TESTS, labs);
   }
 
   @Test
   void lab4PassesEveryTestOnTheGivenRaft() throws IOException {
-    HandoutCopy.Output solved =
-        solve(HandoutCopy.shared("4").copy("parts-4"), "make SOME_SEEDS=1 test");
-
-    assertThat(solved.out().getLast()).matches("Next: (everything passes|no test fails), so .*");
+    HandoutCopy handout = HandoutCopy.shared("4").copy("parts-4");
+    int labs = assertSkeletonFails(handout);
+    assertThat(assertReferencePasses(handout, "make J=1 SOME_SEEDS=1 test", labs).getLast())
+        .matches("Next: (everything passes|no test fails), so .*");
   }
 
+  /** Most other tests of the handout use the default choice, Labs 3 and 4. */
   @ParameterizedTest
-  @ValueSource(strings = {"3 4", "2 5", "2 4 5", "1 2 3 4 5"})
-  void labsCanBeCombined(String parts) throws IOException {
+  @CsvSource({"2 5, 3", "2 4 5, 5", "1 2 3 4 5, 7"})
+  void labsCanBeCombined(String parts, int labs) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("parts");
-
     assertThat(handout.run("./lab J=1 grade").out())
         .anyMatch(line -> line.matches("Next: Test\\w+ fails.*"));
-    solve(handout, RUN_FIRST_TESTS);
+    assertReferencePasses(handout, RUN_FIRST_TESTS, labs);
   }
 
-  /** Checks that the skeleton fails, and returns what the command prints for the reference. */
-  private static HandoutCopy.Output solve(HandoutCopy handout, String command) throws IOException {
-    HandoutCopy.Output skeletons = handout.run(command);
-    assertThat(resultLines(skeletons)).isNotEmpty().allMatch(line -> line.startsWith("FAIL"));
-    assertThat(skeletons.out()).noneMatch(line -> line.contains("Exception"));
-    assertThat(skeletons.status()).isNotZero();
+  /** Returns the number of labs that ran. */
+  private static int assertSkeletonFails(HandoutCopy handout) {
+    HandoutCopy.Output output = handout.run(RUN_FIRST_TESTS);
+    assertThat(resultLines(output)).isNotEmpty().allMatch(line -> line.startsWith("FAIL"));
+    assertThat(output.out()).noneMatch(line -> line.contains("Exception"));
+    assertThat(output.status()).isNotZero();
+    return resultLines(output).size();
+  }
 
-    HandoutCopy.Output solved = handout.withReference().run(command);
-    assertThat(resultLines(solved))
-        .hasSizeGreaterThanOrEqualTo(resultLines(skeletons).size()) // plus any torture tests
+  /** Returns what the command prints. */
+  private static List<String> assertReferencePasses(HandoutCopy handout, String command, int labs)
+      throws IOException {
+    HandoutCopy.Output output = handout.withReference().run(command);
+    assertThat(resultLines(output))
+        .hasSizeGreaterThanOrEqualTo(labs) // plus any torture tests
         .allMatch(line -> line.startsWith("ok"));
-    assertThat(solved.status()).isZero();
-    return solved;
+    assertThat(output.status()).isZero();
+    return output.out();
   }
 
   /** The summary line of each lab. */

@@ -18,13 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class DeterminismTest {
 
+  /** EventRecordingTest covers the course's tests of Labs 3 and 4. */
   @ParameterizedTest
   @CsvSource({
     "lock1, TestOneClientUnreliable",
-    "raft1, TestBackup3B|TestSnapshotInstallUnreliable3D",
-    "kvraft1, TestSnapshotUnreliable4C",
     "torture4, TestTortureMix3D|TestTorturePuts4B",
-    "shardkv, TestManyJoinLeaveUnreliable5A|TestContractEachRequest5B",
+    "shardkv, TestContractEachRequest5B",
     "torture5, TestTortureMoves5"
   })
   @Tag("soak")

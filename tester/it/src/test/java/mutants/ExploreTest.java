@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.Rules;
 import labkit.Sampled;
@@ -27,14 +28,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code make explore}, from its tables to the commands that it prints. */
 class ExploreTest {
 
-  static List<String> labs() throws IOException {
-    return Lab.explorable(Lab.all(CURRENT)).stream().map(Lab::name).toList();
+  /** The reference in every lab, and the randomized designs in the lab whose week it is. */
+  static Stream<Arguments> correctSolutions() throws IOException {
+    List<String> labs = Lab.explorable(Lab.all(CURRENT)).stream().map(Lab::name).toList();
+    return Stream.concat(
+        labs.stream().map(lab -> Arguments.of("", lab)),
+        Week.current().shareOf(labs, labs.size()).stream()
+            .map(lab -> Arguments.of("SOLUTION=src/test/fixtures/drawn", lab)));
   }
 
   private static List<Scenario> scenariosOf(Lab lab, Rules rules) {
@@ -101,17 +108,16 @@ class ExploreTest {
   }
 
   @ParameterizedTest
-  @MethodSource("labs")
+  @MethodSource("correctSolutions")
   @Tag("long")
   @Tag("soak")
-  void correctSolutionsPassAndReachNearlyAllScenarios(String lab) throws Exception {
-    for (String solution : List.of("", "SOLUTION=src/test/fixtures/drawn")) {
-      String report = ShellCommand.run("make %s explore %s".formatted(solution, lab)).text();
-      // A drawn design may be unable to reach a scenario, but it violates no invariant.
-      assertThat(report).contains("\nPASS\n").doesNotContain("violation");
-      assertThat(report).matches(it -> !solution.isEmpty() || it.contains("No bug was found"));
-      assertThat(total(report, "unreachable")).as(report).isLessThan(total(report, "passed") / 10);
-    }
+  void correctSolutionsPassAndReachNearlyAllScenarios(String solution, String lab)
+      throws Exception {
+    String report = ShellCommand.run("make J=1 %s explore %s".formatted(solution, lab)).text();
+    // A drawn design may be unable to reach a scenario, but it violates no invariant.
+    assertThat(report).contains("\nPASS\n").doesNotContain("violation");
+    assertThat(report).matches(it -> !solution.isEmpty() || it.contains("No bug was found"));
+    assertThat(total(report, "unreachable")).as(report).isLessThan(total(report, "passed") / 10);
   }
 
   /** Adds up one of the counts in the tests' summary lines. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,10 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import released.DistinctSolutions;
 
 /**
  * Correct solutions pass the bundled scripts, and each script catches its target mutant on the
@@ -185,38 +182,23 @@ class ScriptsTest {
     }
   }
 
-  /** Each style with the first lab of each folder of scripts, unless its code is the same. */
-  static List<Arguments> solutions() throws IOException {
-    List<Path> roots =
-        Stream.of(BaseSolution.REFERENCE, BaseSolution.MONITORS, BaseSolution.EXECUTORS)
-            .map(BaseSolution::root)
-            .toList();
-    DistinctSolutions solutions = new DistinctSolutions();
-    List<Arguments> cases = new ArrayList<>();
-    for (String folder : targets().map(ScriptTarget::folder).distinct().toList()) {
-      Lab lab =
-          Lab.all(CURRENT).stream()
-              .filter(each -> each.testPackage().equals(folder))
-              .findFirst()
-              .orElseThrow();
-      for (Path root : roots) {
-        if (solutions.isNew(lab, root)) {
-          cases.add(Arguments.of(root, folder, lab.name()));
-        }
-      }
-    }
-    return cases;
+  static Stream<String> folders() {
+    return targets().map(ScriptTarget::folder).distinct();
   }
 
-  /** A few seeds are enough here: {@code make designs} varies timing far more than seeds do. */
+  /** {@code make more-seeds} and {@code make designs} run the scripts' tests on other solutions. */
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("solutions")
+  @MethodSource("folders")
   @Tag("soak")
-  void correctSolutionsPass(Path solution, String folder, String lab) throws Exception {
+  void theReferencePasses(String folder) throws Exception {
+    Lab lab =
+        Lab.all(CURRENT).stream()
+            .filter(each -> each.testPackage().equals(folder))
+            .findFirst()
+            .orElseThrow();
     ShellCommand.Result output =
-        ShellCommand.run(
-            "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-2 %s".formatted(solution, folder, lab));
+        ShellCommand.run("make J=1 SCRIPT=scripts/%s SEEDS=1-2 %s".formatted(folder, lab.name()));
 
     assertThat(output.status()).as(output.text()).isZero();
   }

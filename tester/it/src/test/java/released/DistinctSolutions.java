@@ -13,7 +13,7 @@ import labkit.solution.KitFiles;
 import labkit.solution.SourceFingerprint;
 
 /** Picks the solutions that are worth running. Most releases left most labs' code as it was. */
-public final class DistinctSolutions {
+final class DistinctSolutions {
   private final Set<List<String>> seen = new HashSet<>();
 
   /**
@@ -21,7 +21,7 @@ public final class DistinctSolutions {
    *
    * @param inputs anything else that the run depends on
    */
-  public boolean isNew(Lab lab, Path sources, String... inputs) throws IOException {
+  boolean isNew(Lab lab, Path sources, String... inputs) throws IOException {
     List<String> code = new ArrayList<>();
     for (Path file : FileTree.files(sources).stream().sorted().toList()) {
       Path path = sources.relativize(file);

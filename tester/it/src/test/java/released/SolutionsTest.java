@@ -36,6 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SolutionsTest {
 
+  private static final String OLDEST = "81d483d";
+
   /** A release that had only Labs 3 and 4. */
   private static final String BEFORE_LAB_2 = "4575b3f";
 
@@ -106,7 +108,7 @@ class SolutionsTest {
   @Tag("long")
   @Tag("soak")
   void passEachLabSimulated(Path sources, String lab) throws Exception {
-    assertPasses("make SOLUTION=%s SEEDS=1-1 %s".formatted(sources, lab));
+    assertPasses("make SOLUTION=%s J=1 SEEDS=1-1 %s".formatted(sources, lab));
   }
 
   /** Each jar holds the Raft of a solution above, so this only has to show that it links. */
@@ -118,12 +120,14 @@ class SolutionsTest {
   }
 
   /** Lab 4B's test needs all three layers. */
+  @Test
   @Tag("long")
-  @ParameterizedTest
-  @MethodSource("solutions")
   @Tag("soak")
-  void passInRealTime(String solution) throws Exception {
-    assertPasses("make " + solution + " RUN='-run ^TestBasic4B$' kvraft1");
+  void theOldestPassesInRealTime() throws Exception {
+    assertPasses(
+        "make SOLUTION="
+            + Release.named(OLDEST).file("java")
+            + " RUN='-run ^TestBasic4B$' kvraft1");
   }
 
   @ParameterizedTest
@@ -144,12 +148,12 @@ class SolutionsTest {
                                 {"name": "TestBasic4B", "points": 1}]}]}
       """;
 
-  @ParameterizedTest
-  @MethodSource("released.Release#all")
-  @Sampled("81d483d")
-  void getFullPoints(Release release, @TempDir Path folder) throws Exception {
+  /** For the later ones, check-submission above compiles and verifies as the grader does. */
+  @Test
+  @Tag("long")
+  void theOldestGetsFullPoints(@TempDir Path folder) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
-    FileTree.copy(release.file("java"), submissions.resolve("ada"));
+    FileTree.copy(Release.named(OLDEST).file("java"), submissions.resolve("ada"));
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
     ShellCommand.Result output =
         ShellCommand.run(
@@ -190,7 +194,7 @@ class SolutionsTest {
   @Tag("soak")
   void targetAllSkipsLab6WithAnotherRaft() throws Exception {
     assertPasses(
-        "make RAFT=src/test/fixtures/monitors SEEDS=1-1 RUN='-run Basic4B|Transfer6B' all");
+        "make RAFT=src/test/fixtures/monitors J=1 SEEDS=1-1 RUN='-run Basic4B|Transfer6B' all");
   }
 
   // Lab 2 was added later, so an older solution may have its own package named kvsrv.

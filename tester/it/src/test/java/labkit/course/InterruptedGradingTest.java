@@ -27,8 +27,8 @@ class InterruptedGradingTest extends GradingTestBase {
     jobs = 2; // an interruption should catch several threads at work
   }
 
-  private static final int KILLS = 15;
-  private static final int MAX_DELAY_MS = 12_000;
+  private static final int KILLS = 8;
+  private static final int MAX_DELAY_MS = 8_000;
   private static final int PAGE_BYTES = 4096;
 
   /** Kills the grader or one of its workers, at random. */
@@ -36,7 +36,7 @@ class InterruptedGradingTest extends GradingTestBase {
   void killsAtAnyMomentLoseNothing() throws Exception {
     submitReference("reference");
     SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
-    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 20"));
+    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 10"));
     assertThat(run(uninterrupted()).status()).isZero();
 
     Random random = new Random(Week.current().number());

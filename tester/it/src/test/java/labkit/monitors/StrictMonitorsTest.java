@@ -9,6 +9,7 @@ import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
 import mutants.PatchedReference;
+import mutants.Week;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,10 @@ class StrictMonitorsTest {
   })
   void reportsNothingForACorrectVariant(String variant, String target, String tests) {
     Path classes = PatchedReference.compile(variant, CorrectVariants.patchesOf(variant));
-    assertThat(PatchedReference.sweep(classes, target, tests, 1, 8, "-monitors", "strict"))
+    List<Integer> seeds = Week.current().shareOf(List.of(1, 2, 3, 4, 5, 6, 7, 8), 4);
+    assertThat(
+            PatchedReference.sweep(
+                classes, target, tests, seeds.getFirst(), seeds.getLast(), "-monitors", "strict"))
         .contains("PASS")
         .noneMatch(line -> line.contains("FAILED"));
   }

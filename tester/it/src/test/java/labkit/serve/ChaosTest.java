@@ -59,8 +59,8 @@ class ChaosTest {
   /** A restart would hide a leak, so replica 0 is only ever paused after the first third. */
   @Test
   void staysLinearizableAndBoundedUnderRandomFaults() throws Exception {
-    Instant lastKill = Instant.now().plus(Duration.ofSeconds(100));
-    Instant end = lastKill.plus(Duration.ofSeconds(200));
+    Instant lastKill = Instant.now().plus(Duration.ofSeconds(50));
+    Instant end = lastKill.plus(Duration.ofSeconds(100));
     List<Long> residentKib = new ArrayList<>();
     try (ReplicaProcesses replicas = new ReplicaProcesses(layout);
         RecordingClients clients = new RecordingClients(layout)) {

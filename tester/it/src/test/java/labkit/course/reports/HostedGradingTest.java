@@ -14,7 +14,6 @@ import java.util.Map;
 import labkit.FileTree;
 import labkit.course.GradeCommand;
 import labkit.grader.grades.Isolation;
-import labkit.grader.submissions.ReadableFiles;
 import labkit.grader.submissions.Sandboxes;
 import labkit.packaging.Archive;
 import labkit.runner.ChildProcess;
@@ -88,16 +87,6 @@ class HostedGradingTest {
     assertThat(status).as(Files.readString(output)).isZero();
   }
 
-  /** Returns the score that the host would read for these sources. */
-  private interface Grader {
-    double points(Path sources) throws Exception;
-  }
-
-  private static void assertGrades(Grader grader) throws Exception {
-    assertThat(grader.points(SOLUTION)).isEqualTo(10);
-    assertThat(grader.points(SKELETON)).isZero();
-  }
-
   private static JsonObject json(Path file) throws IOException {
     return JsonParser.parseString(Files.readString(file)).getAsJsonObject();
   }
@@ -118,26 +107,8 @@ class HostedGradingTest {
 
   @Test
   @Tag("soak")
-  void gradesOnGradescope() throws Exception {
-    export("gradescope");
-    Path autograder = folder.resolve("autograder");
-    unzip(folder.resolve("export.zip"), autograder.resolve("source"));
-    Files.copy(autograder.resolve("source/run_autograder"), autograder.resolve("run_autograder"));
-    Files.createDirectory(autograder.resolve("results"));
-    Map<String, String> environment = Map.of("AUTOGRADER", autograder.toString());
-    run(environment, autograder + "/source/setup.sh");
-    assertGrades(sources -> {
-      FileTree.delete(autograder.resolve("submission"));
-      ReadableFiles.copy(sources, autograder.resolve("submission"));
-      run(environment, autograder + "/run_autograder");
-      return json(autograder.resolve("results/results.json")).get("score").getAsDouble();
-    });
-  }
-
-  @Test
-  @Tag("soak")
   @Tag("exclusive")
-  void aLoopingSolutionKeepsItsPointsAndLearnsWhatDidNotRun() throws Exception {
+  void onGradescopeALoopingSolutionKeepsItsPointsAndLearnsWhatDidNotRun() throws Exception {
     String plan =
         """
         {"name": "loop", "seeds": 2, "isolation": "uid", "audit": "none",
@@ -145,9 +116,10 @@ class HostedGradingTest {
           {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6, "seeds": 500}]},
           {"name": "2A", "tests": [{"name": "TestReliablePut", "points": 4}]}]}
         """;
-    Path source = export("gradescope", plan, 120);
+    export("gradescope", plan, 120);
     Path host = folder.resolve("autograder");
-    Files.move(source, FileTree.withParents(host.resolve("source")));
+    unzip(folder.resolve("export.zip"), host.resolve("source"));
+    Files.copy(host.resolve("source/run_autograder"), host.resolve("run_autograder"));
     Path lock = host.resolve("submission/kvsrv/Lock.java");
     FileTree.copy(SOLUTION.resolve("kvsrv"), host.resolve("submission/kvsrv"));
     String loop = "void acquire() { for (long i = 0; i >= 0; i = 1) {}";
@@ -156,7 +128,7 @@ class HostedGradingTest {
     Map<String, String> environment = Map.of("AUTOGRADER", host.toString());
     run(environment, host + "/source/setup.sh");
 
-    run(environment, host + "/source/run_autograder");
+    run(environment, host + "/run_autograder");
 
     JsonObject results = json(host.resolve("results/results.json"));
     assertThat(results.get("score").getAsDouble()).isEqualTo(4);
@@ -184,13 +156,13 @@ class HostedGradingTest {
     Path grade = folder.resolve("grade");
     Map<String, String> environment =
         Map.of("GRADER", grader.toString(), "GRADE", grade.toString());
-    assertGrades(sources -> {
+    for (Path sources : List.of(SOLUTION, SKELETON)) {
       FileTree.delete(grade.resolve("student"));
       Archive.write(FileTree.withParents(grade.resolve("student/lab4 (1).zip")), sources, sources);
       run(environment, grader + "/grade.sh");
       JsonObject results = json(grade.resolve("results/results.json"));
-      return 10 * results.get("score").getAsDouble();
-    });
+      assertThat(results.get("score").getAsDouble()).isEqualTo(sources.equals(SOLUTION) ? 1 : 0);
+    }
   }
 
   private static void unzip(Path zip, Path to) throws IOException {

@@ -4,7 +4,7 @@
  *
  * <p>Start with {@link labkit.grader.hostile.HostileSubmission}, which collects three lists:
  * hostile archives target the archive reader, hostile sources the compiler and verifier, and
- * hostile runs the workers. {@link labkit.grader.hostile.MixedClass} mixes them with ordinary
+ * hostile runs the workers. {@link labkit.grader.hostile.MixedClassTest} mixes them with ordinary
  * submissions.
  */
 package labkit.grader.hostile;
