@@ -36,12 +36,13 @@ pending_classes() {
   done
 }
 
-# Records the classes that have passed in the last Maven run. Arguments: its log, then the classes' files.
+# Make writes this unless the build or a JVM has failed, in which case some of a class's tests may not have run.
+COMPLETE=target/surefire-reports/complete
+
+# Records which of these classes' files have passed in the last Maven run.
 record_passed_classes() {
-  local log=$1 file class reports
-  shift
-  # If the build or a JVM has failed, some of a class's tests may not have run.
-  grep -q "the kit's own tests" "$log" && ! grep -q 'Failed to execute goal' "$log" || return 0
+  local file class reports
+  [ -e $COMPLETE ] || return 0
   for file; do
     class=$(sed 's|.*/src/test/java/||; s|\.java$||; s|/|.|g' <<<"$file")
     reports=(target/surefire-reports/TEST-"$class"[-\$.]*)

@@ -9,7 +9,7 @@ help-dev:
 # ---- Tests.
 
 TEST_SEEDS := 1-1
-ALL_SEEDS := 1-5
+ALL_SEEDS := 2-5
 
 # Maven tests most modules one after another, so the labs use the idle core. Unlike a background job, a pipeline stops
 # on Ctrl-C. The JVM caches are used but not recorded: the run would be over before they paid off.
@@ -48,6 +48,7 @@ kit-tests long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests:
 	@rm -rf target/surefire-reports target/handouts
 	@echo "Building and testing the kit..."
 	@sh build/kit test -T2 $(SUITE) $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
+	  [ $$built != 0 ] || touch target/surefire-reports/complete 2>/dev/null; \
 	  sh build/test-results && exit $$built
 
 # These suites start hundreds of JVMs, so the JVM caches pay off.
