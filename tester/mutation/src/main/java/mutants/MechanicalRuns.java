@@ -140,6 +140,14 @@ final class MechanicalRuns implements AutoCloseable {
     return execute(key(reference, mutant), mutant.id(), MUTANT_CPU_LIMIT);
   }
 
+  /**
+   * Like {@link #repeat}, for a run that is known to fail. It has no limit on CPU time, which would
+   * make the result depend on the machine.
+   */
+  Run repeatToTheEnd(Run reference, MechanicalMutant mutant) throws IOException {
+    return execute(key(reference, mutant), mutant.id(), SimulationWorker.NO_CPU_LIMIT);
+  }
+
   private Key key(Run reference, MechanicalMutant mutant) {
     return new Key(
         mutant.name(), reference.key.test, reference.key.seed, solutionHash + reference.hash);

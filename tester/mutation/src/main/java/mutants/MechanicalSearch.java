@@ -62,8 +62,9 @@ final class MechanicalSearch {
       return Optional.empty();
     }
     Run reference = runs.reference(known.test(), known.seed());
-    Optional<Run> journaled = runs.find(reference, mutant);
-    Run run = journaled.isPresent() ? journaled.get() : runs.repeat(reference, mutant);
+    Optional<Run> decided =
+        runs.find(reference, mutant).filter(it -> it.verdict() != Verdict.UNDECIDED);
+    Run run = decided.isPresent() ? decided.get() : runs.repeatToTheEnd(reference, mutant);
     return run.verdict() == Verdict.FAILED
         ? Optional.of(new Result(mutant, Optional.of(run), 0, 0))
         : Optional.empty();

@@ -88,6 +88,14 @@ class MechanicalMutantsTest {
       assertThat(search.confirm(put, new TestSeed(graded.test(), 2))).isEmpty();
       assertThat(search.confirm(firstMutant(lab, "kvsrv.Lock.release"), graded)).isEmpty();
     }
+
+    // A search on a slow machine may have cut that very run off.
+    Path journal = home.resolve("lab2.jsonl");
+    Files.writeString(journal, Files.readString(journal).replace("\"FAILED\"", "\"UNDECIDED\""));
+    try (MechanicalRuns runs =
+        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home)) {
+      assertThat(new MechanicalSearch(runs, ONE_RUN).confirm(put, graded)).isPresent();
+    }
   }
 
   @Test
