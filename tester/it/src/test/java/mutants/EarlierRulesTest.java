@@ -68,6 +68,67 @@ class EarlierRulesTest {
   }
 
   @Test
+  @Tag("soak")
+  void aJoinWithoutEffectFailsAtOnceOnlyUnderTheNewerRules() {
+    Path classes =
+        PatchedSolution.ofReference(
+                "changes-nothing",
+                List.of(
+                    new Patch(
+                        "shardkv/Controller.java",
+                        "next.num() == current.num() + 1 && tryToBegin(next)",
+                        "next.num() < 0 && tryToBegin(next)")))
+            .compile();
+    String test = "TestManyJoinLeaveReliable5A";
+    String reason = "changeConfigTo() returned, but group 2 is not in the configuration";
+
+    assertThat(run(classes, "shardkv.ShardKvTest", test, Rules.V1_3_0).requireFailure().reason())
+        .doesNotContain(reason);
+    assertThat(run(classes, "shardkv.ShardKvTest", test, Rules.V1_4_0).requireFailure().reason())
+        .contains(reason);
+  }
+
+  @Test
+  @Tag("soak")
+  void attacksInterruptALogRepairOnlyUnderTheNewerRules() {
+    Path classes = Catalog.mutant("truncates-to-commit-index").compile();
+
+    assertThat(run(classes, "raft.TortureTest", "TestTortureCommits", Rules.V1_3_0).kind())
+        .isEqualTo(Kind.PASSED);
+    assertThat(run(classes, "raft.TortureTest", "TestTortureCommits", Rules.V1_4_0).kind())
+        .isEqualTo(Kind.FAILED);
+  }
+
+  @Test
+  void aScriptTestIsAttackedLikeItsScriptOnlyUnderTheNewerRules() {
+    Optional<Path> classes = Optional.of(Catalog.mutant("committed-by-a-minority").compile());
+    String test = "TestScriptShorterLog3B";
+
+    try (SimulationWorker worker = new SimulationWorker(classes, "raft.RaftTest")) {
+      assertThat(worker.under(Rules.V1_4_0).run(test, 1).kind()).isEqualTo(Kind.PASSED);
+      assertThat(worker.under(Rules.V1_5_0).run(test, 1).kind()).isEqualTo(Kind.FAILED);
+    }
+  }
+
+  /** Otherwise {@code SCRIPT=} would spare or fail a solution that the graded test does not. */
+  @Test
+  @Tag("soak")
+  void aBundledScriptRequiresPersistenceOnlyIfItsTestDoes() {
+    Patch savesNothing =
+        new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");
+    Path classes = PatchedSolution.ofReference("saves-nothing", List.of(savesNothing)).compile();
+
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.ScriptTest")) {
+      assertThat(worker.run("TestScriptShorterLog3B", 1).kind()).isEqualTo(Kind.PASSED);
+      assertThat(worker.run(ScriptFile.bundled("raft", "shorter-log"), 1).kind())
+          .isEqualTo(Kind.PASSED);
+      assertThat(worker.run("TestScriptFigure73C", 1).kind()).isEqualTo(Kind.FAILED);
+      assertThat(worker.run(ScriptFile.bundled("raft", "figure-7"), 1).kind())
+          .isEqualTo(Kind.FAILED);
+    }
+  }
+
+  @Test
   void raceDetectionKeepsTheGuarantees() throws Exception {
     Path classes = Catalog.mutant("follower-persists-on-commit").compile();
     ScriptFile scenario =

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.cluster.ProcessMode;
-import labkit.events.TraceLevel;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.InjectionList;
@@ -65,8 +64,8 @@ record ReproScriptCheck(
     WorkerSetup setup =
         new WorkerSetup(
             testClass,
-            WorkerSetup.MonitorMode.defaultFor(testClass),
-            TraceLevel.FULL,
+            /* monitorMode= */ null,
+            WorkerSetup.Tracing.FOR_FAILURES,
             Set.of(),
             new FailureArtifacts(
                 FailureArtifacts.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT),

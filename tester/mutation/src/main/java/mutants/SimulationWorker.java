@@ -11,7 +11,6 @@ import labkit.Lab;
 import labkit.Rules;
 import labkit.cluster.ProcessMode;
 import labkit.events.Notice;
-import labkit.events.TraceLevel;
 import labkit.monitors.GuardedMonitors;
 import labkit.runner.BuiltKit;
 import labkit.runner.execution.Failure;
@@ -95,8 +94,8 @@ final class SimulationWorker implements AutoCloseable {
         command(Optional.of(classes), RaceDetection.OFF),
         new WorkerSetup(
             testClass,
-            WorkerSetup.MonitorMode.defaultFor(testClass),
-            TraceLevel.FULL,
+            /* monitorMode= */ null,
+            WorkerSetup.Tracing.FOR_FAILURES,
             Set.of(),
             FailureArtifacts.NO_FILES,
             ProcessMode.NONE,
@@ -137,6 +136,12 @@ final class SimulationWorker implements AutoCloseable {
     } catch (Worker.NotStartedException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Makes the following runs give the verdicts of this version. */
+  SimulationWorker under(Rules version) {
+    rules = version;
+    return this;
   }
 
   /** The names of the tests in the worker's test class. */

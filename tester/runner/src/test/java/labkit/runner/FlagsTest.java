@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
-import labkit.events.TraceLevel;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
@@ -93,24 +92,11 @@ class FlagsTest {
   }
 
   @Test
-  void tortureTestsDefaultToAttackMode() {
-    assertThat(monitors("raft.RaftTest")).isEqualTo(MonitorMode.EXPLAIN);
-    assertThat(monitors("raft.RaftTest", "-monitors=strict")).isEqualTo(MonitorMode.STRICT);
-    assertThat(monitors("raft.TortureTest")).isEqualTo(MonitorMode.ATTACK);
-    assertThat(monitors("raft.TortureTest", "-monitors=strict")).isEqualTo(MonitorMode.STRICT);
-    assertThat(monitors("raft.TortureTest", "-monitors=explain")).isEqualTo(MonitorMode.EXPLAIN);
-  }
-
-  @Test
   void strictMonitorsStayOnWhenOnlyResultsAreWanted() {
     WorkerSetup setup = parse("-monitors=strict -sim").workerSetup().resultsOnly();
 
     assertThat(setup.monitorMode()).isEqualTo(MonitorMode.STRICT);
-    assertThat(setup.traces()).isEqualTo(TraceLevel.MONITORS_ONLY);
-  }
-
-  private static MonitorMode monitors(String... typed) {
-    return Flags.parse(typed).workerSetup().monitorMode();
+    assertThat(setup.tracing()).isEqualTo(WorkerSetup.Tracing.FOR_VERDICTS);
   }
 
   @Test

@@ -34,6 +34,14 @@ record LoadedTest(Class<?> owner, Method method) {
         .map(it -> ScriptFile.bundled(method.getDeclaringClass().getPackageName(), it.value()));
   }
 
+  /** Whether this is the test's own script, apart from comments. */
+  boolean plays(ScriptFile other) {
+    PlaysScript own = method.getAnnotation(PlaysScript.class);
+    return own != null
+        && own.value().equals(other.testName())
+        && script().orElseThrow().actions().equals(other.actions());
+  }
+
   /** Whether only {@code make explore} and the grader run the test. */
   boolean isExploration() {
     return TestName.of(name()).isExploration()

@@ -1,6 +1,7 @@
 package labkit.runner.execution;
 
 import labkit.cluster.RunSettings;
+import labkit.script.ScriptFile;
 
 /** Runs the tests of a class one at a time, in real time or simulated. */
 public interface TestExecutor {
@@ -13,6 +14,14 @@ public interface TestExecutor {
    */
   default boolean playsStrictScript(String test) {
     return false;
+  }
+
+  /**
+   * Gives a copy of a bundled script the part of the test that plays it, so that both are judged
+   * alike. Returns any other script as it is.
+   */
+  default ScriptFile withPart(ScriptFile script) {
+    return script;
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import labkit.Rules;
+import labkit.TestName;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
 import labkit.events.Violation;
@@ -14,6 +15,7 @@ import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
+import labkit.script.ScriptFile;
 import labkit.simulator.ThreadStall;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +76,7 @@ final class Judge {
   /** Empty unless the task's latest run was a simulation that can be repeated. */
   Optional<SimulatedReruns> rerunsOf(Task task) {
     return executor instanceof SimulatedTestExecutor simulated && simulated.canRerun()
-        ? Optional.of(new SimulatedReruns(simulated, setup, task, this::failureOfRerun))
+        ? Optional.of(new SimulatedReruns(simulated, setup, task, run -> failureOfRerun(task, run)))
         : Optional.empty();
   }
 
@@ -102,20 +104,30 @@ final class Judge {
    */
   private Judgment judgeViolations(Task task, TestOutcome outcome, TaskReport report) {
     List<Violation> violations = outcome.evidence().violations();
-    Throwable strict = strictFailure(violations);
+    Throwable strict = strictFailure(task, violations);
     if (strict != null) {
       report.fail(FailureText.of(strict, violations));
       return new Judgment(outcome, null, true, Optional.empty(), outcome.stalls());
     }
-    boolean isScript = setup.script(task.test()).isPresent() || task.isExploredScenario();
-    List<Violation> attackable =
-        SimulatedReruns.attackableViolations(task.name(), isScript, violations);
+    boolean mustPersist = requiresPersistence(task, setup.script(task).map(executor::withPart));
+    List<Violation> attackable = SimulatedReruns.attackableViolations(violations, mustPersist);
     Optional<String> attackNote =
         rerunsOf(task)
-            .filter(_ -> setup.monitorMode() == MonitorMode.ATTACK && !attackable.isEmpty())
+            .filter(_ -> setup.monitorMode(task) == MonitorMode.ATTACK && !attackable.isEmpty())
             .map(reruns -> reruns.attack(attackable, report));
     ThreadStall.Summary stalls = stallsToExplore(task.rules(), outcome.stalls(), stallsOfRerun);
     return new Judgment(outcome, null, false, attackNote, stalls);
+  }
+
+  /** A script that belongs to no part may be played by a student who has not reached 3C. */
+  static boolean requiresPersistence(Task task, Optional<ScriptFile> script) {
+    if (script.isEmpty()) {
+      return task.name().requiresPersistence();
+    }
+    String part = script.get().part();
+    return part != null
+        && TestName.requiresPersistence(part)
+        && task.rules().isAtLeast(Rules.V1_5_0);
   }
 
   /**
@@ -128,7 +140,7 @@ final class Judge {
 
   /** Exempts a user's script, which is not graded, and may well end before the first RPC. */
   private Optional<Failure> checkVacuous(Task task, TestOutcome outcome) {
-    if (task.script() != null || setup.script(task.test()).isPresent()) {
+    if (setup.script(task).isPresent()) {
       return Optional.empty();
     }
     return outcome
@@ -138,7 +150,7 @@ final class Judge {
   }
 
   private TestOutcome execute(Task task) {
-    RunSettings settings = setup.settings(task, setup.tracesForVerdict());
+    RunSettings settings = setup.settings(task, setup.tracesForVerdict(task));
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && isRetryable(task.test())) {
       outcome = retryWithOtherSeeds(task.test(), settings, outcome);
@@ -200,10 +212,10 @@ final class Judge {
   }
 
   /** The failure for a definite violation under {@code -monitors strict}; otherwise null. */
-  private @Nullable Throwable strictFailure(List<Violation> violations) {
+  private @Nullable Throwable strictFailure(Task task, List<Violation> violations) {
     // Definite violations are listed first.
     boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
-    return setup.monitorMode() == MonitorMode.STRICT && isSure
+    return setup.monitorMode(task) == MonitorMode.STRICT && isSure
         ? FailureText.withoutStack(
             "the test would have passed, but -monitors strict fails it for this violation: "
                 + violations.getFirst().headline(),
@@ -211,10 +223,10 @@ final class Judge {
         : null;
   }
 
-  private Optional<Throwable> failureOfRerun(SimulatedTestExecutor.Rerun run) {
+  private Optional<Throwable> failureOfRerun(Task task, SimulatedTestExecutor.Rerun run) {
     stallsOfRerun = run.outcome().stalls();
     Throwable thrown = takeFailure(run.outcome().failure());
     return Optional.ofNullable(
-        thrown == null ? strictFailure(run.evidence().violations()) : thrown);
+        thrown == null ? strictFailure(task, run.evidence().violations()) : thrown);
   }
 }

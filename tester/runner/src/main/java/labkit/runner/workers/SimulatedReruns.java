@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import labkit.TestName;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
@@ -152,15 +151,12 @@ record SimulatedReruns(
   // ---- Attacks
 
   /**
-   * The invariant violations in a passing run that justify an attack. Attacks crash servers, and
-   * persistence is not required until 3C, so users' scripts and the tests of 3A and 3B spare a
-   * solution that does not persist its state. Attacks target Raft, so Rsm's contract violations do
-   * not count.
+   * The invariant violations in a passing run that justify an attack. Attacks crash servers, so
+   * they spare a solution that does not persist its state and need not yet. Attacks target Raft, so
+   * Rsm's contract violations do not count.
    */
-  static List<Violation> attackableViolations(
-      TestName test, boolean isUserScript, List<Violation> violations) {
-    return (isUserScript || !test.requiresPersistence())
-            && violations.stream().anyMatch(Violation::isAboutPersistence)
+  static List<Violation> attackableViolations(List<Violation> violations, boolean mustPersist) {
+    return !mustPersist && violations.stream().anyMatch(Violation::isAboutPersistence)
         ? List.of()
         : violations.stream()
             .filter(it -> it.isSure() && !it.rule().equals(RuleId.CONTRACTS))
@@ -175,7 +171,7 @@ record SimulatedReruns(
    */
   String attack(List<Violation> violations, TaskReport report) {
     for (AttackPlan attack : attacks(violations)) {
-      Attempt run = attempt(setup.settings(task, setup.traces()).with(attack), options());
+      Attempt run = attempt(setup.settings(task, setup.traces(task)).with(attack), options());
       if (run.thrown.orElse(null) instanceof CheckFailedError check && check.isSafetyViolation()) {
         report.describe(run.evidence);
         report.fail(run.evidence.describeFailure(check));
@@ -314,7 +310,7 @@ record SimulatedReruns(
       long seed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration limit) {
     Duration cappedLimit = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
     TraceLevel traces =
-        setup.monitorMode() == MonitorMode.STRICT ? TraceLevel.MONITORS_ONLY : TraceLevel.NONE;
+        setup.monitorMode(task) == MonitorMode.STRICT ? TraceLevel.MONITORS_ONLY : TraceLevel.NONE;
     RunSettings settings =
         new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, cappedLimit)
             .with(task.rules())

@@ -14,7 +14,6 @@ import java.util.function.UnaryOperator;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.Screen;
-import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
@@ -283,7 +282,7 @@ final class TaskReport {
   // ---- Artifacts
 
   private List<String> serverStateLines(RunEvidence run, List<String> failureLines) {
-    return setup.traces() == TraceLevel.FULL
+    return setup.reportsInFull()
         ? setup.artifacts().serverStateLines(run, failureLines)
         : List.of();
   }

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import labkit.Lab;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
-import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.execution.FailureText;
@@ -63,7 +62,7 @@ final class TaskRunner {
   private void captureOutput() {
     if (setup.artifacts().timelinePolicy() == TimelinePolicy.PLAYGROUND_JSON) {
       output.install(_ -> {}); // drops the kit's own output, which the playground shows itself
-    } else if (setup.traces() == TraceLevel.FULL) {
+    } else if (setup.reportsInFull()) {
       output.install(this::print);
     } else {
       System.setOut(new PrintStream(OutputStream.nullOutputStream()));
@@ -140,7 +139,7 @@ final class TaskRunner {
     if (report == null) {
       return TaskResult.workerExited(0, TaskReport.describeStop(stop, "no test"));
     }
-    if (setup.traces() == TraceLevel.FULL) {
+    if (setup.reportsInFull()) {
       report.immediateLines(stop.reason()).forEach(immediateOutput);
     }
     TaskResult result = report.abort(stop);
@@ -158,8 +157,6 @@ final class TaskRunner {
 
   /** A phrase such as " during TestBasic4A (1.20s)"; empty unless runs are fully traced. */
   String describeRunningTest() {
-    return setup.traces() == TraceLevel.FULL
-        ? " during " + Objects.toString(running, "no test")
-        : "";
+    return setup.reportsInFull() ? " during " + Objects.toString(running, "no test") : "";
   }
 }

@@ -46,7 +46,7 @@ record VerdictExplainer(
       printTranscript(outcome.evidence());
       judgment.attackNote().ifPresent(printer);
     } else {
-      if (setup.rerunsForTraces() && reruns.isPresent()) {
+      if (setup.rerunsForTraces(task) && reruns.isPresent()) {
         announceRerun(report, "rerunning it to record a full trace");
         thrown = reruns.get().rerunWithTraces(outcome, thrown, report);
       }
@@ -65,7 +65,7 @@ record VerdictExplainer(
   }
 
   private void printTranscript(RunEvidence run) {
-    if (setup.topics().contains(SCRIPT_TOPIC) && setup.traces() == TraceLevel.FULL) {
+    if (setup.topics().contains(SCRIPT_TOPIC) && setup.reportsInFull()) {
       run.recording().map(ScriptTranscript::of).ifPresent(lines -> lines.forEach(printer));
     }
   }
@@ -75,7 +75,7 @@ record VerdictExplainer(
    * records too little for that, so the simulation is rerun with all monitors and advice.
    */
   private Failure describe(Task task, TestOutcome outcome, Throwable thrown, TaskReport report) {
-    TraceLevel recorded = setup.tracesForVerdict();
+    TraceLevel recorded = setup.tracesForVerdict(task);
     if (recorded != TraceLevel.NONE && recorded != TraceLevel.INVARIANTS_ONLY) {
       return report.evidence().describeFailure(thrown);
     }

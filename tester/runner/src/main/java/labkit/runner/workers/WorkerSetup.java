@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import labkit.Lab;
+import labkit.Rules;
+import labkit.TestName;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
 import labkit.events.TraceLevel;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which tests a worker (a child JVM) runs, and how. It is sent to the worker as JSON.
  *
- * @param traces how much of each run to record
+ * @param monitorMode null to let each test's name decide
  * @param topics which of the solution's trace messages to print
  * @param processes whether servers and clerks run in separate processes
  * @param simulation null to run in real time
@@ -31,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkerSetup(
     String testClass,
-    MonitorMode monitorMode,
-    TraceLevel traces,
+    @Nullable MonitorMode monitorMode,
+    Tracing tracing,
     Set<String> topics,
     FailureArtifacts artifacts,
     ProcessMode processes,
@@ -53,21 +55,19 @@ public record WorkerSetup(
      */
     ATTACK,
     /** A definite violation fails the test. */
-    STRICT;
+    STRICT
+  }
 
-    /**
-     * Torture tests (random faults over many seeds) and scripts (fixed scenarios) default to {@link
-     * #ATTACK}, because their bugs violate an invariant far more often than clients notice.
-     */
-    public static MonitorMode defaultFor(String testClass) {
-      boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
-      return attacks ? ATTACK : EXPLAIN;
-    }
-
-    /** A sweep (a run of many seeds) records little, since any seed can be rerun in full. */
-    public TraceLevel sweepTraces() {
-      return this == EXPLAIN ? TraceLevel.NONE : TraceLevel.MONITORS_ONLY;
-    }
+  /** How much of its runs a worker records. Tracing can cost more than the run itself. */
+  public enum Tracing {
+    /** Nothing, and no monitor runs. */
+    NONE,
+    /** What a verdict needs. That is enough for a sweep, since any seed can be rerun in full. */
+    FOR_VERDICTS,
+    /** Everything about a run that fails, for which the run may have to be repeated. */
+    FOR_FAILURES,
+    /** Everything, at the first attempt. */
+    ALWAYS
   }
 
   /**
@@ -136,11 +136,10 @@ public record WorkerSetup(
 
   /** For a worker that simulates many runs and reports only their results. */
   public static WorkerSetup forSweep(String testClass, SimulationSetup simulation) {
-    MonitorMode monitors = MonitorMode.defaultFor(testClass);
     return new WorkerSetup(
         testClass,
-        monitors,
-        monitors.sweepTraces(),
+        /* monitorMode= */ null,
+        Tracing.FOR_VERDICTS,
         Set.of(),
         FailureArtifacts.NO_FILES,
         ProcessMode.NONE,
@@ -157,10 +156,34 @@ public record WorkerSetup(
     return scripts.stream().filter(script -> script.testName().equals(test)).findFirst();
   }
 
+  /** The user's script or the explored scenario; empty if the task runs a test method. */
+  Optional<ScriptFile> script(Task task) {
+    return Optional.ofNullable(task.script()).or(() -> script(task.test()));
+  }
+
   RunSettings settings(Task task, TraceLevel runTraces) {
     return new RunSettings(task.seed(), topics, runTraces, processes)
         .with(task.rules())
-        .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
+        .with(script(task));
+  }
+
+  /**
+   * Torture tests, scripts and explorations default to {@link MonitorMode#ATTACK}, because their
+   * bugs violate an invariant far more often than clients notice.
+   */
+  MonitorMode monitorMode(Task task) {
+    if (monitorMode != null) {
+      return monitorMode;
+    }
+    TestName test = task.name();
+    boolean attacks =
+        task.rules().isAtLeast(Rules.V1_5_0)
+            ? test.isTorture()
+                || test.isScript()
+                || test.isExploration()
+                || script(task).isPresent()
+            : Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
+    return attacks ? MonitorMode.ATTACK : MonitorMode.EXPLAIN;
   }
 
   /** For the browser playground, which displays each run and injects only scripted faults. */
@@ -168,7 +191,7 @@ public record WorkerSetup(
     return new WorkerSetup(
         testClass,
         MonitorMode.EXPLAIN,
-        TraceLevel.FULL,
+        Tracing.FOR_FAILURES,
         topics,
         new FailureArtifacts(
             FailureArtifacts.TimelinePolicy.PLAYGROUND_JSON,
@@ -182,23 +205,19 @@ public record WorkerSetup(
 
   /** For simulating a test that failed in real time. The report is full, but no file is kept. */
   public WorkerSetup forDiagnosis(Duration hangTimeout) {
-    return forDiagnosis(hangTimeout, monitorMode);
+    return forDiagnosis(hangTimeout, Tracing.FOR_FAILURES);
   }
 
-  /**
-   * The same for a simulated run that is known to fail. Under {@link MonitorMode#EXPLAIN}, the
-   * worker would first try it without traces. The modes differ only if a run passes.
-   */
+  /** The same for a simulated run that is known to fail. */
   public WorkerSetup forKnownFailure(Duration hangTimeout) {
-    return forDiagnosis(
-        hangTimeout, monitorMode == MonitorMode.EXPLAIN ? MonitorMode.ATTACK : monitorMode);
+    return forDiagnosis(hangTimeout, Tracing.ALWAYS);
   }
 
-  private WorkerSetup forDiagnosis(Duration hangTimeout, MonitorMode mode) {
+  private WorkerSetup forDiagnosis(Duration hangTimeout, Tracing diagnosis) {
     return new WorkerSetup(
         testClass,
-        mode,
-        TraceLevel.FULL,
+        monitorMode,
+        diagnosis,
         Set.of(),
         FailureArtifacts.NO_FILES,
         ProcessMode.NONE,
@@ -212,7 +231,7 @@ public record WorkerSetup(
     return new WorkerSetup(
         testClass,
         monitorMode,
-        monitorMode.sweepTraces(),
+        Tracing.FOR_VERDICTS,
         Set.of(),
         FailureArtifacts.NO_FILES,
         ProcessMode.NONE,
@@ -225,7 +244,7 @@ public record WorkerSetup(
     return new WorkerSetup(
         testClass,
         MonitorMode.EXPLAIN,
-        TraceLevel.NONE,
+        Tracing.NONE,
         Set.of(),
         FailureArtifacts.NO_FILES,
         ProcessMode.of(ProcessMode.Which.ALL),
@@ -239,7 +258,7 @@ public record WorkerSetup(
     return new WorkerSetup(
         testClass,
         monitorMode,
-        TraceLevel.NONE,
+        Tracing.NONE,
         topics,
         FailureArtifacts.NO_FILES,
         processes,
@@ -247,19 +266,35 @@ public record WorkerSetup(
         scripts);
   }
 
+  /** Whether a failure gets a full report, with the solution's own output. */
+  boolean reportsInFull() {
+    return tracing == Tracing.FOR_FAILURES || tracing == Tracing.ALWAYS;
+  }
+
   /** Whether a failure is worth a {@link FailureInvestigation}. Sweeps and grading skip that. */
   boolean investigatesFailures() {
-    return traces == TraceLevel.FULL
+    return reportsInFull()
         && simulation != null
         && simulation.raceDetection == RaceDetection.OFF
         && artifacts.timelinePolicy() != FailureArtifacts.TimelinePolicy.PLAYGROUND_JSON;
   }
 
+  /** What a run records if the task's report may describe it. */
+  TraceLevel traces(Task task) {
+    return switch (tracing) {
+      case NONE -> TraceLevel.NONE;
+      case FOR_VERDICTS ->
+          monitorMode(task) == MonitorMode.EXPLAIN ? TraceLevel.NONE : TraceLevel.MONITORS_ONLY;
+      case FOR_FAILURES, ALWAYS -> TraceLevel.FULL;
+    };
+  }
+
   /** What a task's first run records. A failure is rerun if its explanation needs more. */
-  TraceLevel tracesForVerdict() {
-    if (rerunsForTraces()) {
+  TraceLevel tracesForVerdict(Task task) {
+    if (rerunsForTraces(task)) {
       return TraceLevel.EVENTS_ONLY;
     }
+    TraceLevel traces = traces(task);
     return traces == TraceLevel.MONITORS_ONLY && isCheapToRerun()
         ? TraceLevel.INVARIANTS_ONLY
         : traces;
@@ -272,10 +307,10 @@ public record WorkerSetup(
   }
 
   /** Whether to skip full tracing at first, and rerun a test with it only if it fails. */
-  boolean rerunsForTraces() {
-    return traces == TraceLevel.FULL
+  boolean rerunsForTraces(Task task) {
+    return tracing == Tracing.FOR_FAILURES
         && isCheapToRerun()
-        && monitorMode == MonitorMode.EXPLAIN
+        && monitorMode(task) == MonitorMode.EXPLAIN
         && !artifacts.includesPassingRuns();
   }
 }

@@ -3,11 +3,15 @@ package labkit.runner.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import labkit.TestName;
+import java.util.Optional;
+import labkit.Rules;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
+import labkit.script.ScriptFile;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which violations of a passed run lead to attacks. */
@@ -25,19 +29,29 @@ class SimulatedRerunsTest {
   @ValueSource(strings = {"SavedFirst", "SavedTermAndVote"})
   void skipsAttacksBefore3CIfStateIsNotPersisted(String rule) {
     Violation unsaved = violation(rule, Certainty.SURE);
-    for (String test : List.of("TestTortureStarts3B", "TestTortureLag3B", "TestTorture3A")) {
-      assertThat(
-              SimulatedReruns.attackableViolations(
-                  TestName.of(test), false, List.of(unsaved, WRONG_VOTE)))
-          .isEmpty();
-    }
-    assertThat(
-            SimulatedReruns.attackableViolations(TestName.of("late-vote"), true, List.of(unsaved)))
-        .isEmpty();
-    for (String test : List.of("TestTortureMix3C", "TestTortureVotes", "TestTorturePuts4B")) {
-      assertThat(SimulatedReruns.attackableViolations(TestName.of(test), false, List.of(unsaved)))
-          .containsExactly(unsaved);
-    }
+    List<Violation> both = List.of(unsaved, WRONG_VOTE);
+    assertThat(SimulatedReruns.attackableViolations(both, /* mustPersist= */ false)).isEmpty();
+    assertThat(SimulatedReruns.attackableViolations(both, /* mustPersist= */ true)).isEqualTo(both);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TestTortureStarts3B, false", "TestScriptLateVote3C, true", "TestTortureVotes, true"})
+  void aTestsPartDecidesWhetherStateMustBePersisted(String test, boolean mustPersist) {
+    assertThat(Judge.requiresPersistence(task(test), Optional.empty())).isEqualTo(mustPersist);
+  }
+
+  @ParameterizedTest
+  @CsvSource({", V1_5_0, false", "3B, V1_5_0, false", "3C, V1_5_0, true", "3C, V1_4_0, false"})
+  void soDoesAScriptsPartUnderTheNewerRules(
+      @Nullable String part, Rules rules, boolean mustPersist) {
+    Optional<ScriptFile> script = Optional.of(new ScriptFile("votes-1", "", part));
+
+    assertThat(Judge.requiresPersistence(task("votes-1").under(rules), script))
+        .isEqualTo(mustPersist);
+  }
+
+  private static Task task(String test) {
+    return new Task(1, test, 1, new ReplayLine(null, "", List.of(), ""));
   }
 
   @Test
@@ -50,7 +64,7 @@ class SimulatedRerunsTest {
   void attacksOnlyCertainViolations() {
     assertThat(
             SimulatedReruns.attackableViolations(
-                TestName.of("TestTortureStarts3B"), false, List.of(WRONG_VOTE, SUSPICION)))
+                List.of(WRONG_VOTE, SUSPICION), /* mustPersist= */ false))
         .containsExactly(WRONG_VOTE);
   }
 }

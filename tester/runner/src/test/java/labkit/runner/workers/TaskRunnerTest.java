@@ -13,7 +13,6 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
 import labkit.events.TestOutput;
-import labkit.events.TraceLevel;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.TestExecutor;
@@ -34,7 +33,7 @@ class TaskRunnerTest {
       new WorkerSetup(
           "some.Tests",
           MonitorMode.EXPLAIN,
-          TraceLevel.FULL,
+          WorkerSetup.Tracing.FOR_FAILURES,
           Set.of(),
           FailureArtifacts.NO_FILES,
           ProcessMode.NONE,
