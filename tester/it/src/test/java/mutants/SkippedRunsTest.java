@@ -36,6 +36,20 @@ class SkippedRunsTest {
   }
 
   @Test
+  void aVariantGetsTheNextSeedOnlyAfterASkip() {
+    Seeds seeds = new Seeds(List.of(2, 3, 1), /* verdicts= */ 1);
+
+    assertThat(seeds.run(_ -> result(Kind.PASSED))).containsOnlyKeys(2);
+    assertThat(seeds.run(seed -> result(seed == 2 ? Kind.SKIPPED : Kind.PASSED)))
+        .containsOnlyKeys(2, 3);
+    assertThat(seeds.run(_ -> result(Kind.SKIPPED))).containsOnlyKeys(2, 3, 1);
+  }
+
+  private static TaskResult result(Kind kind) {
+    return TaskResult.of(1, kind, null, null, 0);
+  }
+
+  @Test
   @Tag("long")
   void aVariantSkipsOnlyWhatItsDesignPrevents() {
     LabSweep sweep =

@@ -3,8 +3,11 @@ package mutants;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import labkit.Lab;
@@ -63,6 +66,20 @@ public record LabSweep(
     public static Seeds oneOf(int lastSeed) {
       return new Seeds(Week.current().seeds(lastSeed), 1);
     }
+
+    /** Runs a test, and returns its result for each seed that it took. */
+    Map<Integer, TaskResult> run(IntFunction<TaskResult> test) {
+      Map<Integer, TaskResult> results = new LinkedHashMap<>();
+      int decided = 0;
+      for (int seed : inOrder) {
+        TaskResult result = test.apply(seed);
+        results.put(seed, result);
+        if (result.kind() != TaskResult.Kind.SKIPPED && ++decided == verdicts) {
+          break;
+        }
+      }
+      return results;
+    }
   }
 
   /**
@@ -88,19 +105,15 @@ public record LabSweep(
               lab.testClass(),
               SimulationWorker.simulation(RaceDetection.OFF, /* only= */ "", Minimization.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {
-          int verdicts = 0;
-          for (int seed : seeds.inOrder) {
-            runs++;
-            TaskResult result = process.run(test, seed);
+          Map<Integer, TaskResult> results = seeds.run(seed -> process.run(test, seed));
+          runs += results.size();
+          results.forEach((seed, result) -> {
             skips.add(test, result.kind());
             if (result.isFailure()) {
               String replay = replay(copy, lab, test, seed);
               failed.add(new Failed(test, seed, result.requireFailure().headlines(), replay));
             }
-            if (result.kind() != TaskResult.Kind.SKIPPED && ++verdicts == seeds.verdicts) {
-              break;
-            }
-          }
+          });
         }
         cpu = cpu.plus(process.cpu());
       }

@@ -34,7 +34,7 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
  *
  * <p>Not thread-safe, but several processes may share a journal.
  */
-final class MechanicalRuns implements AutoCloseable {
+class MechanicalRuns implements AutoCloseable {
 
   private static final Gson GSON = new Gson();
 
@@ -153,7 +153,8 @@ final class MechanicalRuns implements AutoCloseable {
         mutant.name(), reference.key.test, reference.key.seed, solutionHash + reference.hash);
   }
 
-  private Run execute(Key key, int id, Duration cpuLimit) throws IOException {
+  /** A test overrides this to imitate a slow machine. */
+  Run execute(Key key, int id, Duration cpuLimit) throws IOException {
     if (classes.isEmpty()) {
       classes = Optional.of(lab.compileIn(scratch));
     }

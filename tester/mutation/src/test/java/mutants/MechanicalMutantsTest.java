@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,11 @@ class MechanicalMutantsTest {
     assertThat(known.updatedBy(List.of(), List.of(kept)).byMutant()).containsOnlyKeys(kept.name());
   }
 
+  @Test
+  void theFileOfKnownFailuresIsAsItsProgramWritesIt() throws IOException {
+    assertThat(Files.readAllLines(KnownFailures.FILE)).isEqualTo(KnownFailures.read().lines());
+  }
+
   @Tag("long")
   @Test
   void aKnownFailureCountsOnlyIfItIsGradedAndFailsAgain(@TempDir Path home) throws IOException {
@@ -89,11 +95,18 @@ class MechanicalMutantsTest {
       assertThat(search.confirm(firstMutant(lab, "kvsrv.Lock.release"), graded)).isEmpty();
     }
 
-    // A search on a slow machine may have cut that very run off.
+    // A search on a slow machine may have cut that very run off, and would do so again.
     Path journal = home.resolve("lab2.jsonl");
     Files.writeString(journal, Files.readString(journal).replace("\"FAILED\"", "\"UNDECIDED\""));
     try (MechanicalRuns runs =
-        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home)) {
+        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home) {
+          @Override
+          Run execute(Key key, int id, Duration cpuLimit) throws IOException {
+            return cpuLimit.equals(SimulationWorker.NO_CPU_LIMIT)
+                ? super.execute(key, id, cpuLimit)
+                : new Run(key, Verdict.UNDECIDED, "", 0, "", "");
+          }
+        }) {
       assertThat(new MechanicalSearch(runs, ONE_RUN).confirm(put, graded)).isPresent();
     }
   }
