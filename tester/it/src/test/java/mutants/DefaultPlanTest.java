@@ -11,53 +11,39 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
-import labkit.grader.grades.TestPower;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No mutant earns full points under the default plan. {@link GradeTable} measures the grades. */
 class DefaultPlanTest {
 
   private static final double FAILURE_MULTIPLIER = 0.9;
-  private static final List<String> LABS = List.of("1", "2", "3", "4", "5", "6");
-
-  @Test
-  void hasEnoughSeedsForEveryMeasuredMutant() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS);
-    List<PatchedSolution> mutants = Catalog.mutants();
-    assertThat(TestPower.all())
-        .hasSizeGreaterThan(100)
-        .allSatisfy(power -> {
-          Detector detector = PatchedSolution.named(power.mutant(), mutants).detector();
-          TestName test = TestName.of(power.test());
-          assertThat(
-                  test.isScript() || test.isExploration() || power.test().equals(detector.test()))
-              .as(power.toLine())
-              .isTrue();
-          assertThat(plan.test(power.test()).orElseThrow().seeds())
-              .as(power.toLine())
-              .isGreaterThanOrEqualTo(Math.min(power.seedsNeeded(), DefaultPlan.DEFAULT_SEEDS));
-        });
-  }
 
   @Test
   void includesTheFirstFailingSeedOfEveryMutant() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS, DefaultPlan.DEFAULT_SEEDS);
+    CoursePlan plan = CoursePlan.read();
     assertThat(Catalog.mutants())
         .filteredOn(mutant -> mutant.detector().failsWithoutRaceDetection())
         .hasSizeGreaterThan(100)
         .allSatisfy(mutant ->
-            assertThat(plan.test(mutant.detector().test()))
+            assertThat(plan.gradedSeeds(mutant.detector().test()))
                 .as(mutant.title())
-                .hasValueSatisfying(test -> {
-                  assertThat(test.points()).isPositive();
-                  assertThat(test.seeds()).isGreaterThanOrEqualTo(mutant.detector().seed());
-                }));
+                .isGreaterThanOrEqualTo(mutant.detector().seed()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "3", "4", "5", "6"})
+  void givesEveryTortureTestAtLeastFourSeeds(String lab) throws IOException {
+    assertThat(DefaultPlan.of(TestList.read(CURRENT), List.of(lab)).tests())
+        .filteredOn(test -> TestName.of(test.name()).isTorture())
+        .isNotEmpty()
+        .allMatch(test -> test.seeds() >= 4);
   }
 
   @Test
   void aFailureCostsATenthOfEachPart() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS, DefaultPlan.DEFAULT_SEEDS);
-    assertThat(plan.parts())
+    assertThat(CoursePlan.read().plan().parts())
         .extracting(LabPart::failureMultiplier)
         .containsOnly(FAILURE_MULTIPLIER);
   }
@@ -95,8 +81,7 @@ class DefaultPlanTest {
   // Otherwise a part could earn points even though every test that counts has failed.
   @Test
   void eachPartHasTestsThatAlwaysCountAndNeedThePart() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS, DefaultPlan.DEFAULT_SEEDS);
-    assertThat(plan.parts())
+    assertThat(CoursePlan.read().plan().parts())
         .allSatisfy(part ->
             assertThat(part.tests())
                 .filteredOn(test -> test.after() == null && test.floor() == 0)

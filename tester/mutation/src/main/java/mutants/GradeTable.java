@@ -6,10 +6,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
-import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
-import labkit.grader.grades.TestList;
 import labkit.grader.submissions.KitClasses;
 import org.apache.commons.lang3.Validate;
 
@@ -36,9 +34,8 @@ final class GradeTable {
         .filter(solution -> solution.base() == BaseSolution.REFERENCE)
         .forEach(solutions::add);
     solutions.addAll(Catalog.nonRaceMutants());
-    TestList testList = TestList.read(ProjectLayout.CURRENT);
-    Plan plan =
-        DefaultPlan.of(testList, List.of("2", "3", "4", "5", "6"), DefaultPlan.DEFAULT_SEEDS);
+    CoursePlan course = CoursePlan.read();
+    Plan plan = course.plan();
     String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
     int lastSeed = options.lastSeed.orElse(1);
     List<String> parts = options.tests.stream().flatMap(all -> Stream.of(all.split(","))).toList();
@@ -50,7 +47,7 @@ final class GradeTable {
             options.select(solutions),
             solution -> {
               MeasuredGrades grades =
-                  MeasuredGrades.measure(solution, plan, testList, kitHash, lastSeed, parts);
+                  MeasuredGrades.measure(solution, course, kitHash, lastSeed, parts);
               System.err.println(solution + ": measured");
               return grades;
             },

@@ -43,16 +43,13 @@ record MeasuredGrades(
 
   /**
    * Runs whatever the solution's journal lacks: first the test that catches the mutant, until it
-   * fails, and then all tests of the chosen parts.
+   * fails, and then all tests of the chosen parts. No test gets more seeds than the plan gives it.
    */
   static MeasuredGrades measure(
-      PatchedSolution solution,
-      Plan plan,
-      TestList testList,
-      String kitHash,
-      int lastSeed,
-      List<String> parts)
+      PatchedSolution solution, CoursePlan course, String kitHash, int lastSeed, List<String> parts)
       throws IOException {
+    Plan plan = course.plan();
+    TestList testList = course.testList();
     String detectingTest = solution.detector().test();
     String mutatedPart =
         plan.parts().stream()
@@ -65,7 +62,7 @@ record MeasuredGrades(
       if (solution.detector().failsWithoutRaceDetection()) {
         int seed = 1;
         while (runs.run(testList.lab(detectingTest), detectingTest, seed).hasPassed()
-            && seed < MutantSearch.LAST_SEED) {
+            && seed < course.gradedSeeds(detectingTest)) {
           seed++;
         }
       }
@@ -77,7 +74,9 @@ record MeasuredGrades(
       for (int seed = 1; seed <= lastSeed; seed++) {
         for (LabPart part : chosen) {
           for (PlannedTest test : part.tests()) {
-            runs.run(testList.lab(test.name()), test.name(), seed);
+            if (seed <= test.seeds()) {
+              runs.run(testList.lab(test.name()), test.name(), seed);
+            }
           }
         }
       }
@@ -143,7 +142,8 @@ record MeasuredGrades(
   /** How many consecutive seeds, starting at 1, the journal has for a test. */
   private static int seedsRun(PlannedTest test, RunJournal journal) {
     int seeds = 0;
-    while (journal.find(new RunKey(test.name(), RaftImplementation.OWN, seeds + 1)).isPresent()) {
+    while (seeds < test.seeds()
+        && journal.find(new RunKey(test.name(), RaftImplementation.OWN, seeds + 1)).isPresent()) {
       seeds++;
     }
     return seeds;

@@ -57,8 +57,13 @@ final class MutantTable {
         reportMislabeled(
             options.tests.isEmpty() ? searches : List.of(),
             it -> hasStudentSolutions(options) ? List.of(it.labels().getFirst()) : it.labels());
+    int ungraded = options.tests.isEmpty() ? reportUngraded(searches, CoursePlan.read()) : 0;
     return NumberUtils.max(
-        mislabeled, reportMissed(searches, lastSeed), reportHidden(searches), reportLong(searches));
+        mislabeled,
+        ungraded,
+        reportMissed(searches, lastSeed),
+        reportHidden(searches),
+        reportLong(searches));
   }
 
   private static boolean isSweep(TableOptions options) {
@@ -121,6 +126,21 @@ final class MutantTable {
             .map(PatchedSolution::title)
             .toList();
     return TableOptions.reportFailures("no longer caught", missed);
+  }
+
+  /** It is a regression if the seed that catches a mutant is not one that the default plan runs. */
+  static int reportUngraded(List<MutantSearch> searches, CoursePlan plan) {
+    List<PatchedSolution> ungraded =
+        searches.stream()
+            .filter(search -> search.mutant().detector().failsWithoutRaceDetection())
+            .filter(search ->
+                search
+                    .detection()
+                    .filter(it -> it.seed() > plan.gradedSeeds(it.test()))
+                    .isPresent())
+            .map(MutantSearch::mutant)
+            .toList();
+    return TableOptions.reportFailures("caught only beyond the default plan's seeds", ungraded);
   }
 
   /** A bug that makes its own test skip most runs would cost no points with few seeds. */

@@ -1,35 +1,59 @@
 package mutants;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.TestName;
-import labkit.grader.grades.TestPower;
+import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.Validate;
 
 /**
- * {@code make power}: measures how often each mutant fails a script or its own test, and writes the
- * file from which the default grading plan derives its seed counts.
+ * {@code make power}: measures how often each mutant fails its test, and proposes more seeds where
+ * a course's secret ones could miss it. It never proposes fewer, because the tests must also catch
+ * bugs that have no mutant.
  */
 final class PowerTable {
 
-  private static final Path FILE =
-      Path.of("tester/grader/src/main/resources/labkit/grader/grades/power.txt");
-
-  private static final List<String> HEADER =
-      List.of(
-          "# How often each mutant fails a script or an exploration, or else the test that catches it: TEST FAILED of SEEDS MUTANT.",
-          "# Written by `make power`.");
-
   private static final int SEEDS = 20;
-  private static final int FEW_SEEDS = 4;
+  private static final double DETECTION_PROBABILITY = 0.99;
+
+  /**
+   * One mutant's measurement.
+   *
+   * @param planned how many seeds its test has in the default plan
+   * @param backstop a script or an exploration that catches it every time; sought only if needed
+   */
+  record Power(
+      PatchedSolution mutant, int failed, int runs, int planned, Optional<String> backstop) {
+
+    /** How many seeds it takes to catch the mutant with 99% probability. */
+    int seedsNeeded() {
+      if (TestName.of(mutant.detector().test()).isExploration()) {
+        return 1; // its result does not depend on the seed
+      }
+      double rate = (failed + 0.5) / (runs + 1); // smoothed, so never 0 or 1
+      return (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
+    }
+
+    boolean needsMoreSeeds() {
+      return seedsNeeded() > planned && backstop.isEmpty();
+    }
+
+    String row() {
+      return "| `%s` | %s | %d of %d | %d | %d | %s |"
+          .formatted(
+              mutant,
+              mutant.detector().test(),
+              failed,
+              runs,
+              seedsNeeded(),
+              planned,
+              backstop.orElse(""));
+    }
+  }
 
   private PowerTable() {}
 
@@ -37,96 +61,70 @@ final class PowerTable {
     TableOptions.run(arguments, PowerTable::measure);
   }
 
-  static int measure(TableOptions options) throws IOException {
-    List<String> lines = new ArrayList<>(TestPower.all().stream().map(TestPower::toLine).toList());
+  static int measure(TableOptions options) throws Exception {
     int seeds = options.seedsToCount.orElse(SEEDS);
     Validate.isTrue(seeds >= 1, "OF must be at least 1, not %d", seeds);
-    List<PatchedSolution> missed = new ArrayList<>();
-    for (PatchedSolution mutant : options.selectedFailingMutants()) {
-      TestPower power = measure(mutant, seeds);
-      String line = power.toLine();
-      System.out.println(line);
-      if (power.failed() == 0 && mutant.detector().seed() <= seeds) {
-        missed.add(mutant);
-      } else {
-        lines.removeIf(other -> other.endsWith(" " + mutant));
-        lines.add(line);
-        // Save after each mutant, because a full measurement takes a long time.
-        Files.write(FILE, Stream.concat(HEADER.stream(), lines.stream().sorted()).toList());
-      }
-    }
-    return TableOptions.reportFailures("no longer caught, so not saved", missed);
+    List<PatchedSolution> mutants = options.selectedFailingMutants();
+    CoursePlan plan = CoursePlan.read();
+    System.out.println("| mutant | test | failed | seeds needed | planned | also caught by |");
+    System.out.println("| --- | --- | ---: | ---: | ---: | --- |");
+    List<Power> all = options.printRows(mutants, it -> measure(it, seeds, plan), Power::row);
+    Map<String, Integer> proposals = proposals(all);
+    System.out.println(
+        proposals.isEmpty()
+            ? "\nthe default plan has enough seeds for these mutants"
+            : "\nconsider these counts for the grader's tests.txt:");
+    proposals.forEach((test, count) -> System.out.println(test + " seeds " + count));
+    return TableOptions.reportFailures(
+        "no longer caught",
+        all.stream()
+            .filter(power -> power.failed == 0 && power.mutant.detector().seed() <= seeds)
+            .map(Power::mutant)
+            .toList());
   }
 
-  /**
-   * Prefers a script that always catches the mutant, since scripts are the cheapest tests.
-   * Otherwise measures the mutant's own test, and stops early if the first few seeds all fail. If
-   * they do not, an exploration that catches the mutant makes further seeds redundant.
-   */
-  private static TestPower measure(PatchedSolution mutant, int seeds) throws IOException {
-    int few = Math.min(FEW_SEEDS, seeds);
-    Optional<String> script = scriptThatAlwaysFails(mutant, few);
-    if (script.isPresent()) {
-      return new TestPower(script.get(), few, few, mutant.title());
-    }
-    TestPower power = measureDetectingTest(mutant, few);
-    if (power.failed() == power.runs()) {
-      return power;
-    }
-    return explorationThatFails(mutant)
-        .map(test -> new TestPower(test, 1, 1, mutant.title()))
-        .orElseGet(() -> measureDetectingTest(mutant, seeds));
+  /** For each test that has too few seeds, how many its most elusive mutant needs. */
+  static Map<String, Integer> proposals(List<Power> all) {
+    Map<String, Integer> proposals = new TreeMap<>();
+    all.stream()
+        .filter(Power::needsMoreSeeds)
+        .forEach(it -> proposals.merge(it.mutant.detector().test(), it.seedsNeeded(), Math::max));
+    return proposals;
+  }
+
+  private static Power measure(PatchedSolution mutant, int seeds, CoursePlan plan) {
+    String test = mutant.detector().test();
+    int runs = TestName.of(test).isExploration() ? 1 : seeds;
+    int failed =
+        MutantSearch.run(mutant, MutantSearch.Plan.sweep(Optional.empty(), runs, runs))
+            .failingSeeds()
+            .orElse(0);
+    Power alone = new Power(mutant, failed, runs, plan.gradedSeeds(test), Optional.empty());
+    return alone.needsMoreSeeds()
+        ? new Power(mutant, failed, runs, alone.planned, findBackstop(mutant, seeds, plan))
+        : alone;
   }
 
   /** Leaves out the parts after the mutant's own, which a course may not grade. */
-  private static Optional<String> explorationThatFails(PatchedSolution mutant) {
-    String part = TestName.of(mutant.detector().test()).part();
+  private static Optional<String> findBackstop(PatchedSolution mutant, int seeds, CoursePlan plan) {
     Optional<Lab> lab = mutant.detector().lab().withScriptTestClass();
     if (lab.isEmpty()) {
       return Optional.empty();
     }
-    try (SimulationWorker process =
+    String ownPart = plan.testList().part(mutant.detector().test()).name();
+    try (SimulationWorker worker =
         new SimulationWorker(Optional.of(mutant.compile()), lab.get().testClass())) {
-      return process.tests().stream()
+      return worker.tests().stream()
+          .filter(test -> plan.gradedSeeds(test) > 0)
+          .filter(test -> plan.testList().part(test).name().compareTo(ownPart) <= 0)
           .filter(test ->
-              TestName.of(test).isExploration() && TestName.of(test).part().compareTo(part) <= 0)
-          .filter(test -> process.run(test, 1).isFailure())
+              IntStream.rangeClosed(1, TestName.of(test).isExploration() ? 1 : seeds)
+                  .allMatch(seed ->
+                      worker
+                          .tryRun(test, seed, SimulationWorker.NO_CPU_LIMIT)
+                          .filter(TaskResult::isFailure)
+                          .isPresent()))
           .findFirst();
     }
-  }
-
-  private static TestPower measureDetectingTest(PatchedSolution mutant, int seeds) {
-    MutantSearch search =
-        MutantSearch.run(mutant, MutantSearch.Plan.sweep(Optional.empty(), seeds, seeds));
-    return new TestPower(
-        mutant.detector().test(), search.failingSeeds().orElse(0), seeds, mutant.title());
-  }
-
-  /** Searches the scripts of the labs in the same package as the mutant's own test. */
-  private static Optional<String> scriptThatAlwaysFails(PatchedSolution mutant, int seeds)
-      throws IOException {
-    Path classes = mutant.compile();
-    String testPackage = mutant.detector().lab().testPackage();
-    List<String> testClasses =
-        Lab.all(ProjectLayout.CURRENT).stream()
-            .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
-            .map(Lab::testClass)
-            .distinct()
-            .toList();
-    for (String testClass : testClasses) {
-      try (SimulationWorker process = new SimulationWorker(Optional.of(classes), testClass)) {
-        Optional<String> found =
-            process.tests().stream()
-                .filter(it -> TestName.of(it).isScript())
-                .filter(test ->
-                    IntStream.rangeClosed(1, seeds)
-                        .allMatch(seed -> process.run(test, seed).isFailure()))
-                .findFirst();
-        if (found.isPresent()) {
-          return found;
-        }
-      }
-    }
-    return Optional.empty();
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import labkit.events.Screen;
 import labkit.runner.workers.TaskResult;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
+import mutants.PowerTable.Power;
 import mutants.RunHashes.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,34 @@ class TablesTest {
         new MutantSearch(mutant, Optional.empty(), Duration.ZERO, Optional.empty(), skips);
 
     assertThat(MutantTable.reportHidden(List.of(search))).isEqualTo(exitStatus);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TestBasic4A, 6, 0", "TestBasic4A, 7, 1", "TestThatIsNotGraded, 1, 1"})
+  void theDefaultPlanMustRunTheSeedThatCatchesAMutant(String test, int seed, int exitStatus)
+      throws Exception {
+    MutantSearch search =
+        new MutantSearch(
+            Catalog.mutant("local-get"),
+            Optional.of(new MutantSearch.Detection(test, seed, "", Optional.empty())),
+            Duration.ZERO,
+            Optional.empty(),
+            new SkipCounts());
+
+    assertThat(MutantTable.reportUngraded(List.of(search), CoursePlan.read()))
+        .isEqualTo(exitStatus);
+  }
+
+  @Test
+  void measurementsOnlyProposeMoreSeeds() {
+    PatchedSolution mutant = Catalog.mutant("local-get");
+    Power common = new Power(mutant, 20, 20, 6, Optional.empty());
+    Power rare = new Power(mutant, 7, 20, 6, Optional.empty());
+    Power scripted = new Power(mutant, 1, 20, 6, Optional.of("TestScriptStaleRead4B"));
+
+    assertThat(PowerTable.proposals(List.of(common, scripted))).isEmpty();
+    assertThat(PowerTable.proposals(List.of(common, rare, scripted)))
+        .containsOnly(Map.entry(mutant.detector().test(), 11));
   }
 
   @Test

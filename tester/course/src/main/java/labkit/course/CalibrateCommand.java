@@ -68,7 +68,7 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     // Read the plan again, because it may have been edited while the skeleton ran.
     Plan before = PlanFile.read(options.planFile, settings.testList());
     Plan plan = before.withFloors(floors);
-    PlanFile.update(options.planFile, before, plan);
+    PlanChanges.apply(options.planFile, before, plan);
     List<String> passing =
         plan.tests()
             .map(PlannedTest::name)

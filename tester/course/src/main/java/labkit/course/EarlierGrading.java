@@ -160,6 +160,7 @@ record EarlierGrading(
       System.err.println(
           "%s has changed since the last grading run; updating the grader's copy, %s"
               .formatted(requestedFile, file));
+      PlanChanges.describe(stored.get(), plan).forEach(System.err::println);
     }
     resultsFolder.initialize(plan, current);
   }

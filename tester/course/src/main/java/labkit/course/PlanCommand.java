@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.Rules;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanFormatter;
 import labkit.grader.grades.TestList;
 import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Spec;
     name = "plan",
     description = "Creates a grading plan with default tests, points and seeds for you to edit.",
     footer = {
-      "  build/grade plan --update --seeds 100  # change the number of seeds and nothing else",
+      "  build/grade plan --update              # give each test at least its default seeds",
       "  build/grade plan --labs 4              # only Lab 4",
       "  build/grade plan --labs 5 --given      # Lab 5, with earlier labs provided in compiled form",
       "  build/grade plan 3a.json --labs 3A     # one part of a lab",
@@ -60,7 +61,7 @@ final class PlanCommand extends GraderCommand.Subcommand {
       paramLabel = "N",
       description = {
         "Seeds per course test. Script, contract and torture tests get a quarter as many.",
-        "By default, each test gets enough seeds to catch the kit's mutants, up to 100."
+        "By default, tests whose bugs are rarer get more seeds."
       })
   private @Nullable Integer seeds;
 
@@ -75,8 +76,8 @@ final class PlanCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--update",
       description = {
-        "Changes the number of seeds in an existing plan and leaves the rest as it is.",
-        "Lists the tests that the plan lacks. Completed runs are reused."
+        "Raises an existing plan's seed counts to the defaults. Only --seeds can lower one.",
+        "Prints each change, and the tests that the plan lacks. Completed runs are reused."
       })
   private boolean isUpdate;
 
@@ -112,20 +113,23 @@ final class PlanCommand extends GraderCommand.Subcommand {
     }
     TestList testList = TestList.read(project());
     Plan old = PlanFile.read(file, testList);
-    Plan plan = seeds == null ? DefaultPlan.withNeededSeeds(old) : old.withSeeds(seeds);
-    PlanFile.update(file, old, plan);
-    int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
-    System.out.println("updated " + file + ": " + runs + " runs per submission");
-    Map<String, List<String>> missing = DefaultPlan.testsMissingFrom(plan, testList);
-    if (!missing.isEmpty()) {
-      System.out.println(
-          "the plan lacks these tests from the default plan; to grade one, add it by hand:");
-      missing.forEach(
-          (part, tests) -> System.out.println("  " + part + ": " + String.join(", ", tests)));
-    }
+    Plan plan =
+        seeds == null ? DefaultPlan.withAtLeastDefaultSeeds(old, testList) : old.withSeeds(seeds);
+    PlanChanges.apply(file, old, plan);
+    System.out.printf(
+        "%s %s %d runs per submission%n",
+        file,
+        plan.equals(old) ? "is unchanged, with" : "now has",
+        plan.tests().mapToInt(PlannedTest::seeds).sum());
+    DefaultPlan.testsMissingFrom(plan, testList)
+        .forEach((part, tests) -> {
+          System.out.println(
+              "the default plan also has these tests in " + part + "; add any that you want:");
+          tests.forEach(test -> System.out.println("  " + PlanFormatter.entryOf(test) + ","));
+        });
     if (plan.rules() != Rules.LATEST) {
       System.out.printf(
-          "the plan keeps the verdicts of kit %s; to grade as students' make does, set \"rules\": \"%s\"%n",
+          "the plan follows the rules of kit %s; for this kit's stricter checks, set \"rules\": \"%s\"%n",
           plan.rules(), Rules.LATEST);
     }
     return GraderCommand.EXIT_OK;

@@ -18,10 +18,32 @@ class PlanUpdateTest extends GradingTestBase {
 
     assertThat(grade("plan", plan, "--update").out())
         .contains("TestContractOldCandidate3A", "TestConcurrent4A")
-        .doesNotContain("TestBasic4A", "3B");
+        .doesNotContain("\"TestBasic4A\"", "3B");
 
     assertThat(Path.of(plan)).content().doesNotContain("TestConcurrent4A");
     assertThat(Path.of(plan + ".bak")).hasContent(PLAN);
+  }
+
+  @Test
+  void raisesCountsToTheDefaultButKeepsHigherOnes() throws Exception {
+    String plan = writePlan(PLAN.replace("\"points\": 6", "\"points\": 6, \"seeds\": 40"));
+
+    assertThat(grade("plan", plan, "--update").out())
+        .contains("seeds raised from 3 to 11: TestInitialElection3A", "now has 51 runs")
+        .doesNotContain("TestBasic4A");
+  }
+
+  @Test
+  void saysWhichCountsAnExplicitNumberLowers() throws Exception {
+    assertThat(grade("plan", writePlan(PLAN), "--update", "--seeds", "2").out())
+        .contains("seeds lowered from 3 to 2: TestInitialElection3A, TestBasic4A");
+  }
+
+  /** Otherwise the test would get the plan's most common count, and its floor would be 0. */
+  @Test
+  void aMissingTestComesWithItsSettingsUnderThePlansRules() throws Exception {
+    assertThat(grade("plan", writePlan(PLAN), "--update").out())
+        .contains("{\"name\": \"TestConcurrent4A\", \"points\": 2, \"seeds\": 100},");
   }
 
   @Test

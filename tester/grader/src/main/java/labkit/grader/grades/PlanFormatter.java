@@ -1,5 +1,6 @@
 package labkit.grader.grades;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
  * Formats a grading plan for editing by hand: one line per test, with default values left out. The
  * most common number of seeds becomes a top-level field.
  */
-final class PlanFormatter {
+public final class PlanFormatter {
 
   private static final int MAX_LINE_LENGTH = 100;
 
@@ -74,7 +75,14 @@ final class PlanFormatter {
     };
   }
 
-  private static String oneLine(JsonElement json) {
+  /** A test's entry, to be pasted into any plan. It names its seeds, since plans' defaults vary. */
+  public static String entryOf(Plan.PlannedTest test) {
+    JsonObject entry = new Gson().toJsonTree(test).getAsJsonObject();
+    removeIfEqual(entry, "floor", new JsonPrimitive(0.0));
+    return oneLine(entry);
+  }
+
+  public static String oneLine(JsonElement json) {
     return switch (json) {
       case JsonObject object ->
           object.entrySet().stream()

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -281,6 +282,15 @@ class PlanFileTest {
     assertThat(newer.parts().getFirst().failureMultiplier()).isEqualTo(1);
     assertThat(newer.hash()).isNotEqualTo(read(PLAN).hash());
     assertThat(newer.withFloors(Map.of())).isEqualTo(newer);
+  }
+
+  @Test
+  void neverLowersAFloor() throws Exception {
+    Plan plan = read(PLAN);
+    Map<String, Double> none = new HashMap<>();
+    plan.tests().forEach(test -> none.put(test.name(), 0.0));
+
+    assertThat(plan.withFloors(none)).isEqualTo(plan);
   }
 
   @Test

@@ -125,7 +125,7 @@ class TestListTest {
     assertThat(tests.sources()).contains(lab.project().testSource("shared.Base"));
     Plan withDisabled =
         DefaultPlan.of(tests, List.of("p"), 1)
-            .mapParts(part -> part.mapTests(_ -> new PlannedTest("TestDisabled", 1, 1, 0)));
+            .mapTests(_ -> new PlannedTest("TestDisabled", 1, 1, 0));
     assertThatThrownBy(() -> tests.requireRunnable(withDisabled))
         .hasMessageStartingWith("TestDisabled is disabled");
   }

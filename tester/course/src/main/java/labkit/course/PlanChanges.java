@@ -1,0 +1,119 @@
+package labkit.course;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanFormatter;
+import org.apache.commons.text.WordUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells an instructor how a command has changed a plan. It compares the plans as JSON, so it covers
+ * every key, under the name that the file has for it.
+ */
+final class PlanChanges {
+
+  private static final Gson GSON = new Gson();
+  private static final int LINE_WIDTH = 110;
+  private static final String INDENT = "  ";
+
+  /** Each distinct change, with the tests or parts that it applies to. */
+  private final Map<String, List<String>> ownersByChange = new LinkedHashMap<>();
+
+  private PlanChanges() {}
+
+  /** Changes an instructor's plan file, and prints what is different. */
+  static void apply(Path file, Plan before, Plan after) throws IOException {
+    PlanFile.update(file, before, after);
+    if (!after.equals(before)) {
+      System.out.println("changed " + file + ":");
+      describe(before, after).forEach(System.out::println);
+    }
+  }
+
+  /** Indented lines such as {@code seeds raised from 1 to 4: TestTortureVotes}. */
+  static List<String> describe(Plan before, Plan after) {
+    PlanChanges changes = new PlanChanges();
+    Map<String, JsonObject> old = settingsByOwner(before);
+    Map<String, JsonObject> now = settingsByOwner(after);
+    for (String owner : union(old.keySet(), now.keySet())) {
+      changes.compare(owner, old.get(owner), now.get(owner));
+    }
+    return changes.ownersByChange.entrySet().stream()
+        .map(change -> change.getKey() + ": " + String.join(", ", change.getValue()))
+        .map(line -> INDENT + WordUtils.wrap(line, LINE_WIDTH, "\n" + INDENT + INDENT, false))
+        .flatMap(String::lines)
+        .toList();
+  }
+
+  private static Map<String, JsonObject> settingsByOwner(Plan plan) {
+    Map<String, JsonObject> settings = new LinkedHashMap<>();
+    settings.put("the plan", settingsOf(plan, "parts"));
+    for (LabPart part : plan.parts()) {
+      settings.put("part " + part.name(), settingsOf(part, "tests"));
+      part.tests()
+          .forEach(test -> {
+            JsonObject ofTest = settingsOf(test, "name");
+            ofTest.addProperty("part", part.name());
+            settings.put(test.name(), ofTest);
+          });
+    }
+    return settings;
+  }
+
+  private static JsonObject settingsOf(Object owner, String omittedKey) {
+    JsonObject settings = GSON.toJsonTree(owner).getAsJsonObject();
+    settings.remove(omittedKey);
+    return settings;
+  }
+
+  private void compare(String owner, @Nullable JsonObject before, @Nullable JsonObject after) {
+    if (before == null || after == null) {
+      add(before == null ? "added" : "removed", owner);
+      return;
+    }
+    for (String key : union(before.keySet(), after.keySet())) {
+      JsonElement old = before.get(key);
+      JsonElement now = after.get(key);
+      if (old == null || !old.equals(now)) {
+        add("%s %s from %s to %s".formatted(key, verb(old, now), shown(old), shown(now)), owner);
+      }
+    }
+  }
+
+  private void add(String change, String owner) {
+    ownersByChange.computeIfAbsent(change, _ -> new ArrayList<>()).add(owner);
+  }
+
+  private static String verb(@Nullable JsonElement before, @Nullable JsonElement after) {
+    if (before == null || after == null || !isNumber(before) || !isNumber(after)) {
+      return "changed";
+    }
+    return after.getAsDouble() > before.getAsDouble() ? "raised" : "lowered";
+  }
+
+  private static boolean isNumber(JsonElement value) {
+    return value.isJsonPrimitive() && value.getAsJsonPrimitive().isNumber();
+  }
+
+  private static String shown(@Nullable JsonElement value) {
+    return value == null ? "nothing" : PlanFormatter.oneLine(value);
+  }
+
+  private static Set<String> union(Set<String> first, Set<String> second) {
+    Set<String> all = new LinkedHashSet<>(first);
+    all.addAll(second);
+    return all;
+  }
+}
