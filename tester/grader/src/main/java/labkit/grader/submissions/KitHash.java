@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
-import java.util.zip.ZipFile;
+import labkit.FileChecksum;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -44,7 +44,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     return new KitHash(KitJar.path(), libraries, files, Lab.all(project));
   }
 
-  /** The hash of a handout's kit. It must be quick, so it reads only the checksums in each zip. */
+  /** The hash of a handout's kit. */
   static String ofHandout(ProjectLayout handout) throws IOException {
     ShortHash hash = new ShortHash().add("JDK " + Runtime.version().feature());
     List<Path> archives = new ArrayList<>(List.of(KitJar.path(), PublishedTests.archive(handout)));
@@ -53,9 +53,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
         .filter(Files::exists)
         .forEach(archives::add);
     for (Path archive : archives) {
-      try (ZipFile zip = new ZipFile(archive.toFile())) {
-        zip.stream().forEach(entry -> hash.add(Long.toString(entry.getCrc())));
-      }
+      hash.add(FileChecksum.of(archive));
     }
     for (String name : List.of("sim.args", "jvm.args")) {
       hash.add(Files.readAllBytes(handout.buildFile(name)));

@@ -3,6 +3,7 @@ package labkit.grader.submissions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.FileTree;
+import labkit.CacheFolder;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.ShortHash;
@@ -41,6 +42,10 @@ record LabCompiler(
 
   /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
+
+  // The limits on the signatures that the tests are known to compile against.
+  private static final Duration SIGNATURES_MAX_AGE = Duration.ofDays(30);
+  private static final int MAX_SIGNATURES = 500;
 
   /** Returns the submission's first compile error, or empty if at least one lab compiles. */
   Optional<String> compile(Path sources, Path classes) throws IOException {
@@ -106,8 +111,8 @@ record LabCompiler(
     // Most edits change no signature, and this is the slowest step before a student's first run.
     ShortHash inputs = new ShortHash().add(ClassSignatures.of(classes));
     testClasses.forEach(inputs::add);
-    Path knownToCompile = testRoot.resolveSibling("compiled-against").resolve(inputs.toString());
-    if (Files.exists(knownToCompile)) {
+    Path known = testRoot.resolveSibling(".compiled-against");
+    if (Files.exists(known.resolve(inputs.toString()))) {
       return Map.of();
     }
     List<String> arguments = new ArrayList<>(List.of(LabTestCheck.class.getName()));
@@ -124,7 +129,8 @@ record LabCompiler(
           problems.put(test, "the compiler exited with status %d".formatted(result.status())));
     }
     if (problems.isEmpty()) {
-      Files.writeString(FileTree.withParents(knownToCompile), "");
+      CacheFolder.write(known.resolve(inputs.toString()), "");
+      CacheFolder.trim(known, "*", SIGNATURES_MAX_AGE, MAX_SIGNATURES);
     }
     return problems;
   }
