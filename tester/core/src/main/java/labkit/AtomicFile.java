@@ -1,11 +1,11 @@
 package labkit;
 
 import java.io.BufferedOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -42,11 +42,11 @@ public final class AtomicFile {
         out -> out.write(text.getBytes(StandardCharsets.UTF_8)),
         StandardOpenOption.CREATE_NEW,
         StandardOpenOption.SYNC);
-    // The new name is part of the folder, which must reach the disk too. Windows cannot open one.
-    if (File.separatorChar == '/') {
-      try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-        folder.force(true);
-      }
+    // The new name is part of the folder, which should reach the disk too.
+    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
+      folder.force(true);
+    } catch (IOException _) {
+      // Windows and some shared folders cannot do that. At worst, the old contents come back.
     }
   }
 
@@ -60,6 +60,9 @@ public final class AtomicFile {
         contents.writeTo(out);
       }
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (AtomicMoveNotSupportedException e) {
+      throw new IOException(
+          file + " is on a file system that cannot rename atomically; use another disk", e);
     } finally {
       Files.deleteIfExists(temporary);
     }

@@ -1,6 +1,7 @@
 package labkit.course;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -183,7 +184,7 @@ public final class GraderCommand {
         System.err.println(MakeVariables.translateOptions(String.valueOf(e.getMessage())));
         yield EXIT_USAGE;
       }
-      case IOException _ -> {
+      case IOException _, UncheckedIOException _ -> {
         System.err.println("cannot read or write a file: " + e.getMessage());
         yield EXIT_INCOMPLETE;
       }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -70,11 +71,20 @@ public final class SeedKey {
     Path temporary = Files.createTempFile(folder, ".key-", ".tmp"); // readable only by its owner
     Files.writeString(temporary, HexFormat.of().formatHex(random) + "\n");
     try {
-      Files.createLink(file, temporary); // unlike a rename, never replaces an existing key
+      linkOrCopy(temporary, file);
     } catch (FileAlreadyExistsException _) {
       // Another process created the key first, so use that one.
     } finally {
       Files.delete(temporary);
+    }
+  }
+
+  /** Unlike a rename, never replaces an existing key. A reader rejects a copy in progress. */
+  private static void linkOrCopy(Path from, Path to) throws IOException {
+    try {
+      Files.createLink(to, from);
+    } catch (FileSystemException | UnsupportedOperationException _) {
+      Files.copy(from, to); // some shared folders have no hard links
     }
   }
 

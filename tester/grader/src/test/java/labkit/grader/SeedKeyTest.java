@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +33,15 @@ class SeedKeyTest {
     assertThat(Files.readString(file)).doesNotContain(made.hash());
     assertThat(file.getParent()).isDirectoryContaining(file::equals);
     assertThat(requireNonNull(file.getParent()).toFile().list()).hasSize(1);
+  }
+
+  @Test
+  void createsTheKeyOnAFileSystemWithoutHardLinks() throws IOException {
+    try (FileSystem zip =
+        FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", true))) {
+      Path file = zip.getPath("/keys/key");
+      assertThat(SeedKey.readOrCreate(file).hash()).isEqualTo(SeedKey.readOrCreate(file).hash());
+    }
   }
 
   @Test

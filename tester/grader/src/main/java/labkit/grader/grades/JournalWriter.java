@@ -9,16 +9,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 
-/**
- * Appends finished test runs to this process's own {@link RunJournal} file. Each line is flushed to
- * disk before {@link #add} returns. Thread-safe.
- */
+/** Appends finished test runs to this process's own {@link RunJournal} file. Thread-safe. */
 public final class JournalWriter implements AutoCloseable {
 
+  private final Path path;
   private final FileChannel file; // guarded by this
 
-  private JournalWriter(FileChannel file) {
-    this.file = file;
+  private JournalWriter(Path path) throws IOException {
+    this.path = path;
+    file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
   }
 
   /**
@@ -27,23 +26,26 @@ public final class JournalWriter implements AutoCloseable {
    */
   public static JournalWriter create(Path folder) throws IOException {
     String name = RunJournal.PREFIX + UUID.randomUUID() + RunJournal.SUFFIX;
-    Path file = Files.createDirectories(folder).resolve(name);
-    return new JournalWriter(
-        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+    return new JournalWriter(Files.createDirectories(folder).resolve(name));
   }
 
-  /** Appends a run. If that fails, say because the disk is full, the run does not count. */
+  /** Appends a run durably. If that fails, say because the disk is full, the run does not count. */
   public synchronized void add(CompletedRun run) throws IOException {
     long lineStart = file.position();
-    ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.format(run) + "\n");
     try {
-      while (line.hasRemaining()) {
-        file.write(line);
-      }
+      addWithoutSync(run);
       file.force(false);
     } catch (IOException e) {
       file.truncate(lineStart); // readers would report a partial line as corrupt
-      throw e;
+      throw new IOException("cannot write and sync %s: %s".formatted(path, e.getMessage()), e);
+    }
+  }
+
+  /** For a cache, which may lose a line. */
+  public synchronized void addWithoutSync(CompletedRun run) throws IOException {
+    ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.format(run) + "\n");
+    while (line.hasRemaining()) {
+      file.write(line);
     }
   }
 

@@ -1,6 +1,7 @@
 package labkit.grader.submissions;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -43,7 +44,7 @@ public final class ReadableFiles {
           Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
           setPermissions(copy, "r--r--r--");
           // The JVM ignores a class cache if a jar's modification time has changed.
-          Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
+          boolean _ = copy.toFile().setLastModified(file.toFile().lastModified());
         }
       }
     }
@@ -62,10 +63,11 @@ public final class ReadableFiles {
     setPermissions(folder, "rwxr-xr-x");
   }
 
-  /** Does nothing on Windows, where students grade their own work without a sandbox. */
   static void setPermissions(Path path, String permissions) throws IOException {
-    if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+    try {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
+    } catch (UnsupportedOperationException | FileSystemException _) {
+      // Windows and some shared folders have none. A sandbox that needs them fails its self-test.
     }
   }
 }
