@@ -13,14 +13,20 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
+import labkit.KitJar;
+import labkit.Lab;
 
 /**
- * A folder's accepted Java files, as relative paths, and a message for each rejected path. Hidden
- * and non-Java files are ignored.
+ * Defines which files make up a solution, for the tests, {@code make grade}, the zip and watch
+ * mode: the Java files below a source root, except hidden ones. The root may be a link, but a link
+ * below it must stay inside.
+ *
+ * @param files the accepted files, as relative paths
+ * @param rejections a message for each path that keeps the solution from being used
  */
-record SourceFolder(List<Path> files, List<String> rejections) {
+public record SourceFolder(List<Path> files, List<String> rejections) {
 
-  static SourceFolder read(Path folder) {
+  public static SourceFolder read(Path folder) {
     try {
       Reader reader = new Reader(folder);
       Files.walkFileTree(
@@ -85,7 +91,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
 
     @Override
     public FileVisitResult visitFile(Path visited, BasicFileAttributes attributes) {
-      if (isHidden(visited) || !visited.toString().endsWith(".java")) {
+      if (isHidden(visited) || !isSourceOrLostPackage(visited, attributes)) {
         return FileVisitResult.CONTINUE;
       }
       Path file = folder.relativize(visited);
@@ -111,6 +117,13 @@ record SourceFolder(List<Path> files, List<String> rejections) {
         reject(visited, "it is unreadable, or is a broken or circular symbolic link");
       }
       return FileVisitResult.CONTINUE;
+    }
+
+    /** Ignoring a broken link to a package would silently test the precompiled one instead. */
+    private boolean isSourceOrLostPackage(Path visited, BasicFileAttributes attributes) {
+      return visited.toString().endsWith(".java")
+          || (attributes.isSymbolicLink()
+              && Lab.allPackages(KitJar.HOME).contains(folder.relativize(visited).toString()));
     }
 
     private boolean isBrokenOrOutsideLink(Path visited) {

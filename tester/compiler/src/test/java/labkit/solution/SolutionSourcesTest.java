@@ -172,6 +172,14 @@ class SolutionSourcesTest {
   }
 
   @Test
+  void rejectsABrokenLinkOnlyInPlaceOfASourceOrALabsPackage() throws Exception {
+    Files.createSymbolicLink(folder.resolve("notes"), Path.of("nowhere"));
+    Files.createSymbolicLink(folder.resolve("rsm"), Path.of("nowhere"));
+    Files.createSymbolicLink(folder.resolve("kvraft"), Path.of("kvraft"));
+    assertThat(rejections(() -> sources(folder))).hasSize(2).noneMatch(it -> it.contains("notes"));
+  }
+
+  @Test
   void acceptsASymlinkedSolutionFolder(@TempDir Path elsewhere) throws Exception {
     Path link = Files.createSymbolicLink(elsewhere.resolve("solution"), folder);
     assertThat(sources(link).files()).hasSize(1);

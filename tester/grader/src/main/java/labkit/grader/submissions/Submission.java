@@ -16,6 +16,7 @@ import labkit.Lab;
 import labkit.Sha256;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.StudentsFile.Student;
+import labkit.solution.SourceFolder;
 
 /**
  * The source files that a student or group submitted.
@@ -76,9 +77,13 @@ public record Submission(
     return SubmissionReader.readOne(source, Lab.packagesOf(labs));
   }
 
-  /** Reads the Java files below a source root. Archives there, such as backups, are ignored. */
+  /** Reads a student's {@link SourceFolder} as the grader will read a zip of its files. */
   public static Submission readSources(Path root, Collection<Lab> labs) throws IOException {
-    Upload upload = Upload.of(SubmissionEntry.ofSources(root), Map.of());
+    SourceFolder sources = SourceFolder.read(root);
+    if (!sources.rejections().isEmpty()) {
+      return new Submission("", "", root, new TreeMap<>(), sources.rejections(), List.of());
+    }
+    Upload upload = Upload.of(SubmissionEntry.ofSources(root, sources.files()), Map.of());
     return SubmissionReader.read(Submitter.of(List.of(upload)), Lab.packagesOf(labs));
   }
 

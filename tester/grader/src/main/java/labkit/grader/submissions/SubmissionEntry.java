@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.grader.submissions.SubmissionContent.Kind;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -81,16 +80,14 @@ public record SubmissionEntry(
         () -> kind == Kind.FOLDER ? allIn(file) : List.of());
   }
 
-  /** A student's source root, with nothing but its Java files, as in the zip that they hand in. */
-  static SubmissionEntry ofSources(Path root) throws IOException {
+  /** These files below a student's source root, as in the zip that they hand in. */
+  static SubmissionEntry ofSources(Path root, List<Path> files) throws IOException {
     Reader reader =
         (content, _) -> {
-          for (Path file : FileTree.files(root)) {
+          for (Path relative : files) {
+            Path file = root.resolve(relative);
             String path = ProjectLayout.DEFAULT_SOLUTION + "/" + FileNames.relativePath(root, file);
-            if (path.endsWith(".java")) {
-              content.add(
-                  path, Kind.FILE, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
-            }
+            content.add(path, Kind.FILE, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
           }
         };
     return new SubmissionEntry(
