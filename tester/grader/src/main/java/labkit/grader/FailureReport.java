@@ -10,7 +10,6 @@ import labkit.TestName;
 import labkit.events.Harm;
 import labkit.events.Notice;
 import labkit.events.Violation.Certainty;
-import labkit.events.ViolationKind;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.Outcome;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -44,7 +43,7 @@ record FailureReport(
     /** Also an exception. */
     WRONG_RESULT,
     HANG,
-    /** Anything else, such as a count that is off because of a needless retry, or slowness. */
+    /** Anything else, such as a count that is off, or slowness. */
     WASTE
   }
 
@@ -74,7 +73,7 @@ record FailureReport(
     return new FailureReport(
         run.key(),
         symptomOf(result),
-        isException ? Certainty.SURE : certaintyOf(failure.firstViolation()),
+        isException ? Certainty.SURE : failure.certainty(),
         failure.lines(),
         notesOf(result),
         scenario,
@@ -108,21 +107,16 @@ record FailureReport(
 
   /** For a run whose worker has reported no failure. */
   static FailureReport of(CompletedRun run) {
-    List<String> lines =
-        Stream.of("Fatal: " + run.reason(), run.firstWrong()).filter(it -> !it.isEmpty()).toList();
+    List<String> lines = List.of("Fatal: " + run.reason());
     Symptom symptom = run.outcome() == Outcome.CRASHED ? Symptom.HANG : Symptom.WASTE;
     return new FailureReport(
         run.key(),
         symptom,
-        certaintyOf(run.firstWrong()),
+        /* cause= */ null,
         lines,
         List.of(),
         /* scenario= */ null,
         /* lacksTraces= */ false);
-  }
-
-  private static @Nullable Certainty certaintyOf(String violation) {
-    return violation.isEmpty() ? null : Certainty.ofTitle(violation);
   }
 
   private static Symptom symptomOf(TaskResult result) {
@@ -134,9 +128,6 @@ record FailureReport(
     }
     if (failure.kind() == Failure.Kind.PANIC) {
       return Symptom.WRONG_RESULT;
-    }
-    if (harm == Harm.PROGRESS && failure.violationKind() == ViolationKind.SUBMIT_REFUSED_EXECUTED) {
-      return Symptom.WASTE; // the client retries an operation that has succeeded
     }
     return switch (harm) {
       case DATA, DATA_IN_CRASH, DATA_OVER_RESTART -> Symptom.WRONG_RESULT;

@@ -2,13 +2,12 @@ package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Harm;
-import labkit.events.ViolationKind;
-import labkit.grader.grades.JsonFile;
+import labkit.events.Violation.Certainty;
 import labkit.grader.grades.RunFixtures;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.Failure.Kind;
@@ -20,21 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class FailureReportTest {
 
   @Test
-  void aWrongResultComesBeforeAHangAndAHangBeforeAWastedRetry() {
+  void aWrongResultComesBeforeAHangAndAHangBeforeAWrongCount() {
     List<FailureReport> best =
         List.of(
-            report("TestExplained", Kind.FATAL, Harm.DATA, "first wrong: x", ViolationKind.CUSTOM),
-            report("TestWrong", Kind.FATAL, Harm.DATA, "", null),
-            report("TestExploreCalls4A", Kind.FATAL, Harm.DATA, "", null),
-            report("TestStuck", Kind.ASSERTION, Harm.PROGRESS, "observed: x", ViolationKind.CUSTOM),
-            report("TestDeadlock", Kind.STANDSTILL, null, "", null),
-            report(
-                "TestRetried",
-                Kind.FATAL,
-                Harm.PROGRESS,
-                "suspicious: x",
-                ViolationKind.SUBMIT_REFUSED_EXECUTED),
-            report("TestMiscounted", Kind.ASSERTION, null, "", null));
+            report("TestExplained", Kind.FATAL, Harm.DATA, Certainty.SURE),
+            report("TestWrong", Kind.FATAL, Harm.DATA, null),
+            report("TestExploreCalls4A", Kind.FATAL, Harm.DATA, null),
+            report("TestSuspected", Kind.FATAL, Harm.PROGRESS, Certainty.SUSPECTED),
+            report("TestStuck", Kind.ASSERTION, Harm.PROGRESS, Certainty.OBSERVED),
+            report("TestDeadlock", Kind.STANDSTILL, null, null),
+            report("TestMiscounted", Kind.ASSERTION, null, null));
 
     assertThat(best.reversed().stream().sorted(FailureReport.MOST_USEFUL_FIRST))
         .containsExactlyElementsOf(best);
@@ -52,26 +46,19 @@ class FailureReportTest {
   }
 
   @Test
-  void aStoredReportReadsBackWhole(@TempDir Path folder) throws IOException {
+  void aStoredReportReadsBackWhole(@TempDir Path folder) {
     Path file = folder.resolve("report.json");
-    for (String cause : List.of("", "first wrong: x")) {
-      FailureReport report = report("TestWrong", Kind.FATAL, Harm.DATA, cause, null);
-
-      JsonFile.writeCompact(file, report);
-
-      assertThat(JsonFile.read(file, FailureReport.class)).isEqualTo(report);
+    for (Certainty cause : Arrays.asList(null, Certainty.SURE)) {
+      FailureReport report = report("TestWrong", Kind.FATAL, Harm.DATA, cause);
+      CachedRecord.write(file, report);
+      assertThat(CachedRecord.read(file, FailureReport.class)).contains(report);
     }
   }
 
   private static FailureReport report(
-      String test,
-      Kind kind,
-      @Nullable Harm harm,
-      String cause,
-      @Nullable ViolationKind violation) {
+      String test, Kind kind, @Nullable Harm harm, @Nullable Certainty cause) {
     List<String> lines = List.of("no");
-    Failure failure =
-        new Failure(kind, "no", "", lines, lines, cause, violation, Cause.OTHER, harm);
+    Failure failure = new Failure(kind, "no", "", lines, lines, "", null, cause, Cause.OTHER, harm);
     return FailureReport.of(
         RunFixtures.failed(test, 1, "no"),
         TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0));

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Harm;
 import labkit.events.Violation;
+import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param briefLines only the message, plus the top stack frame of an exception
  * @param firstViolation the first invariant violation, in a few words; empty if none is known
  * @param violationKind that violation's kind
+ * @param certainty that violation's certainty
  * @param cause whether the test was too slow, ran out of time, or failed for another reason
  * @param harm the damage that the failure shows, or else its first violation's; null if unknown
  */
@@ -32,6 +34,7 @@ public record Failure(
     List<String> briefLines,
     String firstViolation,
     @Nullable ViolationKind violationKind,
+    @Nullable Certainty certainty,
     Cause cause,
     @Nullable Harm harm) {
 
@@ -70,7 +73,7 @@ public record Failure(
   }
 
   Failure(Kind kind, String reason, String location, List<String> lines, List<String> briefLines) {
-    this(kind, reason, location, lines, briefLines, "", null, Cause.OTHER, null);
+    this(kind, reason, location, lines, briefLines, "", null, null, Cause.OTHER, null);
   }
 
   public static Failure of(Kind kind, String reason) {
@@ -80,12 +83,30 @@ public record Failure(
 
   public Failure withLines(List<String> newLines) {
     return new Failure(
-        kind, reason, location, newLines, briefLines, firstViolation, violationKind, cause, harm);
+        kind,
+        reason,
+        location,
+        newLines,
+        briefLines,
+        firstViolation,
+        violationKind,
+        certainty,
+        cause,
+        harm);
   }
 
   Failure withHarm(Harm shown) {
     return new Failure(
-        kind, reason, location, lines, briefLines, firstViolation, violationKind, cause, shown);
+        kind,
+        reason,
+        location,
+        lines,
+        briefLines,
+        firstViolation,
+        violationKind,
+        certainty,
+        cause,
+        shown);
   }
 
   /** A copy whose report has only the {@link #briefLines}. */
@@ -114,7 +135,7 @@ public record Failure(
         .forEach(restart -> violationLines.add(INDENT + "also: " + restart.text()));
     violations.stream()
         .skip(1)
-        .filter(it -> it.certainty() == Violation.Certainty.OBSERVED && !first.isSure())
+        .filter(it -> it.certainty() == Certainty.OBSERVED && !first.isSure())
         .forEach(account -> violationLines.addAll(linesOf(account)));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
     return new Failure(
@@ -125,6 +146,7 @@ public record Failure(
         briefLines,
         first.title(),
         first.kind(),
+        first.certainty(),
         cause,
         first.harm());
   }

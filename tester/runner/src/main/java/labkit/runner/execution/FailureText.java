@@ -76,6 +76,7 @@ public final class FailureText {
         truncateAndClean(message),
         /* firstViolation= */ "",
         /* violationKind= */ null,
+        /* certainty= */ null,
         check.failureCause(),
         /* harm= */ null);
   }
