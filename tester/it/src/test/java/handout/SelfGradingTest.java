@@ -1,17 +1,21 @@
 package handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import handout.HandoutCopy.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
 import labkit.course.GradeCommand;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
+import labkit.runner.ChildProcess;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +85,7 @@ class SelfGradingTest {
     assertThat(handout.run("./lab grade -run 9Z").status()).isEqualTo(2);
 
     Output graded = handout.run("./lab J=1 grade");
-    List<Path> files = FileTree.files(handout.folder().resolve("target/grader/own"));
+    List<Path> journals = cached(handout, ".jsonl");
 
     assertThat(graded.status()).isEqualTo(1);
     assertThat(rows(graded))
@@ -90,10 +94,13 @@ class SelfGradingTest {
         .anyMatch(
             row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=1 .*Versions4B.* kvraft1"));
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
+    for (Path file : cached(handout, ".class")) {
+      Files.write(file, new byte[0]); // as after a power loss
+    }
     assertThat(handout.run("./lab J=1 grade").out()).isEqualTo(graded.out());
-    assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
+    assertThat(cached(handout, ".jsonl"))
         .as("unchanged code starts no new journal")
-        .isEqualTo(files);
+        .isEqualTo(journals);
 
     assertThat(handout.run("make lab4b").status()).isZero();
     Path upload = FileTree.withParents(folder.resolve("class/bob_1_2_lab4b-1.zip"));
@@ -102,6 +109,12 @@ class SelfGradingTest {
     assertThat(points).isStrictlyBetween(0.0, 6.0);
     assertThat(rows(graded))
         .contains("4B FAIL " + PlainText.formatScore(points, 6) + " 1 test fails");
+  }
+
+  private static List<Path> cached(HandoutCopy handout, String suffix) throws IOException {
+    return FileTree.files(handout.folder().resolve("target/grader")).stream()
+        .filter(file -> file.toString().endsWith(suffix))
+        .toList();
   }
 
   private static SubmissionResult gradeWithPublicSeeds(Path submissions) throws Exception {
@@ -156,6 +169,68 @@ class SelfGradingTest {
 
   @Test
   @Tag("soak")
+  void showsACompileErrorAtOnceAndRecommendsNoZipAfterAnEdit() throws IOException {
+    HandoutCopy handout = original.copy("self-grading-broken").withJvmCaches().withReference();
+    edit(handout, CLERK, "package kvraft;", "package kvraft");
+
+    // The edit follows the third line, which a test must not precede.
+    Output graded =
+        handout.run(
+            """
+            ./lab J=1 grade -run 4A 2>&1 | {
+              read -r compiling && read -r heading && read -r error && echo "$error"
+              find target/grader -name '*.jsonl'
+              echo oops >>src/main/java/rsm/Rsm.java
+              cat
+            }
+            """);
+
+    assertThat(graded.out().getFirst()).contains("compile error", "kvraft");
+    assertThat(rows(graded))
+        .noneMatch(row -> row.endsWith(".jsonl"))
+        .containsSequence("code FAIL some of it is missing or does not compile", "4A PASS 4 of 4")
+        .endsWith("Next: run the same command again.");
+  }
+
+  @Test
+  @Tag("soak")
+  void aWatchOutlivesAMissingFolderAndLeavesNoProcessBehind() throws Exception {
+    Path home = original.copy("self-grading-watch").withSource("rsm/Rsm.java", "oops").folder();
+    Path out = folder.resolve("watch.out");
+    ProcessBuilder builder = ChildProcess.of(List.of("sh", "lab", "AOT=yes", "WATCH=1", "grade"));
+    Process watch =
+        builder
+            .directory(home.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(out.toFile())
+            .start();
+    List<ProcessHandle> started;
+    try {
+      awaitRounds(out, 1);
+      Path away = Files.move(home.resolve("src/main/java"), home.resolve("away"));
+      awaitRounds(out, 2);
+      Files.move(away, home.resolve("src/main/java"));
+      awaitRounds(out, 3);
+    } finally {
+      started = watch.descendants().toList();
+      watch.destroy();
+      watch.waitFor();
+    }
+
+    assertThat(out).content().containsSubsequence("Rsm.java:1", "no such folder", "Rsm.java:1");
+    // Recording the JVM caches would take much longer. An orphan may stay a zombie.
+    await().until(() -> started.stream().allMatch(it -> it.info().command().isEmpty()));
+    assertThat(home.resolve("target/recording")).doesNotExist();
+  }
+
+  private static void awaitRounds(Path out, int rounds) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> StringUtils.countMatches(Files.readString(out), "Waiting for") >= rounds);
+  }
+
+  @Test
+  @Tag("soak")
   @Tag("exclusive")
   void aClerkThatNeedsAStaticMapFailsTheAudit() throws IOException {
     HandoutCopy handout = original.copy("self-grading-audit").withJvmCaches().withReference();
@@ -184,7 +259,8 @@ class SelfGradingTest {
 
     assertThat(graded.status()).isEqualTo(1);
     assertThat(rows(graded)).contains("4B PASS 6 of 6", "audit FAIL").hasSizeLessThan(24);
-    assertThat(String.join(" ", graded.out())).contains("kvraft.Clerk.PUT", "PROCESS=all");
+    assertThat(String.join(" ", graded.out()))
+        .contains("kvraft.Clerk.PUT", "RULES=1.3.0 PROCESS=all");
   }
 
   private static void edit(HandoutCopy handout, String name, String text, String replacement)

@@ -138,7 +138,7 @@ record BuildRequest(
   }
 
   /** Splits a variable that holds a class path. */
-  private static List<String> entries(Map<String, String> variables, String name) {
+  static List<String> entries(Map<String, String> variables, String name) {
     return Arrays.stream(variables.getOrDefault(name, "").split(File.pathSeparator))
         .filter(entry -> !entry.isEmpty())
         .toList();

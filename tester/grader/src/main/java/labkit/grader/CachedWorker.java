@@ -56,7 +56,6 @@ final class CachedWorker implements AutoCloseable {
   private @Nullable Sandbox sandbox;
   private int runs; // since the worker started
   private boolean hasTimedOut; // in the latest run
-  private @Nullable Task lastTask;
   private Optional<TaskResult> lastResult = Optional.empty();
 
   CachedWorker(RunLimits limits, Isolation isolation, String referenceClassPath) {
@@ -87,7 +86,6 @@ final class CachedWorker implements AutoCloseable {
   }
 
   CompletedRun run(RunRequest request) throws MachineException {
-    lastTask = request.task();
     lastResult = Optional.empty();
     for (int retries = 0; ; retries++) {
       Worker current;
@@ -124,26 +122,39 @@ final class CachedWorker implements AutoCloseable {
     }
   }
 
-  /** Empty if the worker has died, or cannot switch to the other kind of run. */
-  Optional<TaskResult> repeatWithTraces(InitializerOrders orders) {
-    SandboxedWorker warm = worker;
-    List<String> order = orders.get(loaded);
-    if (warm == null || lastTask == null || order.isEmpty()) {
-      return Optional.empty();
-    }
+  /**
+   * Runs a task that is known to fail, as a replay would. A warm worker saves time, but is not
+   * needed. Empty if the worker dies.
+   */
+  Optional<TaskResult> runWithTraces(RunRequest request, InitializerOrders orders)
+      throws MachineException {
+    Program program = request.program();
     WorkerSetup traced =
-        SandboxedWorker.setup(loaded.testClass(), limits).forKnownFailure(limits.timeout());
-    Task task =
-        lastResult
-            .map(it -> it.details().scenario())
-            .map(it -> Search.only(it.run()))
-            .map(lastTask::searching)
-            .orElse(lastTask);
-    Optional<TaskResult> result =
-        warm.worker().trySwitchTo(traced, order) ? warm.worker().run(task) : Optional.empty();
-    discard(); // a diagnosis instruments the code, so this JVM must grade no more runs
-    throwIfStopped();
-    return result;
+        SandboxedWorker.setup(program.testClass(), limits).forKnownFailure(limits.timeout());
+    List<String> order = orders.get(program);
+    SandboxedWorker running = worker;
+    try {
+      if (running == null
+          || !loaded.equals(program)
+          || order.isEmpty()
+          || !running.worker().trySwitchTo(traced, order)) {
+        discard();
+        throwIfStopped();
+        running = start(program, traced);
+      }
+      Optional<TaskResult> result = running.worker().run(request.task());
+      throwIfStopped();
+      return result.filter(it -> it.kind() != TaskResult.Kind.WORKER_EXITED);
+    } catch (Worker.NotStartedException _) {
+      return Optional.empty();
+    } finally {
+      discard(); // a diagnosis instruments the code, so this JVM must grade no more runs
+    }
+  }
+
+  /** Whether the latest run was its worker's first. */
+  boolean wasFresh() {
+    return runs == 1;
   }
 
   boolean hasRunTestsOn(String classPath) {
@@ -218,6 +229,11 @@ final class CachedWorker implements AutoCloseable {
 
   private SandboxedWorker start(Program program)
       throws MachineException, Worker.NotStartedException {
+    return start(program, SandboxedWorker.setup(program.testClass(), limits));
+  }
+
+  private SandboxedWorker start(Program program, WorkerSetup setup)
+      throws MachineException, Worker.NotStartedException {
     try {
       Sandbox opened = sandbox == null ? Sandbox.open(isolation) : sandbox;
       sandbox = opened;
@@ -225,11 +241,11 @@ final class CachedWorker implements AutoCloseable {
           jit == Jit.QUICK
               ? spare.apply(SandboxedWorker.classPathFolders(program.classPath()).getLast())
               : Optional.empty();
-      SandboxedWorker started =
+      Process process =
           booted.isPresent()
-              ? SandboxedWorker.connect(opened, booted.get(), program.testClass(), limits)
-              : SandboxedWorker.start(
-                  opened, program.classPath(), program.testClass(), limits, jit);
+              ? booted.get()
+              : SandboxedWorker.boot(opened, program.classPath(), limits, jit.options());
+      SandboxedWorker started = SandboxedWorker.connect(opened, process, setup, limits);
       worker = started;
       loaded = program;
       jitInUse = jit;

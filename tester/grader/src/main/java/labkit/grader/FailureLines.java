@@ -5,19 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.Rules;
-import labkit.command.HandoutGrader.Request;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PlainText;
-import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.runner.workers.FailedScenario;
-import org.apache.commons.lang3.Strings;
 import org.apache.commons.text.WordUtils;
 
 /** Lays out one failure for {@code make grade}: what happened, why, where, and how to replay it. */
-record FailureLines(HandoutCourse course, Request request, RunCache cache) {
+record FailureLines(ReplayCommands replays, RunCache cache) {
 
   static final String INDENT = "    ";
 
@@ -46,8 +42,8 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
             .toList();
     List<String> ending = new ArrayList<>();
     report.notes().stream().limit(MAX_NOTES).forEach(note -> ending.addAll(detail(note)));
-    Optional<String> scenarioReplay = scenario.map(FailedScenario::replay);
-    ending.add(INDENT + "replay: " + request.program() + " " + replay(key, scenarioReplay));
+    String replay = scenario.map(it -> replays.forScenario(key, it)).orElse(replays.forRun(key));
+    ending.add(INDENT + "replay: " + replay);
 
     List<String> rows = new ArrayList<>();
     for (int i = 0; i < details.size(); i++) {
@@ -60,27 +56,6 @@ record FailureLines(HandoutCourse course, Request request, RunCache cache) {
     }
     rows.addAll(ending);
     return rows;
-  }
-
-  String replayCommand(RunKey key) {
-    return request.program() + " " + replay(key, Optional.empty());
-  }
-
-  /** The replay command's arguments. */
-  private String replay(RunKey key, Optional<String> scenarioReplay) {
-    Rules rules = course.plan().rules();
-    String solution =
-        request.variables()
-            + (key.raft() == RaftImplementation.GIVEN
-                ? "RAFT=" + request.project().givenJar("raft") + " "
-                : "");
-    if (scenarioReplay.isPresent()) {
-      return rules.makeVariable()
-          + solution
-          + Strings.CS.removeStart(scenarioReplay.get(), "make ");
-    }
-    String command = course.testList().replayCommand(rules, solution, key.test(), key.seedNumber());
-    return Strings.CS.removeStart(command, "make ");
   }
 
   /** One line of text that the student's code may have influenced, as indented rows. */

@@ -13,27 +13,32 @@ import labkit.runner.WatchScreen;
  */
 final class GradingWatch {
 
-  private final Request request;
-  private final WatchedFiles files;
-  private final SpareWorker spare = new SpareWorker();
-  private final WatchScreen screen = new WatchScreen("your code");
+  private static final String WAITING = "Waiting for the next save.";
 
-  GradingWatch(Request request, WatchedFiles files) {
+  private final Request request;
+  private final SpareWorker spare = new SpareWorker();
+  private final WatchScreen screen;
+
+  GradingWatch(Request request, WatchScreen screen) {
     this.request = request;
-    this.files = files;
+    this.screen = screen;
   }
 
   /** Runs until the user ends the process. */
   void run() throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::closeSpare));
-    while (true) {
-      files.takeSnapshot();
+    for (boolean isFirst = true; ; isFirst = false) {
+      WatchedFiles files = WatchedFiles.start(HandoutCourse.inputsOf(request));
       screen.beginRound();
       try {
-        runRound(new SelfGrading(request, spare));
-      } catch (IOException | UncheckedIOException e) {
-        // Editors and Git remove a file for a moment when they replace it.
-        System.err.println("Cannot read or write a file: " + e.getMessage());
+        runRound(new SelfGrading(request, spare), files);
+      } catch (IOException | UncheckedIOException | UsageException e) {
+        // Editors and Git remove a file or folder for a moment when they replace it.
+        if (isFirst && e instanceof UsageException mistake) {
+          throw mistake;
+        }
+        report(e);
+        System.out.println(WAITING);
       }
       files.awaitChange();
     }
@@ -47,7 +52,8 @@ final class GradingWatch {
     }
   }
 
-  private void runRound(SelfGrading round) throws IOException, InterruptedException {
+  private void runRound(SelfGrading round, WatchedFiles files)
+      throws IOException, InterruptedException {
     Thread thread = Thread.ofPlatform().name("watch-round").start(() -> grade(round));
     files.awaitChangeOrThreadEnd(thread);
     if (thread.isAlive()) {
@@ -56,17 +62,20 @@ final class GradingWatch {
       screen.showRestart();
     } else if (!Signals.isShuttingDown()) {
       round.startSpareWorker();
-      System.out.println("Waiting for the next save.");
+      System.out.println(WAITING);
     }
+  }
+
+  private static void report(Exception problem) {
+    boolean isAboutFile = problem instanceof IOException || problem instanceof UncheckedIOException;
+    System.err.println((isAboutFile ? "Cannot read or write a file: " : "") + problem.getMessage());
   }
 
   private static void grade(SelfGrading round) {
     try {
       round.run();
-    } catch (IOException | UncheckedIOException e) {
-      System.err.println("Cannot read or write a file: " + e.getMessage());
-    } catch (UsageException e) {
-      System.err.println(e.getMessage());
+    } catch (IOException | UncheckedIOException | UsageException e) {
+      report(e);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import static labkit.command.HandoutGrader.handInTarget;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,14 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import labkit.AtomicFile;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.command.HandoutGrader;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
-import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
@@ -34,7 +33,9 @@ import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.SubmissionPreparation;
+import labkit.grader.submissions.SubmissionPreparation.Prepared;
 import labkit.packaging.Archive;
+import labkit.solution.InputFiles;
 import org.apache.commons.text.WordUtils;
 
 /**
@@ -83,18 +84,24 @@ final class HandIn {
         union(needed, course.plan().labs(course.testList())).stream()
             .filter(lab -> order.indexOf(lab.part()) <= order.indexOf(part.lab()))
             .toList();
+    InputFiles inputs = HandoutCourse.inputsOf(request);
+    InputFiles.Fingerprint checked = inputs.fingerprint();
     Submission submission = HandoutCourse.readSolution(request.solution(), graded);
-    KitClasses kit = KitClasses.ofHandout(request.project());
-    if (!isAccepted(kit, submission, graded, needed)) {
-      System.out.println(
-          Files.exists(zip)
-              ? "No zip was written, so %s still holds an earlier version.".formatted(zip)
-              : "No zip was written.");
-      return EXIT_FAILED;
-    }
     // The course's secret tests may need the rest of the lab, but it is no reason to refuse.
     Submission wholeLab =
         HandoutCourse.readSolution(request.solution(), union(graded, labsOf(part.lab())));
+    KitClasses kit;
+    try (GradingFolder folder =
+        GradingFolder.open(request.project(), request.project().graderTarget())) {
+      kit = folder.kit();
+    }
+    if (!isAccepted(kit, submission, graded, needed)) {
+      return refuse();
+    }
+    if (!inputs.fingerprint().equals(checked)) {
+      System.out.println("A file changed during the check; run the same command again.");
+      return refuse();
+    }
     SortedMap<String, byte[]> files = (wholeLab.isRefused() ? submission : wholeLab).files();
     write(files);
     describe(files.keySet());
@@ -105,6 +112,14 @@ final class HandIn {
             .filter(name -> kit.isStarterCode(submission, name))
             .toList());
     return 0;
+  }
+
+  private int refuse() {
+    System.out.println(
+        Files.exists(zip)
+            ? "No zip was written, so %s still holds an earlier version.".formatted(zip)
+            : "No zip was written.");
+    return EXIT_FAILED;
   }
 
   private static List<Lab> union(List<Lab> some, List<Lab> others) {
@@ -123,14 +138,16 @@ final class HandIn {
     graded.forEach(lab -> rafts.addAll(course.planFor(submission).rafts(lab)));
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE)) {
       Path folder = sandbox.newFolder();
-      IntakeFile intake =
+      Prepared prepared =
           new SubmissionPreparation(kit, sandbox, rafts)
-              .prepare(submission, folder, List.of(), graded);
-      AboutFile.read(folder).stream()
-          .flatMap(about -> about.notes().stream())
-          .forEach(note -> System.out.println("note: " + note));
+              .build(submission, folder, List.of(), graded);
+      IntakeFile intake = prepared.intake();
+      prepared.about().notes().forEach(note -> System.out.println("note: " + note));
       if (!intake.isRunnable()) {
-        System.out.println("The grader would give this submission no points:");
+        System.out.println(
+            submission.isRefused()
+                ? "These files cannot be submitted:"
+                : "The grader would give this submission no points:");
         intake.why().forEach(why -> System.out.println("    " + why));
         return false;
       }
@@ -147,20 +164,25 @@ final class HandIn {
   private void write(SortedMap<String, byte[]> files) throws IOException {
     SortedMap<String, byte[]> entries = new TreeMap<>();
     files.forEach((name, bytes) -> entries.put(ProjectLayout.DEFAULT_SOLUTION + "/" + name, bytes));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    // The entries get the current time, by which the grader can tell which upload is the newest.
+    try (ZipOutputStream out = new ZipOutputStream(bytes)) {
+      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+        out.putNextEntry(new ZipEntry(entry.getKey()));
+        out.write(entry.getValue());
+      }
+    }
     if (Files.exists(zip, LinkOption.NOFOLLOW_LINKS) && !holds(entries)) {
       moveAside();
     }
-    // The entries get the current time, by which the grader can tell which upload is the newest.
-    AtomicFile.write(
-        FileTree.withParents(zip),
-        bytes -> {
-          ZipOutputStream out = new ZipOutputStream(bytes);
-          for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-            out.putNextEntry(new ZipEntry(entry.getKey()));
-            out.write(entry.getValue());
-          }
-          out.close();
-        });
+    // Nothing can be lost now, so this needs no atomic rename, which some shared folders lack.
+    Files.deleteIfExists(zip);
+    try {
+      Files.write(FileTree.withParents(zip), bytes.toByteArray());
+    } catch (IOException e) {
+      Files.deleteIfExists(zip); // part of a zip must not get uploaded
+      throw e;
+    }
   }
 
   private boolean holds(Map<String, byte[]> entries) {

@@ -7,11 +7,11 @@ import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.command.HandoutGrader;
-import labkit.command.WatchedFiles;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.submissions.MachineException;
 import labkit.runner.UsageException;
+import labkit.runner.WatchScreen;
 
 /** The commands that the grader adds to a handout: {@code make grade} and {@code make lab4a}. */
 public final class HandoutCommands implements HandoutGrader {
@@ -47,9 +47,9 @@ public final class HandoutCommands implements HandoutGrader {
   }
 
   @Override
-  public void watch(Request request, WatchedFiles files) throws IOException, InterruptedException {
+  public void watch(Request request, WatchScreen screen) throws IOException, InterruptedException {
     requirePlan(request);
-    new GradingWatch(request, files).run();
+    new GradingWatch(request, screen).run();
   }
 
   @Override

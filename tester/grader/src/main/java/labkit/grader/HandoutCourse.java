@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.command.HandoutGrader.Request;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan;
@@ -15,6 +17,7 @@ import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
+import labkit.solution.InputFiles;
 
 /** What a handout knows about how its course grades. */
 record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
@@ -62,9 +65,17 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
     if (!Files.isDirectory(folder)) {
       throw new UsageException("SOLUTION: no such folder: " + folder);
     }
-    Submission read = Submission.readSources(folder.toRealPath(), labs);
-    // Each version gets its own results, so undoing an edit brings its results back.
-    String id = read.isRefused() ? "refused" : read.hash().substring(0, 16);
-    return new Submission(id, id, folder, read.files(), read.refusals(), read.notes());
+    return Submission.readSources(folder, labs);
+  }
+
+  /** Everything that a student's command reads. */
+  static InputFiles inputsOf(Request request) {
+    ProjectLayout handout = request.project();
+    return new InputFiles(
+        handout,
+        List.of(request.solution()),
+        Stream.of(PlanFile.NAME, "labs", "allowed", "kit-files", "jvm.args", "sim.args")
+            .map(handout::buildFile)
+            .toList());
   }
 }

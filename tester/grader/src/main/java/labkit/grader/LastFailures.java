@@ -1,14 +1,11 @@
 package labkit.grader;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
-import labkit.grader.grades.FileFormat.UnknownFormatException;
-import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan.LabPart;
@@ -21,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 record LastFailures(List<Failed> runs) {
 
-  static final String NAME = "last-failures.json";
-
   /**
    * A failed run.
    *
@@ -31,17 +26,12 @@ record LastFailures(List<Failed> runs) {
    */
   record Failed(RunKey key, String version, Search.@Nullable Run scenario) {}
 
-  static LastFailures read(Path file) throws IOException {
-    LastFailures none = new LastFailures(List.of());
-    try {
-      return JsonFile.tryRead(file, LastFailures.class).orElse(none);
-    } catch (UnknownFormatException _) {
-      return none;
-    }
+  static LastFailures read(Path file) {
+    return CachedRecord.read(file, LastFailures.class).orElse(new LastFailures(List.of()));
   }
 
-  void write(Path file) throws IOException {
-    JsonFile.writeCompact(file, this);
+  void write(Path file) {
+    CachedRecord.write(file, this);
   }
 
   /** Those in these parts, in the same order. */

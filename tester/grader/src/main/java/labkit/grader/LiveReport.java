@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import labkit.TestName;
 import labkit.events.Screen;
@@ -12,8 +13,8 @@ import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.runner.ProgressLine;
 
 /**
- * What {@code make grade} prints on stderr while it runs: whether the last failure is fixed, the
- * first new failure, and a progress line. Thread-safe.
+ * What {@code make grade} prints on stderr while it runs: compile errors, whether the last failure
+ * is fixed, the first new failure, and a progress line. Thread-safe.
  */
 final class LiveReport {
 
@@ -24,6 +25,7 @@ final class LiveReport {
   private final Predicate<CompletedRun> isCompiled;
 
   // Guarded by this.
+  private final Consumer<String> out;
   private final ProgressLine progress;
   private boolean hasReportedSuspect;
   private boolean hasReportedCleared;
@@ -33,11 +35,13 @@ final class LiveReport {
       PartByPart order,
       FailureLines failureLines,
       Predicate<CompletedRun> isCompiled,
-      boolean isTerminal) {
+      ProgressLine progress,
+      Consumer<String> out) {
     this.isCompiled = isCompiled;
     this.order = order;
     this.failureLines = failureLines;
-    progress = ProgressLine.onStderr(isTerminal);
+    this.progress = progress;
+    this.out = out;
   }
 
   synchronized void show(String activity) {
@@ -46,6 +50,14 @@ final class LiveReport {
 
   synchronized void clear() {
     progress.clear();
+  }
+
+  /** The other parts are still graded, which can take minutes. */
+  synchronized void reportCompileErrors(List<String> errors) {
+    if (!errors.isEmpty()) {
+      print("Some of your code is missing or does not compile.");
+      errors.forEach(error -> FailureLines.detail(error).forEach(this::print));
+    }
   }
 
   /** Says whether what failed last time is fixed, as soon as that is known. */
@@ -132,6 +144,6 @@ final class LiveReport {
 
   private void print(String line) {
     progress.clear();
-    System.err.println(line);
+    out.accept(line);
   }
 }

@@ -19,7 +19,7 @@ import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SkippedRuns;
 
 /** Lays out what keeps a pass of {@code make grade} from being clean: notes and skipped runs. */
-record NoteLines(Standing standing, FailureLines failureLines) {
+record NoteLines(Standing standing, ReplayCommands replays) {
 
   private static final int MIN_NOTES_SHOWN = 2;
   private static final int MAX_TEXT_LENGTH = 500;
@@ -44,10 +44,10 @@ record NoteLines(Standing standing, FailureLines failureLines) {
 
   /**
    * The worst notes with their replay commands, then the tests that were skipped most. The first
-   * ones are shown even if they do not fit. Parts that were not selected are left out.
+   * ones are shown even if they do not fit.
    */
   List<String> describe(int maxRows) {
-    List<NoteGroup> notes = notes(standing.selection()::includes);
+    List<NoteGroup> notes = notes(_ -> true);
     List<List<String>> skips = describeSkips();
     int rowsForNotes = maxRows - (skips.isEmpty() ? 0 : Screen.rows(skips.getFirst()));
     List<String> rows = new ArrayList<>();
@@ -70,7 +70,7 @@ record NoteLines(Standing standing, FailureLines failureLines) {
 
   private List<String> describe(NoteGroup group) {
     List<String> rows = new ArrayList<>(wrap(group.line()));
-    rows.add(INDENT + "replay: " + failureLines.replayCommand(keyOf(group.example())));
+    rows.add(INDENT + "replay: " + replays.forRun(keyOf(group.example())));
     return rows;
   }
 
@@ -95,7 +95,7 @@ record NoteLines(Standing standing, FailureLines failureLines) {
             .plan()
             .tests()
             .collect(Collectors.toMap(it -> it.name(), it -> it.seeds()));
-    return skips(standing.selection()::includes).stream()
+    return skips(_ -> true).stream()
         .sorted(
             Comparator.comparingDouble(
                 it -> -(double) it.count() / seeds.getOrDefault(it.test(), 1)))

@@ -1,141 +1,135 @@
 package labkit.grader;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import labkit.FileTree;
-import labkit.Lab;
-import labkit.TestName;
-import labkit.grader.CodeFingerprints.Entry;
-import labkit.grader.CodeFingerprints.Fingerprint;
+import java.util.stream.Stream;
+import labkit.CacheFolder;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JournalWriter;
-import labkit.grader.grades.JsonFile;
-import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.ShortHash;
-import labkit.grader.grades.TestList;
-import labkit.grader.submissions.KitClasses;
-import labkit.runner.execution.TestFinder.Found;
 
 /**
- * A student's results, filed under the {@link Fingerprint} of the code that they depend on, so that
- * every version with that code finds them. They are in {@code BEHAVIOR/}, except for those whose
- * messages may have line numbers, which are in {@code BEHAVIOR/TEXT/}. Thread-safe.
+ * A student's results, filed under the code that they depend on, so that every version with that
+ * code finds them. It only saves time: whatever cannot be written, or read back whole, is run
+ * again. Thread-safe.
  */
 final class RunCache implements RunStore, AutoCloseable {
 
-  private final GradingSettings settings;
   private final Path root;
-  private final Path versionFolder;
+  private final Code code;
+  private final List<Subject> subjects;
   private final Map<RunKey, FailureReport> reports = new ConcurrentHashMap<>();
+  private final Set<RunKey> unstored = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
-  private final Map<RaftImplementation, CodeFingerprints> codeByRaft = new HashMap<>();
-  private final Map<Code, Place> placesByCode = new HashMap<>();
   private final Map<Subject, Place> places = new HashMap<>();
-  private final Map<Path, JournalWriter> writers = new HashMap<>();
+  private final Map<String, JournalWriter> writers = new HashMap<>();
 
-  private record Code(Fingerprint fingerprint, RaftImplementation raft) {}
+  /** The version of the code that is being graded. */
+  interface Code {
+    Place placeOf(String test, RaftImplementation raft) throws IOException;
 
-  private record Subject(String test, RaftImplementation raft) {}
+    String placeOfAudit(String test) throws IOException;
 
-  private record Place(GradingIdentity identity, Path byBehavior, Path byText) {}
+    /** False if its classes or the tests' have been deleted or damaged since it was compiled. */
+    boolean isIntact();
+  }
 
-  /** {@code versionFolder} holds the classes of the version to grade, once it is compiled. */
-  RunCache(GradingSettings settings, Path root, Path versionFolder) {
-    this.settings = settings;
+  /**
+   * The names of the folders for a test's runs.
+   *
+   * @param byText for those whose messages may have line numbers
+   */
+  record Place(GradingIdentity identity, String byBehavior, String byText) {}
+
+  record Subject(String test, RaftImplementation raft) {}
+
+  /** Answers only for these subjects, since a command with an empty cache knows no others. */
+  RunCache(Path root, Code code, List<Subject> subjects) {
     this.root = root;
-    this.versionFolder = versionFolder;
+    this.code = code;
+    this.subjects = List.copyOf(subjects);
   }
 
   // ---- Runs
 
   @Override
   public synchronized RunJournal read() throws IOException {
+    for (Subject subject : subjects) {
+      places.put(subject, code.placeOf(subject.test, subject.raft));
+    }
+    Map<String, GradingIdentity> folders = new HashMap<>();
+    for (Place place : places.values()) {
+      folders.put(place.byBehavior, place.identity);
+      folders.put(place.byText, place.identity);
+    }
     RunJournal journal = new RunJournal();
-    Set<Place> distinct = new HashSet<>();
-    for (PlannedTest test : settings.plan().tests().toList()) {
-      for (RaftImplementation raft : settings.plan().rafts(settings.lab(test.name()))) {
-        Place place = placeOf(entryOf(test.name()), raft);
-        places.put(new Subject(test.name(), raft), place);
-        distinct.add(place);
-      }
-    }
-    for (Place place : distinct) {
-      markUsed(place.byBehavior);
-      for (Path folder : Set.of(place.byBehavior, place.byText)) {
-        journal.addAll(RunJournal.read(folder, place.identity, settings.isolation()));
-      }
-    }
+    folders.forEach((name, identity) ->
+        runsIn(root.resolve(name), identity).filter(this::tryLoad).forEach(journal::add));
     return journal;
   }
 
-  private Entry entryOf(String test) {
-    Lab lab = settings.lab(test);
-    String workerClass = lab.testClassOf(test);
-    if (TestName.of(test).isExploration()) {
-      return new Entry(workerClass, workerClass, /* groupsByLine= */ true);
+  private static Stream<CompletedRun> runsIn(Path folder, GradingIdentity identity) {
+    CacheFolder.markUsed(folder);
+    try {
+      return RunJournal.read(folder, identity, Isolation.NONE).all();
+    } catch (IOException | DirectoryIteratorException _) {
+      CacheFolder.discard(folder);
+      return Stream.empty();
     }
-    String owner =
-        settings.testList().found(lab.name()).stream()
-            .filter(found -> found.method().name().equals(TestList.methodName(test)))
-            .map(Found::owner)
-            .findFirst()
-            .orElse(workerClass);
-    return new Entry(workerClass, owner, /* groupsByLine= */ false);
   }
 
-  private Place placeOf(Entry entry, RaftImplementation raft) throws IOException {
-    CodeFingerprints code = codeByRaft.get(raft);
-    if (code == null) {
-      Path tests = settings.kit().folder().resolve(KitClasses.TESTS);
-      code = new CodeFingerprints(tests, KitClasses.classesFolder(versionFolder, raft));
-      codeByRaft.put(raft, code);
+  /** Returns whether the run counts. A failure does only with its report. */
+  private boolean tryLoad(CompletedRun run) {
+    if (!subjects.contains(subjectOf(run.key()))) {
+      return false;
     }
-    return placesByCode.computeIfAbsent(new Code(code.of(entry), raft), this::placeOf);
+    if (!run.hasFailed()) {
+      return true;
+    }
+    Optional<FailureReport> report = CachedRecord.read(reportFile(run), FailureReport.class);
+    report.ifPresent(it -> reports.put(run.key(), it));
+    return report.isPresent();
   }
 
-  private Place placeOf(Code code) {
-    Fingerprint fingerprint = code.fingerprint;
-    GradingIdentity identity = settings.scorer().gradingIdentity(fingerprint.behavior());
-    Path folder = root.resolve(ShortHash.of(identity + " " + code.raft));
-    return new Place(identity, folder, folder.resolve(fingerprint.text()));
+  private static Subject subjectOf(RunKey key) {
+    return new Subject(key.test(), key.raft());
   }
 
   private synchronized Place placeOf(RunKey key) {
-    return Objects.requireNonNull(places.get(new Subject(key.test(), key.raft())));
+    return Objects.requireNonNull(places.get(subjectOf(key)));
   }
 
-  private static void markUsed(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
-    }
+  private String folderOf(CompletedRun run) {
+    boolean mayNameLine =
+        run.hasFailed()
+            ? !run.kind().equals(CompletedRun.NOT_DETERMINISTIC)
+            : run.toString().contains(".java");
+    return mayNameLine ? placeOf(run.key()).byText : placeOf(run.key()).byBehavior;
   }
 
   @Override
-  public synchronized GradingIdentity identityOf(RunKey key) {
+  public GradingIdentity identityOf(RunKey key) {
     return placeOf(key).identity;
   }
 
   @Override
   public void add(CompletedRun run, SubmissionRunner runner) throws IOException {
     if (!run.hasFailed()) {
-      boolean mayNameLine = run.toString().contains(".java");
-      append(run, mayNameLine ? Place::byText : Place::byBehavior);
+      append(run);
       return;
     }
     FailureReport report =
@@ -143,79 +137,88 @@ final class RunCache implements RunStore, AutoCloseable {
             .lastResult()
             .map(result -> FailureReport.of(run, result))
             .orElseGet(() -> FailureReport.of(run));
-    if (runner.mayDependOnMachine(run)) { // not stored, so the next command tries again
-      reports.put(run.key(), report.withTraces(Optional.empty()));
-      return;
+    if (runner.mayDependOnMachine(run)) {
+      remember(report.withTraces(Optional.empty()));
+    } else if (runner.hasTakenShortcut()) {
+      remember(report);
+    } else {
+      store(run, report);
     }
-    put(report);
-    append(run, Place::byText);
   }
 
-  private synchronized void append(CompletedRun run, Function<Place, Path> folder)
-      throws IOException {
-    writerFor(folder.apply(placeOf(run.key()))).add(run);
+  /** Keeps a failure for this command only, so that the next one tries again. */
+  private void remember(FailureReport report) throws IOException {
+    requireIntactCode();
+    unstored.add(report.key());
+    reports.put(report.key(), report);
   }
 
-  private JournalWriter writerFor(Path folder) throws IOException {
-    JournalWriter writer = writers.get(folder);
-    if (writer == null) {
-      writer = JournalWriter.create(folder);
-      writers.put(folder, writer);
+  void store(CompletedRun failure, FailureReport report) throws IOException {
+    requireIntactCode();
+    update(failure, report);
+    append(failure);
+  }
+
+  /** Otherwise a {@code make clean} in another terminal would pass for a bug in the solution. */
+  private void requireIntactCode() throws IOException {
+    if (!code.isIntact()) {
+      throw new IOException(
+          "the compiled code in target/ was deleted or changed; run the same command again");
     }
-    return writer;
+  }
+
+  synchronized void append(CompletedRun run) {
+    String folder = folderOf(run);
+    try {
+      JournalWriter writer = writers.get(folder);
+      if (writer == null) {
+        writer = JournalWriter.create(CacheFolder.create(root.resolve(folder)));
+        writers.put(folder, writer);
+      }
+      writer.addWithoutSync(run);
+    } catch (IOException _) {
+      // The next command repeats the run.
+    }
   }
 
   @Override
-  public synchronized void close() throws IOException {
+  public synchronized void close() {
     for (JournalWriter writer : writers.values()) {
-      writer.close();
+      try {
+        writer.close();
+      } catch (IOException _) {
+        // The next command repeats any runs that are lost.
+      }
     }
   }
 
   // ---- Reports
 
-  void put(FailureReport report) throws IOException {
-    reports.put(report.key(), report);
-    JsonFile.writeCompact(reportFile(report.key()), report);
-  }
-
   FailureReport reportOn(CompletedRun failure) {
-    return reports.computeIfAbsent(
-        failure.key(), key -> readReport(key).orElseGet(() -> FailureReport.of(failure)));
+    // Only a failure that the journal derives from two runs that disagree has no report.
+    return reports.computeIfAbsent(failure.key(), _ -> FailureReport.of(failure));
   }
 
-  private Optional<FailureReport> readReport(RunKey key) {
-    try {
-      return JsonFile.tryRead(reportFile(key), FailureReport.class);
-    } catch (IOException _) {
-      return Optional.empty(); // the journal has the gist
+  void update(CompletedRun failure, FailureReport report) {
+    reports.put(failure.key(), report);
+    if (!unstored.contains(failure.key())) {
+      CachedRecord.write(reportFile(failure), report);
     }
   }
 
-  private Path reportFile(RunKey key) {
-    return placeOf(key).byText.resolve(ShortHash.of(key.toString()) + ".json");
+  private Path reportFile(CompletedRun failure) {
+    return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".json");
   }
 
   // ---- Audits
 
-  synchronized boolean hasPassedAudit(String test) throws IOException {
-    Path folder = auditFolder(test);
-    markUsed(folder);
-    return Files.exists(folder.resolve("passed"));
+  boolean hasPassedAudit(String test) throws IOException {
+    Path folder = root.resolve(code.placeOfAudit(test));
+    CacheFolder.markUsed(folder);
+    return CacheFolder.read(folder.resolve("passed")).equals(Optional.of(test));
   }
 
-  synchronized void addPassedAudit(String test) throws IOException {
-    Files.writeString(FileTree.withParents(auditFolder(test).resolve("passed")), test);
-  }
-
-  /** An audit may pass on either Raft, so it depends on both. */
-  private Path auditFolder(String test) throws IOException {
-    Lab lab = settings.lab(test);
-    Entry entry = new Entry(lab.testClass(), lab.testClass(), /* groupsByLine= */ false);
-    ShortHash hash = new ShortHash().add(test);
-    for (RaftImplementation raft : settings.plan().rafts(lab)) {
-      hash.add(placeOf(entry, raft).byBehavior.getFileName().toString());
-    }
-    return root.resolve(hash.toString());
+  void addPassedAudit(String test) throws IOException {
+    CacheFolder.write(root.resolve(code.placeOfAudit(test), "passed"), test);
   }
 }

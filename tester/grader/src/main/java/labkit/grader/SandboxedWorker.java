@@ -13,7 +13,6 @@ import labkit.grader.grades.TestList;
 import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
-import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.Search;
 import labkit.runner.workers.Task;
@@ -27,12 +26,6 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
 record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
 
   static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
-
-  static SandboxedWorker start(
-      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
-      throws IOException, Worker.NotStartedException {
-    return connect(sandbox, boot(sandbox, classPath, limits, jit.options()), testClass, limits);
-  }
 
   /** Starts a JVM, which loads none of the submission's classes until it is connected. */
   static Process boot(Sandbox sandbox, String classPath, RunLimits limits, List<String> options)
@@ -49,10 +42,9 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   }
 
   static SandboxedWorker connect(
-      Sandbox sandbox, Process process, String testClass, RunLimits limits)
+      Sandbox sandbox, Process process, WorkerSetup setup, RunLimits limits)
       throws IOException, Worker.NotStartedException {
     try {
-      WorkerSetup setup = setup(testClass, limits);
       return new SandboxedWorker(
           sandbox, process, new Worker(process, setup, NO_OP_LISTENER, limits.maxSilence()));
     } catch (Worker.NotStartedException e) {

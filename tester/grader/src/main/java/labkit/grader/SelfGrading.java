@@ -3,37 +3,38 @@ package labkit.grader;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import labkit.FileTree;
+import java.util.function.UnaryOperator;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.LastFailures.Failed;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
-import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
-import labkit.grader.submissions.KitClasses;
-import labkit.grader.submissions.Sandbox;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
+import labkit.grader.submissions.SubmissionPreparation.Prepared;
+import labkit.runner.ProgressLine;
 import labkit.runner.UsageException;
 import labkit.runner.workers.Search;
+import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.WorkerPreloader;
+import labkit.solution.InputFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,14 +46,14 @@ final class SelfGrading {
 
   private static final int EXIT_FAILED = 1;
 
-  /** How long classes and results are kept after their last use. */
-  private static final Duration MAX_AGE = Duration.ofDays(2);
-
   private final Request request;
   private final SpareWorker spare;
   private final HandoutCourse course;
-  private final Path home; // holds the results
-  private final Submission submission;
+  private final InputFiles inputs;
+  private final InputFiles.Fingerprint gradedInputs;
+  private final String version; // of the sources
+  private final GradingFolder folder;
+  private final CompiledSolution code;
   private final GradingSettings settings;
   private final PartByPart order;
   private final int threads;
@@ -62,6 +63,8 @@ final class SelfGrading {
   private final AtomicReference<@Nullable Exception> error = new AtomicReference<>();
   private final Map<RunKey, Search.Run> failedScenarios = new ConcurrentHashMap<>();
   private final AtomicBoolean hasSeenFailure = new AtomicBoolean();
+  private volatile @Nullable Prepared build;
+  private Optional<AuditFile> audited = Optional.empty();
 
   /**
    * Separate, because stopping a queue is final, and a rerun or the audit may follow an early stop.
@@ -74,79 +77,86 @@ final class SelfGrading {
 
   /** Reads the student's files. Later edits do not affect this object's results. */
   SelfGrading(Request request, SpareWorker spare) throws IOException {
-    this(request, spare, HandoutCourse.read(request.project()), request.project().graderTarget());
+    this(request, spare, UnaryOperator.identity(), request.project().graderTarget());
   }
 
-  private SelfGrading(Request request, SpareWorker spare, HandoutCourse course, Path home)
+  private SelfGrading(
+      Request request, SpareWorker spare, UnaryOperator<HandoutCourse> narrow, Path home)
       throws IOException {
     this.request = request;
     this.spare = spare;
-    this.course = course;
-    this.home = home;
+    inputs = HandoutCourse.inputsOf(request);
+    gradedInputs = inputs.fingerprint();
+    course = narrow.apply(HandoutCourse.read(request.project()));
     PartSelection selection = PartSelection.of(course.plan(), request.selection());
-    submission = readSolution();
-    KitClasses kit = KitClasses.ofHandout(request.project());
-    Plan plan = course.planFor(submission);
-    ResultsFolder results = new ResultsFolder(file("own"));
+    Submission sources =
+        HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
+    version = sources.hash();
+    Plan plan = course.planFor(sources);
+    folder = GradingFolder.open(request.project(), home);
+    Submission submission = sources.withId(folder.name());
+    ResultsFolder results = new ResultsFolder(folder.results());
     settings =
-        new GradingSettings(plan, course.testList(), kit, SeedKey.PUBLIC, Isolation.NONE, results);
-    List<Failed> suspects =
-        LastFailures.read(file(LastFailures.NAME))
-            .in(
-                plan.parts().stream()
-                    .filter(it -> selection.included().contains(it.name()))
-                    .toList());
+        new GradingSettings(
+            plan, course.testList(), folder.kit(), SeedKey.PUBLIC, Isolation.NONE, results);
+    List<LabPart> parts =
+        plan.parts().stream().filter(it -> selection.included().contains(it.name())).toList();
+    List<Failed> suspects = LastFailures.read(folder.lastFailures()).in(parts);
     for (Failed suspect : suspects) {
       Optional.ofNullable(suspect.scenario())
           .ifPresent(it -> failedScenarios.put(suspect.key(), it));
     }
     // A student who asks again without an edit has seen the failure, and wants the points.
-    boolean isRepeated = suspects.stream().anyMatch(it -> it.version().equals(submission.id()));
+    boolean isRepeated =
+        !request.isWatching() && suspects.stream().anyMatch(it -> it.version().equals(version));
     order = new PartByPart(selection, suspects.stream().map(Failed::key).toList(), !isRepeated);
     threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
-    cache = new RunCache(settings, results.path(), folder());
+    code = new CompiledSolution(settings, submission);
+    cache = new RunCache(folder.results(), code, subjectsOf(parts));
     grader = new SubmissionGrader(settings, submission, Optional.of(order), this::onRun, threads);
     live =
         new LiveReport(
             order,
-            new FailureLines(course, request, cache),
-            this::isCompiled,
-            request.isTerminal());
+            new FailureLines(new ReplayCommands(course, request), cache),
+            code::isCompiled,
+            ProgressLine.onStderr(request.isTerminal()),
+            System.err::println);
     runQueue = new WorkQueue(this::newRunner, this::abort);
     lastQueue = new WorkQueue(this::newRunner, this::abort);
   }
 
+  private List<RunCache.Subject> subjectsOf(List<LabPart> parts) {
+    List<RunCache.Subject> subjects = new ArrayList<>();
+    for (PlannedTest test : parts.stream().flatMap(part -> part.tests().stream()).toList()) {
+      for (RaftImplementation raft : settings.plan().rafts(settings.lab(test.name()))) {
+        subjects.add(new RunCache.Subject(test.name(), raft));
+      }
+    }
+    return subjects;
+  }
+
   /** Grades one run, and again from the cache, so that a JVM's startup cache gets these classes. */
   static void train(Request request, Path scratch) throws IOException, InterruptedException {
-    HandoutCourse course = HandoutCourse.read(request.project()).withOneRun();
     for (int i = 0; i < 2; i++) {
       try (SpareWorker spare = new SpareWorker()) {
-        SelfGrading grading = new SelfGrading(request, spare, course, scratch);
+        SelfGrading grading = new SelfGrading(request, spare, HandoutCourse::withOneRun, scratch);
         grading.lastQueue.stop(); // an audit would take long
         grading.run();
       }
     }
   }
 
-  private Submission readSolution() throws IOException {
-    return HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
-  }
-
-  /** A handout has no reference solution, so the student's own classes stand in for it. */
   private SubmissionRunner newRunner() {
     return settings
-        .newRunner(settings.kit().classPath(folder(), settings.rafts().iterator().next()))
+        .newRunner(code.referenceClassPath())
+        .resumingAnywhere()
         .startingWith(classes -> spare.take(settings, classes))
         .tryingFirst(
             new SubmissionRunner.Suspects() {
               @Override
-              public boolean contains(RunKey key) {
-                return order.stopsEarly() && order.suspects().contains(key);
-              }
-
-              @Override
               public Optional<Search.Run> scenarioOf(RunKey key) {
-                return Optional.ofNullable(failedScenarios.get(key));
+                return Optional.ofNullable(failedScenarios.get(key))
+                    .filter(_ -> order.stopsEarly());
               }
 
               @Override
@@ -156,50 +166,30 @@ final class SelfGrading {
             });
   }
 
-  private Path file(String name) {
-    return home.resolve(name);
-  }
-
-  /** Holds this version's sources and classes. */
-  private Path folder() {
-    return settings.resultsFolder().submissionFolder(submission.id());
-  }
-
-  private boolean isCompiled(CompletedRun run) {
-    return KitClasses.isCompiled(folder(), run.key().raft(), settings.lab(run.key().test()));
-  }
-
   /** Prints the table, and returns the exit status. */
   int run() throws IOException, InterruptedException {
-    Path lockFile = FileTree.withParents(file("own.lock"));
-    try (FileChannel lock =
-            FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try (folder;
         cache) {
-      if (lock.tryLock() == null) {
-        System.err.println("waiting for another grade command in this folder to finish");
-        lock.lock();
-      }
-      deleteOldResults();
-      AuditFile.forgetFailures(folder());
+      folder.awaitTurn();
       boolean isComplete = Signals.runInterruptibly(this::stop, this::runAndAudit);
       live.clear();
       Exception cause = error.get();
       if (cause != null && isComplete) {
         throw new UsageException("Grading stopped: " + cause.getMessage());
       }
-      boolean isRunnable = IntakeFile.read(folder()).filter(IntakeFile::isRunnable).isPresent();
-      boolean hasResults = isRunnable && !grader.progress().isEmpty();
+      boolean hasResults = !grader.progress().isEmpty() && build().intake().isRunnable();
       if (hasResults) {
-        LastFailures.read(file(LastFailures.NAME))
-            .updated(grader.progress(), submission.id(), cache::reportOn)
-            .write(file(LastFailures.NAME));
+        LastFailures.read(folder.lastFailures())
+            .updated(grader.progress(), version, cache::reportOn)
+            .write(folder.lastFailures());
       }
       if (isCanceled || (!isComplete && !hasResults)) {
         return EXIT_INTERRUPTED;
       }
       Standing standing = standing();
       System.out.print(
-          new StandingReport(standing, course, request, cache).format(hasBeenEdited()));
+          new StandingReport(standing, course, request, cache)
+              .format(gradedInputs, inputs.fingerprint()));
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
     }
   }
@@ -211,9 +201,11 @@ final class SelfGrading {
     }
     Job prepare =
         runner -> {
-          try (Sandbox tools = Sandbox.forOwnCode()) {
-            grader.prepare(tools, cache);
+          build = code.compile();
+          if (build().intake().isRunnable()) {
+            live.reportCompileErrors(build().compileErrors());
           }
+          grader.prepare(build().intake(), cache);
           live.reportOnLastFailure(Optional.empty(), grader.progress());
           live.update(grader.progress());
           // A JVM that is warming up keeps two cores busy, so the first verdict comes sooner if
@@ -231,24 +223,33 @@ final class SelfGrading {
     Standing standing = standing();
     Optional<PartProgress> open = standing.firstPartNotPassed();
     if (open.isPresent()) {
-      addTraces(open.get());
+      explain(open.get());
     } else if (standing.isRunnable()) {
-      audit(new SubmissionAudit(settings, grader.intake(), standing.audits()));
+      audit(new SubmissionAudit(settings, build().intake(), standing.audits(), _ -> {}));
     }
   }
 
   /** Completes the report on the failure that will be shown, which may not be the first found. */
-  private void addTraces(PartProgress part) throws InterruptedException {
-    Optional<FailureReport> shown =
-        part.failures().stream().map(cache::reportOn).min(FailureReport.MOST_USEFUL_FIRST);
-    if (shown.filter(FailureReport::lacksTraces).isPresent()) {
-      shown.get().failedScenario().ifPresent(it -> failedScenarios.put(shown.get().key(), it));
-      Job trace =
-          runner -> {
-            grader.run(shown.get().key(), runner);
-            cache.put(shown.get().withTraces(runner.repeatWithTraces()));
-          };
-      lastQueue.run(List.of(trace), /* threads= */ 1);
+  private void explain(PartProgress part) throws InterruptedException {
+    Optional<CompletedRun> shown =
+        part.failures().stream()
+            .min(Comparator.comparing(cache::reportOn, FailureReport.MOST_USEFUL_FIRST));
+    if (shown.isPresent()) {
+      lastQueue.run(List.of(runner -> addTraces(shown.get(), runner)), /* threads= */ 1);
+    }
+  }
+
+  /** If the worker dies, the report stays incomplete, so that the next command tries again. */
+  private void addTraces(CompletedRun failure, SubmissionRunner runner) throws MachineException {
+    FailureReport report = cache.reportOn(failure);
+    if (report.lacksTraces()) {
+      Optional<TaskResult> rerun =
+          grader.repeatWithTraces(failure, report.failedScenario(), runner);
+      if (rerun.isPresent() && code.isIntact()) {
+        Optional<TaskResult> same =
+            rerun.filter(it -> failure.hash().equals(Objects.requireNonNullElse(it.hash(), "")));
+        cache.update(failure, report.withTraces(same));
+      }
     }
   }
 
@@ -261,10 +262,13 @@ final class SelfGrading {
     if (!audit.pendingTests().isEmpty()) {
       live.show("audit: running the servers as separate processes");
       new AuditRounds(List.of(audit), _ -> {}).run(lastQueue, threads);
-      for (String test : audit.passedTests()) {
-        cache.addPassedAudit(test);
+      for (AuditFile.Finding finding : audit.file().findings()) {
+        if (finding.hasPassed()) { // a busy machine can fail an audit
+          cache.addPassedAudit(finding.test());
+        }
       }
     }
+    audited = Optional.of(audit.file());
   }
 
   /** Lets a JVM boot and load the kit while the code is being edited. */
@@ -272,11 +276,11 @@ final class SelfGrading {
     spare.start(settings, List.of(WorkerPreloader.JVM_OPTION));
   }
 
-  private void onRun(CompletedRun run, SubmissionRunner runner) throws IOException {
+  private void onRun(CompletedRun run, SubmissionRunner runner) throws MachineException {
     live.reportOnLastFailure(Optional.of(run), grader.progress());
     // The first failure is shown at once. Of the others, at most one will be.
-    if (run.hasFailed() && !hasSeenFailure.getAndSet(true) && cache.reportOn(run).lacksTraces()) {
-      cache.put(cache.reportOn(run).withTraces(runner.repeatWithTraces()));
+    if (run.hasFailed() && !hasSeenFailure.getAndSet(true)) {
+      addTraces(run, runner);
     }
     live.update(grader.progress());
     if (order.current(grader.progress()).isEmpty()) {
@@ -303,24 +307,10 @@ final class SelfGrading {
   }
 
   private Standing standing() throws IOException {
-    return Standing.of(grader, order.selection(), settings);
+    return Standing.of(grader, order.selection(), build(), audited, settings);
   }
 
-  private boolean hasBeenEdited() {
-    try {
-      return !readSolution().id().equals(submission.id());
-    } catch (IOException | UncheckedIOException | UsageException _) {
-      return true; // an editor is replacing a file
-    }
-  }
-
-  private void deleteOldResults() throws IOException {
-    Files.setLastModifiedTime(Files.createDirectories(folder()), FileTime.from(Instant.now()));
-    FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
-    for (Path folder : ResultsFolder.subfolders(settings.resultsFolder().path())) {
-      if (Files.getLastModifiedTime(folder).compareTo(cutoff) < 0) {
-        FileTree.delete(folder);
-      }
-    }
+  private Prepared build() {
+    return Objects.requireNonNull(build, "the code has not been compiled");
   }
 }

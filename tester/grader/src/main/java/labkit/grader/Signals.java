@@ -44,7 +44,16 @@ public final class Signals {
     } catch (IllegalStateException _) {
       return false; // shutdown has already begun
     }
-    work.run();
+    boolean isComplete;
+    try {
+      work.run();
+    } finally {
+      isComplete = tryRemove(hook);
+    }
+    return isComplete;
+  }
+
+  private static boolean tryRemove(Thread hook) {
     try {
       return Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {

@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpareWorker implements AutoCloseable {
 
-  /** {@code identity} covers the kit and the plan's settings for runs. */
   private record Booted(Sandbox sandbox, Process process, Path classes, GradingIdentity identity) {}
 
   // Guarded by this.
   private @Nullable Booted booted;
   private boolean isTaken;
+  private boolean isClosed;
 
   /** Replaces the previous worker, unless that is still waiting and fits these settings. */
   synchronized void start(GradingSettings settings, List<String> jvmOptions) throws IOException {
-    if (fits(settings)) {
+    if (isClosed || fits(settings)) {
       return;
     }
-    close();
+    discard();
     Sandbox sandbox = Sandbox.forOwnCode();
     Path folder = sandbox.newFolder();
     Path classes =
@@ -39,7 +39,7 @@ final class SpareWorker implements AutoCloseable {
     RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
     String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
     Process process = SandboxedWorker.boot(sandbox, classPath, limits, jvmOptions);
-    booted = new Booted(sandbox, process, classes, settings.scorer().gradingIdentity(""));
+    booted = new Booted(sandbox, process, classes, identityOf(settings));
     isTaken = false;
   }
 
@@ -47,7 +47,12 @@ final class SpareWorker implements AutoCloseable {
     return booted != null
         && !isTaken
         && booted.process.isAlive()
-        && booted.identity.equals(settings.scorer().gradingIdentity(""));
+        && booted.identity.equals(identityOf(settings));
+  }
+
+  /** Covers the kit, its tests' folder, and the plan's settings for runs. */
+  private static GradingIdentity identityOf(GradingSettings settings) {
+    return settings.scorer().gradingIdentity(settings.kit().folder().toString());
   }
 
   /** The process, now with these classes; empty if none is waiting that fits the settings. */
@@ -63,6 +68,11 @@ final class SpareWorker implements AutoCloseable {
   /** Also ends a worker that has been taken. */
   @Override
   public synchronized void close() throws IOException {
+    isClosed = true;
+    discard();
+  }
+
+  private void discard() throws IOException {
     if (booted != null) {
       booted.sandbox.terminate(booted.process);
       booted.sandbox.close();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.PartProgress;
@@ -19,6 +19,7 @@ import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.KitClasses;
+import labkit.grader.submissions.SubmissionPreparation.Prepared;
 
 /**
  * What is known about a student's working copy.
@@ -26,7 +27,6 @@ import labkit.grader.submissions.KitClasses;
  * @param result the points of the parts that are finished or have a failure
  * @param worstCase the points if every missing run fails
  * @param audits the audit of the parts that have passed
- * @param notes the grader's remarks, which do not affect the points
  */
 record Standing(
     List<PartProgress> parts,
@@ -34,13 +34,18 @@ record Standing(
     SubmissionResult result,
     SubmissionResult worstCase,
     Audits audits,
-    List<String> notes,
+    Prepared build,
     GradingSettings settings) {
 
-  static Standing of(SubmissionGrader grader, PartSelection selection, GradingSettings settings)
+  /** {@code audited} is empty unless the audit has begun. */
+  static Standing of(
+      SubmissionGrader grader,
+      PartSelection selection,
+      Prepared build,
+      Optional<AuditFile> audited,
+      GradingSettings settings)
       throws IOException {
     List<PartProgress> parts = grader.progress();
-    Path folder = settings.resultsFolder().submissionFolder(grader.intake().id());
     Plan decided =
         planOf(settings, parts.stream().filter(it -> it.isFinished() || !it.failures().isEmpty()));
     Plan passed =
@@ -51,12 +56,12 @@ record Standing(
         selection,
         result,
         parts.stream().allMatch(PartProgress::isFinished) ? result : grader.scoreWorstCase(),
-        Audits.read(
-            folder,
+        new Audits(
             passed,
             settings.testList(),
-            passed.equals(decided) ? result : grader.scoreSoFar(passed)),
-        AboutFile.read(folder).map(AboutFile::notes).orElse(List.of()),
+            passed.equals(decided) ? result : grader.scoreSoFar(passed),
+            audited.orElse(AuditFile.empty(result, passed))),
+        build,
         settings);
   }
 
@@ -94,9 +99,8 @@ record Standing(
    */
   boolean isGraded(PartProgress part) {
     boolean isBeyondFailure =
-        selection.includes(part)
-            && parts.subList(0, parts.indexOf(part)).stream()
-                .anyMatch(it -> selection.wasAskedFor(it) && !it.failures().isEmpty());
+        parts.subList(0, parts.indexOf(part)).stream()
+            .anyMatch(it -> selection.wasAskedFor(it) && !it.failures().isEmpty());
     return isRunnable() && !isBeyondFailure && (part.isFinished() || !part.failures().isEmpty());
   }
 
@@ -137,19 +141,15 @@ record Standing(
         && score(part).filter(it -> it.points() >= it.maxPoints()).isPresent();
   }
 
-  /**
-   * The part to work on next. That is one which was asked for and has a failure, if there is any.
-   * Otherwise it may be an earlier part with a known failure, even if that is not selected.
-   */
+  /** The selected part to work on next, preferably one that was asked for and has a failure. */
   Optional<PartProgress> firstPartNotPassed() {
-    PartProgress last = parts.stream().filter(selection::includes).toList().getLast();
     List<PartProgress> open =
-        parts.subList(0, parts.indexOf(last) + 1).stream().filter(it -> !hasPassed(it)).toList();
+        parts.stream().filter(it -> selection.includes(it) && !hasPassed(it)).toList();
     return open.stream()
         .filter(part -> selection.wasAskedFor(part) && !part.failures().isEmpty())
         .findFirst()
         .or(() -> open.stream().filter(part -> !part.failures().isEmpty()).findFirst())
-        .or(() -> open.stream().filter(selection::includes).findFirst());
+        .or(() -> open.stream().findFirst());
   }
 
   Optional<Finding> failedAudit() {

@@ -18,10 +18,11 @@ import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.grades.TestList;
+import labkit.solution.InputFiles;
 import org.apache.commons.lang3.Strings;
 
 /**
@@ -39,6 +40,7 @@ final class StandingReport {
   private final Standing standing;
   private final HandoutCourse course;
   private final Request request;
+  private final ReplayCommands replays;
   private final FailureLines failureLines;
   private final NoteLines noteLines;
   private final List<String> lines = new ArrayList<>();
@@ -47,20 +49,27 @@ final class StandingReport {
     this.standing = standing;
     this.course = course;
     this.request = request;
-    failureLines = new FailureLines(course, request, cache);
-    noteLines = new NoteLines(standing, failureLines);
+    replays = new ReplayCommands(course, request);
+    failureLines = new FailureLines(replays, cache);
+    noteLines = new NoteLines(standing, replays);
   }
 
-  /** {@code isOutdated} says that the student has edited the code since it was read. */
-  String format(boolean isOutdated) {
+  /** Takes the fingerprints of the command's files when it began, and now. */
+  String format(InputFiles.Fingerprint graded, InputFiles.Fingerprint current) {
     addTable();
     lines.add("");
     addCaveats();
-    if (isOutdated) {
+    if (!graded.equals(current)) {
       lines.add(
-          "Your code has changed since grading began, and these results are for the old code.");
+          graded.sources().equals(current.sources())
+              ? "A file in build/ or lib/ has changed since grading began, and these results predate that."
+              : "Your code has changed since grading began, and these results are for the old code.");
     }
-    addNextStep();
+    if (!graded.equals(current) && standing.hasPassed()) {
+      lines.add("Next: run the same command again.");
+    } else {
+      addNextStep();
+    }
     return String.join("\n", lines) + "\n";
   }
 
@@ -103,22 +112,18 @@ final class StandingReport {
       return Plurals.of(part.failures().size(), "test fails", "tests fail");
     }
     String notes = noteLines.summarize(part);
-    boolean areShown = standing.hasPassed() && standing.selection().includes(part);
-    return notes.isEmpty() || areShown || !standing.hasPassed(part)
+    return notes.isEmpty() || standing.hasPassed() || !standing.hasPassed(part)
         ? notes
         : notes + "; see " + gradeCommand(part.part().name());
   }
 
   private void addCodeRow() {
-    boolean isAllCompiled = standing.settings().labs().stream().allMatch(standing::isCompiled);
-    if (standing.isRunnable()) {
-      addRow(
-          "code",
-          "PASS",
-          "",
-          isAllCompiled ? "" : "apart from code that is missing or does not compile");
-    } else {
+    if (!standing.isRunnable()) {
       addRow("code", "FAIL", "", "");
+    } else if (!standing.build().compileErrors().isEmpty()) {
+      addRow("code", "FAIL", "", "some of it is missing or does not compile");
+    } else {
+      addRow("code", "PASS", "", "");
     }
   }
 
@@ -177,9 +182,7 @@ final class StandingReport {
       caveats += " Your course may also run some tests on the kit's Raft instead of yours.";
     }
     addWrapped(caveats);
-    if (standing.parts().stream()
-        .filter(standing.selection()::includes)
-        .anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
+    if (standing.parts().stream().anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
       lines.add(
           "To finish a part that stopped early, run the same command "
               + (request.isWatching() ? "without WATCH." : "again without changing your code."));
@@ -245,10 +248,11 @@ final class StandingReport {
     String test = run.key().test();
     Lab lab = course.testList().lab(test);
     if (!standing.isCompiled(lab, run.key().raft())) {
+      List<String> errors = standing.build().compileErrors();
       lines.add(
           "Next: %s cannot run, because code that it needs is missing or does not compile."
               .formatted(test));
-      addDetails(standing.notes());
+      addDetails(errors.isEmpty() ? standing.build().about().notes() : errors);
       lines.add(INDENT + "details: " + command("check-submission"));
       return;
     }
@@ -261,12 +265,11 @@ final class StandingReport {
         "Next: %s passes in simulation, but fails when each server and clerk has its own process. Do they share memory, such as a static field?"
             .formatted(finding.test()));
     List<String> details = new ArrayList<>(List.of("Fatal: " + finding.failure()));
-    standing.notes().forEach(note -> details.add("note: " + note));
+    standing.build().about().notes().forEach(note -> details.add("note: " + note));
     addDetails(details);
-    String test = TestList.methodName(finding.test());
-    String lab = course.testList().lab(finding.test()).name();
-    lines.add(
-        INDENT + "replay: " + command("PROCESS=all RUN=\"-run '^%s$'\" %s".formatted(test, lab)));
+    Lab lab = course.testList().lab(finding.test());
+    RaftImplementation raft = standing.settings().plan().rafts(lab).getLast(); // as in the finding
+    lines.add(INDENT + "replay: " + replays.forAudit(finding.test(), raft));
   }
 
   private void addSuccess() {

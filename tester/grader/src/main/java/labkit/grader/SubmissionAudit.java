@@ -20,6 +20,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.MachineException;
 import labkit.solution.SharedStatics;
+import org.apache.commons.lang3.function.FailableConsumer;
 
 /**
  * Carries out one submission's audit; {@link Audits} chooses the tests. A failure in separate
@@ -33,21 +34,26 @@ public final class SubmissionAudit {
   private static final int CONTROL_SEEDS = 12;
   private static final int CONTROL_PASSES = 9;
 
-  // A stricter control gives the same bound with fewer of the slow attempts. It says nothing about
-  // a
-  // busy machine, so it is used only if the code also has a static field that could be the cause.
+  // A stricter control gives the same bound with fewer of the slow attempts. It says nothing
+  // about a busy machine, so it is used only if the code has a static field that may be the cause.
   private static final int STRICT_CONTROL_SEEDS = 16;
   private static final int ATTEMPTS_AFTER_STRICT_CONTROL = 3;
 
   private final GradingSettings settings;
   private final IntakeFile intake;
+  private final FailableConsumer<AuditFile, IOException> store;
   private final Set<String> passedControls = ConcurrentHashMap.newKeySet();
   private final Set<String> failedOnce = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
   private Audits audits;
 
-  SubmissionAudit(GradingSettings settings, IntakeFile intake, Audits audits) {
+  SubmissionAudit(
+      GradingSettings settings,
+      IntakeFile intake,
+      Audits audits,
+      FailableConsumer<AuditFile, IOException> store) {
+    this.store = store;
     this.settings = settings;
     this.intake = intake;
     this.audits = audits;
@@ -89,8 +95,8 @@ public final class SubmissionAudit {
     record(file -> file.withFinding(new Finding(test, "")));
   }
 
-  synchronized List<String> passedTests() {
-    return audits.file().findings().stream().filter(Finding::hasPassed).map(Finding::test).toList();
+  synchronized AuditFile file() {
+    return audits.file();
   }
 
   /** Audits the remaining tests, with retries. */
@@ -176,7 +182,7 @@ public final class SubmissionAudit {
   /** Updates the audit file, and returns whether the audit has finished. */
   private synchronized boolean record(UnaryOperator<AuditFile> change) throws IOException {
     AuditFile file = change.apply(audits.file());
-    file.write(folder());
+    store.accept(file);
     audits = new Audits(audits.plan(), audits.testList(), audits.result(), file);
     return pendingTests().isEmpty();
   }

@@ -40,6 +40,8 @@ import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
+import labkit.runner.workers.Search;
+import labkit.runner.workers.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +75,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   private RunStore store = new OwnJournal();
   private @Nullable JournalWriter journalWriter;
+  private @Nullable IntakeFile unstoredIntake;
 
   // Guarded by this.
   private RunJournal journal = new RunJournal();
@@ -109,7 +112,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Called on the runner's thread, once the run has been recorded. */
   public interface RunListener {
-    void accept(CompletedRun run, SubmissionRunner runner) throws IOException;
+    void accept(CompletedRun run, SubmissionRunner runner) throws IOException, MachineException;
   }
 
   /** The journal in the submission's folder, which counts only runs of exactly the same files. */
@@ -159,12 +162,10 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     return journal.problems();
   }
 
-  /** The same for a student's working copy, whose stored runs are found by its compiled code. */
-  synchronized void prepare(Sandbox sandbox, RunCache cache) throws IOException {
-    if (build.isUpToDate() || build.compileAndVerify(sandbox).isRunnable()) {
-      for (RaftImplementation raft : settings.rafts()) {
-        ClassOrigins.write(settings.kit().project(), submission, folder, raft);
-      }
+  /** The same for a student's working copy, which the caller has compiled. */
+  synchronized void prepare(IntakeFile intake, RunCache cache) throws IOException {
+    unstoredIntake = intake;
+    if (intake.isRunnable()) {
       store = cache;
       queueMissingRuns();
       expectPrograms();
@@ -311,11 +312,24 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     leaveBatch(batch);
   }
 
-  /** Makes one run, without recording it. */
-  CompletedRun run(RunKey key, SubmissionRunner runner) throws MachineException {
-    long seed = settings.seedKey().seed(settings.plan().name(), key.test(), key.seedNumber());
+  private CompletedRun run(RunKey key, SubmissionRunner runner) throws MachineException {
     return runner.run(
-        classPath(key.raft()), store.identityOf(key), settings.lab(key.test()), key, seed);
+        classPath(key.raft()), store.identityOf(key), settings.lab(key.test()), key, seed(key));
+  }
+
+  /** Repeats a failed run, or only its failed scenario, without recording it. */
+  Optional<TaskResult> repeatWithTraces(
+      CompletedRun run, Optional<Search.Run> scenario, SubmissionRunner runner)
+      throws MachineException {
+    RunKey key = run.key();
+    CachedWorker.RunRequest whole =
+        runner.request(
+            classPath(key.raft()), run.identity(), settings.lab(key.test()), key, seed(key));
+    return runner.runWithTraces(scenario.map(Search::only).map(whole::searching).orElse(whole));
+  }
+
+  private long seed(RunKey key) {
+    return settings.seedKey().seed(settings.plan().name(), key.test(), key.seedNumber());
   }
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
@@ -400,14 +414,18 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     return result;
   }
 
-  IntakeFile intake() throws IOException {
+  private IntakeFile intake() throws IOException {
+    if (unstoredIntake != null) {
+      return unstoredIntake;
+    }
     return IntakeFile.read(folder)
         .orElseThrow(() -> new IOException(folder + " has no " + IntakeFile.NAME));
   }
 
   /** Call this once all runs are done. */
   public SubmissionAudit newAudit() throws IOException {
-    return new SubmissionAudit(settings, intake(), settings.calculator().audits(intake()));
+    return new SubmissionAudit(
+        settings, intake(), settings.calculator().audits(intake()), file -> file.write(folder));
   }
 
   private String classPath(RaftImplementation raft) {

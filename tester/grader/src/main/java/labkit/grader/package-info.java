@@ -9,7 +9,8 @@
  *
  * <p>In a handout, {@link labkit.grader.SelfGrading} and {@link labkit.grader.HandIn} apply these
  * steps to a student's own work. Only there does a run outlive an edit: {@link
- * labkit.grader.RunCache} files it under the {@link labkit.grader.CodeFingerprints} of its test.
+ * labkit.grader.RunCache} files it under the {@link labkit.grader.CodeFingerprints} of its test, in
+ * the {@link labkit.grader.GradingFolder}.
  */
 @NullMarked
 package labkit.grader;

@@ -157,7 +157,11 @@ class LabSwitchTest {
   void refusesTheOrderOfDifferentClasses() throws Exception {
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE);
         SandboxedWorker started =
-            SandboxedWorker.start(sandbox, classPath, "dice.RedFirst", LIMITS, Jit.QUICK)) {
+            SandboxedWorker.connect(
+                sandbox,
+                SandboxedWorker.boot(sandbox, classPath, LIMITS, Jit.QUICK.options()),
+                SandboxedWorker.setup("dice.RedFirst", LIMITS),
+                LIMITS)) {
       Worker worker = started.worker();
       List<String> order = new ArrayList<>(worker.initializerOrder());
       WorkerSetup sameLab = SandboxedWorker.setup("dice.RedFirst", LIMITS);

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -42,7 +43,7 @@ class SubmissionRunnerTest {
       import labkit.Outside;
       import labkit.cluster.*;
 
-      class RaftTest {
+      @LabTest class RaftTest {
         @Test void haltsAlways() {
           Outside.isFirst("always");
           Outside.halt();
@@ -58,6 +59,15 @@ class SubmissionRunnerTest {
         @Test void doesNothing() {
           new Cluster(2, Cluster.Net.RELIABLE, (ends, me, disk) -> ServerFactory.Replica.of());
         }
+        @Test void differsByRun() throws Exception {
+          Thread.sleep(1_000L * Outside.nextRun());
+          doesNothing();
+        }
+
+        @Test void tellsItsRules() {
+          throw new AssertionError("has 1.3.0: " + TestRun.current().hasRulesOf("1.3.0"));
+        }
+
         @Test void differsByProcess() throws Exception {
           Thread.sleep(1 + Outside.process());
           doesNothing();
@@ -83,6 +93,10 @@ class SubmissionRunnerTest {
             throw new java.io.UncheckedIOException(e);
           }
         }
+        private static int runs;
+
+        public static int nextRun() { return ++runs; }
+
         public static void halt() { Runtime.getRuntime().halt(7); }
         public static void kill() {
           try {
@@ -196,22 +210,34 @@ class SubmissionRunnerTest {
   @Test
   void checksOneRunInTwentyInASecondProcess() throws Exception {
     assertThat(runAfterChecked("differsByProcess").kind()).isEqualTo("NOTHING_HAPPENED");
-    assertThat(runChecked("differsByProcess").kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    CompletedRun varying = runChecked("differsByProcess");
+    assertThat(varying.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    assertThat(runner.mayDependOnMachine(varying)).isFalse();
     assertThat(runChecked("doesNothing").kind()).isEqualTo("NOTHING_HAPPENED");
   }
 
   @Test
-  void aSuspectThatFailsAgainNeedsNoSecondProcess() throws Exception {
-    runner.tryingFirst(
-        new SubmissionRunner.Suspects() {
-          @Override
-          public boolean contains(RunKey key) {
-            return true;
-          }
-        });
+  void aResumedGradingFindsStateThatOutlivesARunEvenInItsFirstRun() throws Exception {
+    runner.resumingAnywhere();
 
-    assertThat(runChecked("differsByProcess").kind()).isEqualTo("NOTHING_HAPPENED");
-    assertThat(workers()).isOne();
+    assertThat(runChecked("differsByRun").kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+  }
+
+  @Test
+  void tracesAFailureWithoutAWarmWorker() throws Exception {
+    RunKey key = new RunKey("tellsItsRules", RaftImplementation.OWN, 1);
+
+    assertThat(runner.runWithTraces(runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1)))
+        .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("true"));
+  }
+
+  @Test
+  void auditsByThePlansRules() throws Exception {
+    MemoryBudget memory = new MemoryBudget(16_384, RunLimits.DEFAULT);
+    try (var earlier = new SubmissionRunner(memory, Isolation.NONE, Rules.V1_2_0, classPath)) {
+      assertThat(earlier.auditor().audit(lab(), "tellsItsRules", List.of(classPath), 1).failure())
+          .isEqualTo("has 1.3.0: false");
+    }
   }
 
   @Test
@@ -249,12 +275,15 @@ class SubmissionRunnerTest {
     return ProcessHandle.current().descendants().filter(this::isWorker).count();
   }
 
+  private static Lab lab() throws IOException {
+    return TestList.read(ProjectLayout.CURRENT).lab("TestInitialElection3A");
+  }
+
   private CompletedRun run(String test, int seedIndex) throws Exception {
-    Lab lab = TestList.read(ProjectLayout.CURRENT).lab("TestInitialElection3A");
     return runner.run(
         classPath,
         RunFixtures.IDENTITY,
-        lab,
+        lab(),
         new RunKey(test, RaftImplementation.OWN, seedIndex),
         42);
   }

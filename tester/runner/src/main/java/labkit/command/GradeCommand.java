@@ -14,6 +14,7 @@ import labkit.ProjectLayout;
 import labkit.runner.FlagParser;
 import labkit.runner.UsageException;
 import labkit.runner.Variable;
+import labkit.runner.WatchScreen;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /** Passes a handout's {@code grade} and hand-in targets to the {@link HandoutGrader}. */
@@ -39,12 +40,13 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
   }
 
   int run(String target, List<String> flags) throws IOException, InterruptedException {
-    variables.notes().forEach(System.err::println);
     Variable[] ignored =
         Stream.of(Variable.values())
             .filter(it -> !USED.contains(it) && !(it == Variable.WATCH && target.equals(NAME)))
             .toArray(Variable[]::new);
-    variables.ignoredNotes("on " + target, ignored).forEach(System.err::println);
+    List<String> notes = new ArrayList<>(variables.notes());
+    notes.addAll(variables.ignoredNotes("on " + target, ignored));
+    notes.forEach(System.err::println);
     String solution = variables.get("SOLUTION").orElse(ProjectLayout.DEFAULT_SOLUTION);
     boolean isDefault = solution.equals(ProjectLayout.DEFAULT_SOLUTION);
     HandoutGrader.Request request =
@@ -61,8 +63,8 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
       return HandoutGrader.load().handIn(target, request);
     }
     if (request.isWatching()) {
-      JvmCaches.recordInBackground(variables);
-      HandoutGrader.load().watch(request, new WatchedFiles(project, variables)); // never returns
+      JvmCaches.recordWhileRunning(variables);
+      HandoutGrader.load().watch(request, new WatchScreen("your code", notes)); // never returns
     }
     int status = HandoutGrader.load().grade(request);
     if (status != HandoutGrader.EXIT_INTERRUPTED) {

@@ -8,6 +8,7 @@ import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.runner.WatchScreen;
 
 /**
  * What the grader does for a student in a handout. It is a service, because the grader's module
@@ -55,7 +56,7 @@ public interface HandoutGrader {
   int grade(Request request) throws IOException, InterruptedException;
 
   /** Grades after each change to the files, until the user ends the process. */
-  void watch(Request request, WatchedFiles files) throws IOException, InterruptedException;
+  void watch(Request request, WatchScreen screen) throws IOException, InterruptedException;
 
   /** Uses the classes that {@link #grade} needs, but keeps its results in a scratch folder. */
   void train(Request request, Path scratch) throws IOException, InterruptedException;

@@ -26,7 +26,6 @@ final class Playground {
   private final LabRun labRun;
   private final ProjectLayout project;
   private final String labPackage;
-  private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
   /** {@code labRun} must select the lab's ScriptTest class, as {@code Lab.forScripts()} does. */
@@ -34,7 +33,6 @@ final class Playground {
     this.labRun = labRun;
     project = labRun.lab().project();
     labPackage = labRun.lab().testPackage();
-    files = new WatchedFiles(project, labRun.variables());
   }
 
   /** Runs until the user ends the process. */
@@ -48,7 +46,7 @@ final class Playground {
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
       openBrowser(server.address());
       while (true) {
-        files.takeSnapshot();
+        WatchedFiles files = WatchedFiles.start(labRun.inputs());
         compile();
         files.awaitChange();
       }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import labkit.runner.Flags;
 import labkit.runner.UsageException;
@@ -25,7 +26,6 @@ final class Watch {
 
   private final LabRun labRun;
   private final String seeds;
-  private final WatchedFiles files;
   private final WatchScreen screen;
   private Map<String, Long> failedSeedByTest = Map.of();
   private @Nullable PreparedRound prepared;
@@ -37,20 +37,20 @@ final class Watch {
    */
   private record PreparedRound(SolutionBuild build, WatchRound round) {}
 
-  Watch(LabRun labRun) {
+  /** {@code notes} have been printed, and should stay on the screen. */
+  Watch(LabRun labRun, List<String> notes) {
     this.labRun = labRun;
     seeds = labRun.variables().get("SEEDS").orElse(DEFAULT_SEEDS);
-    files = new WatchedFiles(labRun.lab().project(), labRun.variables());
-    screen = new WatchScreen(labRun.lab().name());
+    screen = new WatchScreen(labRun.lab().name(), notes);
   }
 
   /** Runs until the user ends the process. */
   void run() throws InterruptedException {
     try {
       while (true) {
-        files.takeSnapshot(); // the baseline for detecting the next change
+        WatchedFiles files = WatchedFiles.start(labRun.inputs());
         try {
-          runRound();
+          runRound(files);
         } catch (SolutionRejectedException | IOException | UncheckedIOException e) {
           screen.showCompileErrors(describe(e));
           prepared = null;
@@ -62,7 +62,7 @@ final class Watch {
     }
   }
 
-  private void runRound()
+  private void runRound(WatchedFiles files)
       throws IOException,
           InterruptedException,
           SolutionRejectedException,

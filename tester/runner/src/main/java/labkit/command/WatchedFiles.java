@@ -1,74 +1,58 @@
 package labkit.command;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import labkit.ProjectLayout;
+import java.time.Duration;
+import labkit.solution.InputFiles;
+import org.apache.commons.lang3.ThreadUtils;
 
 /**
- * Detects changes to the Java files of the solution and the tests. It polls, because a scan takes a
- * millisecond and change notifications are late or missing on some file systems.
+ * Waits for a change to some {@link InputFiles}. It polls, because change notifications are late or
+ * missing on some file systems. A change counts even if it is undone, since a round may have read
+ * the files in between. Not thread-safe.
  */
 public final class WatchedFiles {
 
-  private static final int MAX_DEPTH = 20;
-  private static final int POLL_MILLIS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration JOIN_INTERVAL = Duration.ofMillis(20);
 
-  private final List<Path> folders;
-  private Map<Path, String> snapshot = Map.of();
+  /** Keeps polling from taking more than a tenth of a core, or of a slow disk's time. */
+  private static final int PAUSE_PER_SCAN = 10;
 
-  WatchedFiles(ProjectLayout project, Variables variables) {
-    folders =
-        Stream.concat(
-                Stream.of(
-                    project.mainSources(), project.separateSolutions(), project.testSources()),
-                Stream.of("SOLUTION", "RAFT")
-                    .flatMap(name -> variables.get(name).map(Path::of).stream()))
-            .filter(Files::isDirectory)
-            .toList();
+  private final Thread poller; // ends at the first change
+
+  private WatchedFiles(Thread poller) {
+    this.poller = poller;
   }
 
-  private static boolean isSource(Path file, BasicFileAttributes attributes) {
-    return attributes.isRegularFile()
-        && file.toString().endsWith(".java")
-        && !file.getFileName().toString().startsWith(".");
+  /** Starts watching for the next change. Call this before reading the files. */
+  public static WatchedFiles start(InputFiles files) {
+    InputFiles.Fingerprint before = files.fingerprint();
+    return new WatchedFiles(
+        Thread.ofPlatform().daemon().name("watch-files").start(() -> poll(files, before)));
   }
 
-  public void takeSnapshot() {
-    snapshot = scan();
-  }
-
-  /** Waits until a file has been changed, added or deleted since the last snapshot. */
-  public void awaitChange() throws InterruptedException {
-    while (scan().equals(snapshot)) {
-      Thread.sleep(POLL_MILLIS);
+  private static void poll(InputFiles files, InputFiles.Fingerprint before) {
+    Duration pause = POLL_INTERVAL;
+    while (true) {
+      ThreadUtils.sleepQuietly(pause);
+      long startNanos = System.nanoTime();
+      if (!files.fingerprint().equals(before)) {
+        return;
+      }
+      long wantedNanos = PAUSE_PER_SCAN * (System.nanoTime() - startNanos);
+      pause =
+          Duration.ofNanos(
+              Math.clamp(wantedNanos, POLL_INTERVAL.toNanos(), MAX_POLL_INTERVAL.toNanos()));
     }
+  }
+
+  public void awaitChange() throws InterruptedException {
+    poller.join();
   }
 
   public void awaitChangeOrThreadEnd(Thread thread) throws InterruptedException {
-    while (thread.isAlive() && scan().equals(snapshot)) {
-      thread.join(POLL_MILLIS);
+    while (thread.isAlive() && poller.isAlive()) {
+      thread.join(JOIN_INTERVAL.toMillis());
     }
-  }
-
-  /** The modification time and size of each source file. */
-  private Map<Path, String> scan() {
-    Map<Path, String> states = new HashMap<>();
-    for (Path folder : folders) {
-      try (Stream<Path> files = Files.find(folder, MAX_DEPTH, WatchedFiles::isSource)) {
-        for (Path file : (Iterable<Path>) files::iterator) {
-          states.put(file, Files.getLastModifiedTime(file) + " " + Files.size(file));
-        }
-      } catch (IOException | UncheckedIOException _) {
-        // An editor is replacing a file; the next scan will see it.
-      }
-    }
-    return states;
   }
 }

@@ -3,6 +3,7 @@ package labkit.runner;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -28,17 +29,29 @@ public final class WatchScreen {
   private static final int RESERVED_LINES = 5;
 
   private final String lab;
+  private final List<String> notes;
   private final boolean isTerminal;
+  private final PrintStream out;
   private final List<String> failedTests = new ArrayList<>();
   private long startNanos;
   private int finishedRuns;
   private int totalRuns;
   private long lastPrintNanos;
 
-  public WatchScreen(String lab) {
+  /** {@code notes} have already been printed, and are repeated whenever the screen is cleared. */
+  public WatchScreen(String lab, List<String> notes) {
+    this(
+        lab,
+        notes,
+        Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal).isPresent(),
+        System.out);
+  }
+
+  WatchScreen(String lab, List<String> notes, boolean isTerminal, PrintStream out) {
     this.lab = lab;
-    isTerminal =
-        Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal).isPresent();
+    this.notes = List.copyOf(notes);
+    this.isTerminal = isTerminal;
+    this.out = out;
   }
 
   public void beginRound() {
@@ -47,6 +60,9 @@ public final class WatchScreen {
     finishedRuns = 0;
     String now = LocalTime.now().format(DateTimeFormatter.ofPattern("HH:mm:ss"));
     print((isTerminal ? CLEAR_SCREEN : "\n") + "watching " + lab + ", " + now + "\n");
+    if (isTerminal) {
+      notes.forEach(note -> print(note + "\n"));
+    }
   }
 
   public void showCompileErrors(String problems) {
@@ -71,7 +87,7 @@ public final class WatchScreen {
 
   /** If the lines do not fit on the screen, ends with an ellipsis line and the replay command. */
   private void show(List<String> lines, Optional<String> replayLine) {
-    int maxLines = Math.max(1, height() - RESERVED_LINES);
+    int maxLines = Math.max(1, height() - RESERVED_LINES - notes.size());
     if (!isTerminal || lines.size() <= maxLines) {
       lines.forEach(line -> print(line + "\n"));
       return;
@@ -142,7 +158,7 @@ public final class WatchScreen {
 
   private void print(String text) {
     lastPrintNanos = System.nanoTime();
-    System.out.print(text);
-    System.out.flush();
+    out.print(text);
+    out.flush();
   }
 }

@@ -2,6 +2,7 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,8 @@ class WatchRoundTest {
   void rejectsInvalidSeedRange() {
     Flags flags = Flags.parse("some.Tests", "-sim");
 
-    assertThatThrownBy(() -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1")))
+    assertThatThrownBy(
+            () -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1", List.of())))
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("SEEDS: 'few'");
   }

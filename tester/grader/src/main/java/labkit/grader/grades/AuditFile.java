@@ -51,25 +51,17 @@ public record AuditFile(
         .filter(stored -> stored.kitHash.equals(result.kitHash()))
         .filter(stored -> stored.isolation.isAtLeast(plan.isolation()))
         .filter(stored -> stored.raft == null || stored.raft == plan.raftSetting())
-        .orElse(
-            new AuditFile(
-                result.submissionHash(),
-                result.kitHash(),
-                plan.isolation(),
-                plan.raftSetting(),
-                List.of(),
-                List.of()));
+        .orElse(empty(result, plan));
   }
 
-  /** Keeps only the passes. An audit runs in real time, so a busy machine can fail it. */
-  public static void forgetFailures(Path folder) throws IOException {
-    Optional<AuditFile> stored = JsonFile.tryRead(folder.resolve(NAME), AuditFile.class);
-    if (stored.isPresent()) {
-      AuditFile old = stored.get();
-      List<Finding> passes = old.findings.stream().filter(Finding::hasPassed).toList();
-      new AuditFile(old.submissionHash, old.kitHash, old.isolation, old.raft, passes, List.of())
-          .write(folder);
-    }
+  public static AuditFile empty(SubmissionResult result, Plan plan) {
+    return new AuditFile(
+        result.submissionHash(),
+        result.kitHash(),
+        plan.isolation(),
+        plan.raftSetting(),
+        List.of(),
+        List.of());
   }
 
   public Optional<Finding> findingFor(String test) {

@@ -109,10 +109,6 @@ public final class RunJournal {
     runs.computeIfAbsent(run.key(), _ -> new ArrayList<>()).add(run);
   }
 
-  public void addAll(RunJournal other) {
-    other.all().forEach(this::add);
-  }
-
   /**
    * Returns the recorded run, or empty if it has not completed. A run that was recorded more than
    * once with different results is marked as failed, because it is nondeterministic.
@@ -229,7 +225,8 @@ public final class RunJournal {
     return all().mapToLong(CompletedRun::cpuMs).sum() / 1e3;
   }
 
-  private Stream<CompletedRun> all() {
+  /** Includes duplicates. */
+  public Stream<CompletedRun> all() {
     return runs.values().stream().flatMap(List::stream);
   }
 }

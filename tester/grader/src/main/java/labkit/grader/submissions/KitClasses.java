@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import labkit.CacheFolder;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -84,11 +85,12 @@ public final class KitClasses {
     return kit;
   }
 
-  /** Opens the tests that came with a handout, which has no reference solution. */
-  public static KitClasses ofHandout(ProjectLayout handout) throws IOException {
+  /** Unpacks the tests that came with a handout, which has no reference solution. */
+  public static KitClasses ofHandout(ProjectLayout handout, Path parent) throws IOException {
     String hash = KitHash.ofHandout(handout);
-    Path folder = handout.graderTarget().resolve("tests-" + hash);
-    FileTree.createOnce(folder, into -> Archive.extract(PublishedTests.archive(handout), into));
+    Path folder = parent.resolve("tests-" + hash);
+    CacheFolder.ensureFilled(
+        folder, into -> Archive.extract(PublishedTests.archive(handout), into));
     Submission none = new Submission("", "", folder, new TreeMap<>(), List.of(), List.of());
     return new KitClasses(handout, hash, none, folder);
   }

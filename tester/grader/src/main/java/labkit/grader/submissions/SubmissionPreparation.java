@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,7 +51,15 @@ public final class SubmissionPreparation {
       List<String> allowed,
       List<Lab> labs,
       Set<String> notes,
+      Map<RaftImplementation, List<String>> compileErrors,
       SandboxedCompiler javac) {}
+
+  /**
+   * The outcome of compiling and verifying a submission.
+   *
+   * @param compileErrors those of the notes that say why some labs cannot be tested on any Raft
+   */
+  public record Prepared(IntakeFile intake, AboutFile about, List<String> compileErrors) {}
 
   /**
    * Compiles and verifies a submission in its folder, and writes its notes there. The result says
@@ -61,6 +70,14 @@ public final class SubmissionPreparation {
    */
   public IntakeFile prepare(
       Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
+    Prepared prepared = build(submission, folder, allowed, labs);
+    prepared.about.write(folder);
+    return prepared.intake;
+  }
+
+  /** The same, but writes only the sources and their classes. */
+  public Prepared build(Submission submission, Path folder, List<String> allowed, List<Lab> labs)
+      throws IOException {
     Job job =
         new Job(
             submission,
@@ -68,6 +85,7 @@ public final class SubmissionPreparation {
             allowed,
             labs,
             new LinkedHashSet<>(submission.notes()),
+            new EnumMap<>(RaftImplementation.class),
             new SandboxedCompiler(sandbox));
     IntakeFile intake =
         submission.isRefused()
@@ -76,12 +94,15 @@ public final class SubmissionPreparation {
                 submission.needsReview() ? Status.REVIEW : Status.REFUSED,
                 submission.refusals())
             : compileAndVerify(job);
-    new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)).write(folder);
-    return intake;
+    Collection<List<String>> errors = job.compileErrors.values();
+    return new Prepared(
+        intake,
+        new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)),
+        errors.isEmpty() || errors.contains(List.of()) ? List.of() : errors.iterator().next());
   }
 
   private IntakeFile compileAndVerify(Job job) throws IOException {
-    noteMissingPackages(job);
+    job.notes.addAll(missingPackages(job));
     Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
     Files.deleteIfExists(job.folder.resolve(STAMP));
     job.submission.writeTo(job.folder.resolve("src"));
@@ -121,8 +142,10 @@ public final class SubmissionPreparation {
       kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
     }
     List<Path> givenJars = kit.givenJars(sources, job.labs);
+    List<String> errors = new ArrayList<>(missingPackages(job));
+    job.compileErrors.put(raft, errors);
     LabCompiler compiler =
-        new LabCompiler(kit.project(), sandbox, job.javac, job.labs, job.notes, givenJars);
+        new LabCompiler(kit.project(), sandbox, job.javac, job.labs, errors, givenJars);
     if (raft == RaftImplementation.OWN
         && !job.submission.hasPackage(RAFT)
         && rafts.contains(RaftImplementation.GIVEN)) {
@@ -139,26 +162,31 @@ public final class SubmissionPreparation {
             job, Status.NOT_COMPILED, List.of(IntakeFile.COMPILE_ERROR_PREFIX + error.get()));
       }
     }
+    job.notes.addAll(errors);
     VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
     job.notes.addAll(verified.notes());
     List<String> problems =
         verified.refusals().isEmpty() ? instrumentExecutorTasks(classes) : verified.refusals();
-    return problems.isEmpty()
-        ? rejectIfAny(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
-        : rejectIfAny(job, Status.REFUSED, truncated(problems));
+    if (!problems.isEmpty()) {
+      return rejectIfAny(job, Status.REFUSED, truncated(problems));
+    }
+    List<String> testErrors = compiler.compileTests(kit.testSources(), classes);
+    job.notes.addAll(errors);
+    return rejectIfAny(job, Status.NOT_COMPILED, testErrors);
   }
 
-  private static void noteMissingPackages(Job job) {
+  private static List<String> missingPackages(Job job) {
     Map<String, List<String>> missing = new LinkedHashMap<>();
     for (Lab lab : job.labs) {
       if (!job.submission.hasPackage(lab.testPackage())) {
         missing.computeIfAbsent(lab.testPackage(), _ -> new ArrayList<>()).add(lab.name());
       }
     }
-    missing.forEach((name, labs) ->
-        job.notes.add(
+    return missing.entrySet().stream()
+        .map(it ->
             "the submission has no %s package, which the tests of %s need"
-                .formatted(name, String.join(", ", labs))));
+                .formatted(it.getKey(), String.join(", ", it.getValue())))
+        .toList();
   }
 
   /** Compiles the labs that don't use Raft. Returns false if there are none or none compiles. */

@@ -42,6 +42,24 @@ class AuditorTest {
   }
 
   @Test
+  void aSolutionThatFloodsItsOutputPasses() throws Exception {
+    String flood =
+        """
+        Thread.ofPlatform().daemon().start(() -> {
+          for (int i = 0; i < 2_000; i++) {
+            System.out.println("x".repeat(10_000));
+            System.err.print("y".repeat(10_000));
+          }
+        });
+        """;
+    HostileSubmission.runningAtStartup("floods", HostileSubmission.Outcome.FULL_POINTS, flood)
+        .writer()
+        .write(folder.resolve("src"));
+
+    assertThat(audit(Isolation.NONE)).isEqualTo(new Finding(TEST, ""));
+  }
+
+  @Test
   void clerksThatShareAStaticFieldFail() throws Exception {
     SolutionSources.writeReference(folder.resolve("src"));
     Files.writeString(

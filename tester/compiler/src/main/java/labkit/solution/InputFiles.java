@@ -1,0 +1,88 @@
+package labkit.solution;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import labkit.FileChecksum;
+import labkit.KitJar;
+import labkit.Lab;
+import labkit.ProjectLayout;
+
+/**
+ * The files that a command's result depends on: those of some {@link SourceFolder}s, the project's
+ * archives in {@code lib}, and others such as a plan. Any of them may be missing.
+ */
+public final class InputFiles {
+
+  private final Path lib;
+  private final List<Path> sourceRoots;
+  private final List<Path> otherFiles;
+
+  /** These are large, and a running command could not switch to new ones anyway. */
+  private final List<Path> kitJars = KitJar.classPath();
+
+  public InputFiles(ProjectLayout project, List<Path> sourceRoots, List<Path> otherFiles) {
+    lib = project.lib();
+    this.sourceRoots = List.copyOf(sourceRoots);
+    this.otherFiles = List.copyOf(otherFiles);
+  }
+
+  /** What a {@link SolutionBuild} reads, given the make variables SOLUTION, RAFT and LIBS. */
+  public static InputFiles ofBuild(Lab lab, Map<String, String> variables) {
+    ProjectLayout project = lab.project();
+    List<Path> roots = new ArrayList<>(List.of(project.testSources()));
+    roots.add(Path.of(variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION)));
+    lab.separateSolution().ifPresent(roots::add);
+    List<Path> jars = new ArrayList<>();
+    for (String name : List.of("RAFT", "LIBS")) {
+      BuildRequest.entries(variables, name).stream()
+          .filter(entry -> !entry.isBlank())
+          .map(Path::of)
+          .forEach(path -> (BuildRequest.isJar(path) ? jars : roots).add(path));
+    }
+    return new InputFiles(project, roots, jars);
+  }
+
+  /** Differs whenever a file has been added, deleted or renamed, or has other contents. */
+  public record Fingerprint(List<String> sources, List<String> otherFiles) {}
+
+  public Fingerprint fingerprint() {
+    return new Fingerprint(
+        sourceRoots.stream().flatMap(root -> statesOfSources(root).stream()).toList(),
+        Stream.concat(archives().stream(), otherFiles.stream()).map(InputFiles::stateOf).toList());
+  }
+
+  private static List<String> statesOfSources(Path root) {
+    try {
+      SourceFolder sources = SourceFolder.read(root);
+      return Stream.concat(
+              sources.rejections().stream(),
+              sources.files().stream().map(file -> stateOf(root.resolve(file))))
+          .toList();
+    } catch (UncheckedIOException _) {
+      return List.of(root + " is unreadable");
+    }
+  }
+
+  private List<Path> archives() {
+    String[] names = lib.toFile().list((_, name) -> name.matches("[^.].*\\.(jar|zip)"));
+    return Stream.ofNullable(names)
+        .flatMap(Stream::of)
+        .sorted()
+        .map(lib::resolve)
+        .filter(file -> !kitJars.contains(file))
+        .toList();
+  }
+
+  private static String stateOf(Path file) {
+    try {
+      return file + " " + FileChecksum.of(file);
+    } catch (IOException _) {
+      return file + " is unreadable";
+    }
+  }
+}
