@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,10 @@ public final class CacheFolder {
     }
   }
 
+  private static Path createParent(Path entry) throws IOException {
+    return create(Objects.requireNonNull(entry.toAbsolutePath().getParent()));
+  }
+
   // ---- Whole folders
 
   /** Fills and seals a folder, unless it is intact. Several processes may race to do so. */
@@ -49,7 +54,7 @@ public final class CacheFolder {
       FileTree.delete(folder);
     }
     if (!Files.exists(folder)) {
-      Path staging = Files.createTempDirectory(create(folder.toAbsolutePath().getParent()), "new-");
+      Path staging = Files.createTempDirectory(createParent(folder), "new-");
       try {
         contents.writeInto(staging);
         seal(staging);
@@ -109,7 +114,7 @@ public final class CacheFolder {
   /** Replaces whatever is at this path. */
   public static void write(Path file, String text) {
     try {
-      create(file.toAbsolutePath().getParent());
+      createParent(file);
       FileTree.delete(file);
       Files.writeString(file, text);
     } catch (IOException | UncheckedIOException _) {

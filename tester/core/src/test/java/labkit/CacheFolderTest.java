@@ -60,8 +60,8 @@ class CacheFolderTest {
     CacheFolder.write(file, "one");
     assertThat(CacheFolder.read(file)).contains("one");
 
-    CacheFolder.write(file.getParent(), "two");
-    assertThat(CacheFolder.read(file.getParent())).contains("two");
+    CacheFolder.write(parent.resolve("folder"), "two");
+    assertThat(CacheFolder.read(parent.resolve("folder"))).contains("two");
   }
 
   @Test

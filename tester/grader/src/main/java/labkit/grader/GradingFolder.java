@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import labkit.CacheFolder;
 import labkit.ProjectLayout;
 import labkit.grader.submissions.KitClasses;
@@ -35,7 +36,7 @@ final class GradingFolder implements AutoCloseable {
 
   private GradingFolder(ProjectLayout handout, Path home) throws IOException {
     this.home = home;
-    CacheFolder.create(home.toAbsolutePath().getParent());
+    CacheFolder.create(Objects.requireNonNull(home.toAbsolutePath().getParent()));
     kit = KitClasses.ofHandout(handout, CacheFolder.create(home));
     CacheFolder.trim(home, "{tests,new}-*", MAX_AGE, MAX_KITS);
     CacheFolder.trim(CacheFolder.create(results()), "*", MAX_AGE, MAX_RESULT_FOLDERS);
