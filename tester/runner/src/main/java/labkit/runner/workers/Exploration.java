@@ -52,21 +52,7 @@ final class Exploration {
   private static final int SCENARIOS_PER_EXTRA_STALL = 3;
 
   private static final int LINE_WIDTH = 104;
-  static final String INDENT = "    ";
-
-  /**
-   * What one script did.
-   *
-   * @param violations what the monitors saw before any fault injection
-   * @param lastLine the last line that it reached
-   * @param wasAttacked whether it passed at first, and was rerun with targeted fault injection
-   */
-  record Trial(
-      TaskResult result,
-      ThreadStall.Summary stalls,
-      List<Violation> violations,
-      int lastLine,
-      boolean wasAttacked) {}
+  private static final String INDENT = "    ";
 
   private record Attempt(Task task, Search.Run run) {}
 
@@ -121,11 +107,11 @@ final class Exploration {
       queue.add(() -> {
         Trial trial = run(scenario, Scenario.NO_STALL);
         List<StallPoint> points =
-            trial.result.isFailure() ? List.of() : worthTrying(scenario, trial.stalls.points());
+            trial.result().isFailure() ? List.of() : worthTrying(scenario, trial.stalls().points());
         planned += points.size();
         for (StallPoint point : points) {
           queue.add(() -> {
-            if (run(scenario, point.number()).stalls.stall().isPresent()) {
+            if (run(scenario, point.number()).stalls().stall().isPresent()) {
               stalledPlaces.add(point.place());
             }
           });
@@ -146,14 +132,14 @@ final class Exploration {
       boolean isSuspect = scenario.number() == suspect.scenario();
       if (verdict == null && (isSuspect || triesExtra)) {
         Trial trial = run(scenario, Scenario.NO_STALL);
-        List<StallPoint> points = worthTrying(scenario, trial.stalls.points());
+        List<StallPoint> points = worthTrying(scenario, trial.stalls().points());
         if (isSuspect) {
           points.stream()
               .filter(point -> triesExtra || point.kind() != StallPoint.Kind.EXTRA)
               .map(StallPoint::number)
               .sorted(Comparator.comparingInt(point -> Math.abs(point - suspect.stallPoint())))
               .forEach(point -> runUnlessFailed(scenario, point));
-          return verdict == null ? trial.result : verdict;
+          return verdict == null ? trial.result() : verdict;
         }
       }
     }
@@ -170,7 +156,7 @@ final class Exploration {
     return scenarios.stream()
         .filter(scenario -> scenario.number() == suspect.scenario())
         .findFirst()
-        .map(scenario -> run(scenario, suspect.stallPoint()).result)
+        .map(scenario -> run(scenario, suspect.stallPoint()).result())
         .orElseGet(this::noSuchScenario);
   }
 
@@ -219,8 +205,8 @@ final class Exploration {
     Attempt attempt = new Attempt(next, new Search.Run(scenario.number(), stallPoint));
     running = attempt;
     Trial trial = runner.apply(next);
-    TaskResult result = trial.result;
-    boolean hasStalled = trial.stalls.stall().isPresent();
+    TaskResult result = trial.result();
+    boolean hasStalled = trial.stalls().stall().isPresent();
     if (result.isFailure() && task.search().scope() != Scope.THOROUGH) {
       verdict = asVerdict(attempt, trial);
     } else if (result.isFailure()) {
@@ -252,7 +238,7 @@ final class Exploration {
   TaskResult abort(Trial trial) {
     Attempt current = running;
     if (current == null) {
-      return trial.result;
+      return trial.result();
     }
     return task.search().scope() == Scope.THOROUGH
         ? TaskResult.workerExited(task.number(), describe(current.task, trial))
@@ -260,14 +246,14 @@ final class Exploration {
   }
 
   private static TaskResult asVerdict(Attempt attempt, Trial trial) {
-    return trial.result.withScenario(
+    return trial.result().withScenario(
         new FailedScenario(attempt.run, sentencesOf(attempt.task, trial), replayOf(attempt.task)));
   }
 
   private static String sentencesOf(Task run, Trial trial) {
     return String.join(
-            " ", Scenario.sentences(Objects.requireNonNull(run.script()), trial.lastLine))
-        + (trial.wasAttacked ? " Targeted fault injection takes over at a violation." : "");
+            " ", Scenario.sentences(Objects.requireNonNull(run.script()), trial.lastLine()))
+        + (trial.wasAttacked() ? " Targeted fault injection takes over at a violation." : "");
   }
 
   private static String replayOf(Task run) {
@@ -275,7 +261,7 @@ final class Exploration {
   }
 
   private static Failure describe(Task run, Trial trial) {
-    Failure failure = trial.result.requireFailure();
+    Failure failure = trial.result().requireFailure();
     List<String> lines = new ArrayList<>(List.of(failure.lines().getFirst().strip()));
     if (!failure.firstViolation().isEmpty()) {
       lines.add(INDENT + failure.firstViolation());
@@ -286,7 +272,7 @@ final class Exploration {
           .lines()
           .forEach(lines::add);
     }
-    trial.stalls.stall().ifPresent(stall -> lines.add(INDENT + "stall: " + stall));
+    trial.stalls().stall().ifPresent(stall -> lines.add(INDENT + "stall: " + stall));
     lines.add(INDENT + "replay: " + replayOf(run));
     return failure.withLines(lines);
   }
@@ -319,7 +305,7 @@ final class Exploration {
         Stream.of(
                 Stream.of(coverage()),
                 Stream.ofNullable(skipReason).map(reason -> "skipped: " + reason),
-                notices.stream().flatMap(Noticed::lines))
+                notices.stream().flatMap(it -> Stream.of(it.line(), INDENT + "replay: " + it.replay())))
             .flatMap(Function.identity())
             .toList();
     return new TaskResult(

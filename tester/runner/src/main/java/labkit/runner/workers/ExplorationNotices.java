@@ -13,10 +13,9 @@ import labkit.events.Notice;
 import labkit.events.Plurals;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
-import labkit.runner.workers.Exploration.Trial;
 import labkit.script.Scenario;
 
-/** Groups the notes and warnings of an {@link Exploration}'s runs by kind. */
+/** Groups the notes and warnings of an exploration's runs by kind. */
 final class ExplorationNotices {
 
   private static final int MAX_NOTICES_SHOWN = 3;
@@ -28,11 +27,8 @@ final class ExplorationNotices {
       return new Noticed(first, replay, runs + later.runs);
     }
 
-    Stream<String> lines() {
-      return Stream.of(
-          "%s in %s: %s"
-              .formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text()),
-          Exploration.INDENT + "replay: " + replay);
+    String line() {
+      return "%s in %s: %s".formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text());
     }
   }
 

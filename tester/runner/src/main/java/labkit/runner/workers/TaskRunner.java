@@ -107,7 +107,7 @@ final class TaskRunner {
         : List.of();
   }
 
-  private Exploration.Trial runOnce(Task task) {
+  private Trial runOnce(Task task) {
     RecordedRun.forget(); // in case this test records nothing
     captureOutput(); // again: an earlier test may have replaced the streams
     output.resetLimit();
@@ -118,7 +118,7 @@ final class TaskRunner {
     explainer.explain(task, judgment, report);
     TaskResult result = report.result(judgment.outcome());
     running = null;
-    return new Exploration.Trial(
+    return new Trial(
         result,
         judgment.stallsToExplore(),
         violations,
@@ -147,7 +147,7 @@ final class TaskRunner {
     return search == null
         ? result
         : search.abort(
-            new Exploration.Trial(
+            new Trial(
                 result,
                 ThreadStall.summarySoFar(),
                 List.of(),

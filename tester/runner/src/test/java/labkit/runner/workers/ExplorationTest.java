@@ -14,7 +14,6 @@ import labkit.events.Notice;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
-import labkit.runner.workers.Exploration.Trial;
 import labkit.runner.workers.TaskResult.Kind;
 import labkit.script.ChoiceTable;
 import labkit.simulator.StallPoint;
