@@ -6,9 +6,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
-import labkit.grader.submissions.KitClasses;
 import org.apache.commons.lang3.Validate;
 
 /**

@@ -12,17 +12,18 @@ import java.util.Set;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.course.intake.Batches;
+import labkit.course.uploads.SubmissionReader;
+import labkit.grader.compilation.KitClasses;
+import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
+import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.KitClasses;
-import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.grader.submissions.SubmissionPreparation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -152,7 +153,7 @@ final class CheckCommand extends GraderCommand.Subcommand {
       all.put(
           source.toString(),
           Files.exists(source)
-              ? Submission.read(source, labs)
+              ? SubmissionReader.readOne(source, labs)
               : Submission.refused("", "", source, "file not found"));
     }
     return all;

@@ -2,8 +2,8 @@ package labkit.course;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import labkit.course.gradebook.Findings;
 import labkit.course.gradebook.GradebookExport;
+import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.TestList;
@@ -59,7 +59,7 @@ final class GradebookCommand extends GraderCommand.Subcommand {
     ResultsFolder results = ResultsFolder.open(out);
     TestList testList = TestList.read(project());
     GradebookOptions options = new GradebookOptions(column, idColumn, points);
-    Findings findings = GradebookExport.write(results.path(), file, options, testList);
+    GradebookFindings findings = GradebookExport.write(results.path(), file, options, testList);
     System.out.print(findings.text());
     new ClassOutputs(results).auditWarnings(testList).forEach(System.err::println);
     return findings.isComplete() ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;

@@ -15,7 +15,7 @@ import labkit.grader.ResultsFolder;
 import labkit.grader.Signals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.TestList;
-import labkit.grader.submissions.MachineException;
+import labkit.grader.sandbox.MachineException;
 import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;

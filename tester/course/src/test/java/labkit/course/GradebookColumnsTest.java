@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import labkit.course.gradebook.Findings;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.GradebookOptions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,7 +125,7 @@ class GradebookColumnsTest {
   void replacesOnlyPlaceholders(String cell, String after, int changed, int skipped)
       throws IOException {
     String start = "Username," + BLACKBOARD + "\nada,";
-    Findings findings = export(start + cell, null, null);
+    GradebookFindings findings = export(start + cell, null, null);
     assertThat(course.graded).hasContent(start + after);
     assertThat(findings.lines(Kind.CHANGED)).hasSize(changed);
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(skipped);
@@ -163,13 +163,13 @@ class GradebookColumnsTest {
         """
             .formatted(pia, olga)
             .replaceAll("(Freigegeben;\\w+);-", "$1");
-    Findings findings = export(worksheet, "Bewertung", null);
+    GradebookFindings findings = export(worksheet, "Bewertung", null);
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(locked);
     assertThat(findings.lines(Kind.UNCERTAIN)).hasSize(doubts);
     assertThat(LmsImporters.grades(course.graded, "Name", "Bewertung")).hasSize(1 - locked);
   }
 
-  private Findings export(String csv, @Nullable String column, @Nullable String points)
+  private GradebookFindings export(String csv, @Nullable String column, @Nullable String points)
       throws IOException {
     return course.export(csv.getBytes(UTF_8), new GradebookOptions(column, null, points));
   }

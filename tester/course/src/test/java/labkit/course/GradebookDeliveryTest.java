@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.course.gradebook.Findings;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +86,7 @@ class GradebookDeliveryTest {
     Collections.shuffle(everyone, random);
     List<Work> enrolled = everyone.subList(0, STUDENTS - random.nextInt(4));
 
-    Findings findings =
+    GradebookFindings findings =
         course.export(
             header(assignment)
                 + enrolled.stream().map(work -> work.csvRow + "\n").collect(Collectors.joining()));

@@ -18,7 +18,7 @@ import java.util.Map;
 import labkit.FileTree;
 import labkit.GeneratedFolder;
 import labkit.GoldenFile;
-import labkit.course.gradebook.Findings;
+import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
 import labkit.grader.ResultsFolder;
 import labkit.runner.UsageException;
@@ -151,7 +151,7 @@ class GradebookFilesTest {
     new ClassOutputs(new ResultsFolder(course.out)).writeReports(GradedCourse.TESTS);
     Path table = Files.writeString(course.out.resolve("grades.csv"), "id,points\nada,90");
     Path page = Files.writeString(course.out.resolve("ada/feedback/index.html"), "Well done");
-    assertThat(course.export("ID\nada").lines(Findings.Kind.UNUSED_EDIT))
+    assertThat(course.export("ID\nada").lines(GradebookFindings.Kind.UNUSED_EDIT))
         .containsExactly(table.toString(), page.toString());
   }
 
@@ -170,14 +170,14 @@ class GradebookFilesTest {
     Files.writeString(table, Files.readString(table).replace("75.0", "90.0"));
     Path page = Files.writeString(course.out.resolve("ada/feedback/index.html"), "Well done");
     Files.setLastModifiedTime(page, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
-    assertThat(course.export("ID\nada").lines(Findings.Kind.UNUSED_EDIT))
+    assertThat(course.export("ID\nada").lines(GradebookFindings.Kind.UNUSED_EDIT))
         .map(line -> line.replaceFirst(" \\(.*", ""))
         .containsExactly(table.toString(), page.toString());
 
     // Another command takes over a table that is older than the results, but keeps its contents.
     Files.setLastModifiedTime(table, FileTime.fromMillis(1_000));
     new EditGuard(new ResultsFolder(course.out)).adoptEarlierFiles();
-    assertThat(course.export("ID\nada").lines(Findings.Kind.UNUSED_EDIT))
+    assertThat(course.export("ID\nada").lines(GradebookFindings.Kind.UNUSED_EDIT))
         .anyMatch(line -> line.startsWith(table.toString()));
   }
 

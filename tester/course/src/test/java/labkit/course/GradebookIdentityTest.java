@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import labkit.course.gradebook.Findings;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class GradebookIdentityTest {
       String upload, String numbered, String other, String recipient, int doubts)
       throws IOException {
     course.grade(Map.of(upload, 70, "1", 1));
-    Findings findings =
+    GradebookFindings findings =
         course.export("Student ID,Name\n1,Zed\n410177,%s\n773012,%s".formatted(numbered, other));
     List<String> expected = recipient.isEmpty() ? List.of("1") : List.of("1", recipient);
     assertThat(grades("Student ID").keySet()).containsExactlyElementsOf(expected);
@@ -63,7 +63,7 @@ class GradebookIdentityTest {
   @Test
   void aFolderNumberThatIsAnotherStudentsCanvasNumberMatchesNobody() throws IOException {
     course.grade(Map.of("102", 70, "bob", 1));
-    Findings findings =
+    GradebookFindings findings =
         course.export(
             """
             Student,ID,SIS User ID,SIS Login ID,Lab (7)
@@ -92,7 +92,7 @@ class GradebookIdentityTest {
   @CsvSource({"lab2-", "lab_2_", "key-value-server-"})
   void matchesRepositoriesByWhatFollowsTheAssignmentsName(String prefix) throws IOException {
     course.grade(Map.of(prefix + "OctoFox", 1, prefix + "pia-fen", 2, prefix + "mary-ann", 3));
-    Findings findings =
+    GradebookFindings findings =
         course.export(
             """
             identifier,github_username,github_id,name
@@ -116,7 +116,7 @@ class GradebookIdentityTest {
   @Test
   void pointsOutWhatMayBeAnotherAttempt() throws IOException {
     course.grade(Map.of("ada", 1, "ada-1", 2, "bob", 3, "bob (1)", 4, "cy-lab2", 5));
-    Findings findings = course.export("ID\nada\nbob\ncy");
+    GradebookFindings findings = course.export("ID\nada\nbob\ncy");
     assertThat(grades("ID")).isEqualTo(Map.of("ada", "1", "cy", "5"));
     assertThat(findings.lines(Kind.UNCERTAIN))
         .anyMatch(line -> line.startsWith("ada-1: "))

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import labkit.GoldenFile;
-import labkit.course.gradebook.Findings;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.GradebookOptions;
 import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
@@ -74,7 +74,7 @@ class GradebookMatchingTest {
             57,
             "F_106" + MOODLE,
             58));
-    Findings findings =
+    GradebookFindings findings =
         course.export(
             CANVAS
                 + """
@@ -101,7 +101,7 @@ class GradebookMatchingTest {
     new IntakeFile("running", "late", "new files", "kit", Status.GRADED, List.of())
         .write(course.out.resolve("running"));
 
-    Findings findings = course.export("ID\ndone\ncompiling\nrunning");
+    GradebookFindings findings = course.export("ID\ndone\ncompiling\nrunning");
 
     assertThat(LmsImporters.grades(course.graded, "ID", "Grade")).containsOnlyKeys("done");
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(2);
@@ -125,7 +125,7 @@ class GradebookMatchingTest {
     SubmissionResult.read(course.out.resolve("old")).asOutdated().write(course.out.resolve("old"));
     Files.writeString(course.out.resolve("lost").resolve(SubmissionResult.NAME), "{");
 
-    Findings findings = course.export("ID\n" + String.join("\n", ids));
+    GradebookFindings findings = course.export("ID\n" + String.join("\n", ids));
 
     assertThat(LmsImporters.grades(course.graded, "ID", "Grade")).isEqualTo(Map.of("zero", "0"));
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(6);
@@ -147,7 +147,7 @@ class GradebookMatchingTest {
             4,
             "E@example.edu",
             5));
-    Findings findings =
+    GradebookFindings findings =
         course.export(
             """
             Identifier,Full name,Email address,Grade,Maximum Grade,Grade can be changed
@@ -203,7 +203,7 @@ class GradebookMatchingTest {
                 new Student("C", "3", "d@example.edu"),
                 new Student("E", "", "")))
         .write(course.out.resolve("team_4"));
-    Findings findings =
+    GradebookFindings findings =
         course.export("Name,ID,Email\nA,1,\nB,2,b@example.edu\nC,3,\nD,4,d@example.edu\nE,5,");
     assertThat(LmsImporters.grades(course.graded, "Name", "Grade"))
         .isEqualTo(Map.of("A", "70", "B", "70"));

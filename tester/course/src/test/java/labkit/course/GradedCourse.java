@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import labkit.course.gradebook.Findings;
 import labkit.course.gradebook.GradebookExport;
+import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.TestArchives;
@@ -56,13 +56,13 @@ final class GradedCourse {
     return zip;
   }
 
-  Findings export(String csv) throws IOException {
+  GradebookFindings export(String csv) throws IOException {
     return export(csv.getBytes(UTF_8), DEFAULTS);
   }
 
-  Findings export(byte[] csv, GradebookOptions options) throws IOException {
+  GradebookFindings export(byte[] csv, GradebookOptions options) throws IOException {
     Files.write(input, csv);
-    Findings findings = GradebookExport.write(out, input, options, TESTS);
+    GradebookFindings findings = GradebookExport.write(out, input, options, TESTS);
     assertThat(input).hasBinaryContent(csv);
     return findings;
   }

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.reports.ClassReport;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;

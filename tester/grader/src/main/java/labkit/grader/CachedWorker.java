@@ -10,14 +10,12 @@ import labkit.grader.InitializerOrders.Program;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
-import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
-import labkit.grader.submissions.MachineException;
-import labkit.grader.submissions.Sandbox;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import labkit.grader.sandbox.MachineException;
+import labkit.grader.sandbox.Sandbox;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
-import labkit.runner.workers.Search;
-import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerSetup;
@@ -35,13 +33,6 @@ final class CachedWorker implements AutoCloseable {
 
   /** Applies when a worker fails to start, or is killed by something other than the grader. */
   private static final int MAX_WORKER_RETRIES = 5;
-
-  record RunRequest(Program program, Task task, RunResultConverter converter, Duration maxTime) {
-
-    RunRequest searching(Search search) {
-      return new RunRequest(program, task.searching(search), converter, maxTime);
-    }
-  }
 
   private final RunLimits limits;
   private final Isolation isolation;

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 
 /**
  * For each of a submission's labs, the order of static initializers in a fresh JVM, such as the one

@@ -39,7 +39,7 @@ public interface RunOrder {
     /** Its failure is known, so further runs can only measure the pass rate. */
     FAILING;
 
-    static Stage of(TestProgress test) {
+    public static Stage of(TestProgress test) {
       if (TestName.of(test.test().name()).isExploration()) {
         return EXPLORATION;
       }

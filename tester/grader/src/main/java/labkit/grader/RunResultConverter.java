@@ -11,7 +11,7 @@ import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.RunNote;
-import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 

@@ -5,14 +5,16 @@ import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.sandbox.MachineException;
 
 /** Where a submission's runs are kept between commands. */
-interface RunStore {
+public interface RunStore {
 
   RunJournal read() throws IOException;
 
   GradingIdentity identityOf(RunKey key);
 
-  /** Called on the thread of the runner that has just made the run. */
-  void add(CompletedRun run, SubmissionRunner runner) throws IOException;
+  /** Makes a run that {@link #read} lacked, and keeps it. */
+  CompletedRun runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
+      throws IOException, MachineException;
 }

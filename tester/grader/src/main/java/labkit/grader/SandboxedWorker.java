@@ -10,9 +10,9 @@ import java.util.List;
 import labkit.Lab;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.TestList;
-import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
-import labkit.grader.submissions.ProcessLimits;
-import labkit.grader.submissions.Sandbox;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import labkit.grader.sandbox.ProcessLimits;
+import labkit.grader.sandbox.Sandbox;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.Search;
 import labkit.runner.workers.Task;
@@ -23,12 +23,14 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
 
 /** A worker (a JVM that runs one test after another) inside a sandbox. */
 @InvalidatesStoredRunsIfChanged
-record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
+public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
+    implements AutoCloseable {
 
   static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
 
   /** Starts a JVM, which loads none of the submission's classes until it is connected. */
-  static Process boot(Sandbox sandbox, String classPath, RunLimits limits, List<String> options)
+  public static Process boot(
+      Sandbox sandbox, String classPath, RunLimits limits, List<String> options)
       throws IOException {
     List<String> command =
         WorkerCommand.withOptions(

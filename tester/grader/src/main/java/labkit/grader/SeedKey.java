@@ -14,7 +14,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.ShortHash;
-import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 
 /**
  * The secret key from which the seeds for grading are derived. Every submission gets the same
@@ -36,7 +36,7 @@ public final class SeedKey {
   private static final long SEED_MASK = (1L << 48) - 1;
 
   /** Yields the seeds 1, 2, 3 and so on, which {@code make grade} uses in a handout. */
-  static final SeedKey PUBLIC = new SeedKey(new byte[0]);
+  public static final SeedKey PUBLIC = new SeedKey(new byte[0]);
 
   private final byte[] key;
 

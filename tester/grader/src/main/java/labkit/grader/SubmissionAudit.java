@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import labkit.Rules;
+import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Audits;
@@ -17,8 +18,7 @@ import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.submissions.KitClasses;
-import labkit.grader.submissions.MachineException;
+import labkit.grader.sandbox.MachineException;
 import labkit.solution.SharedStatics;
 import org.apache.commons.lang3.function.FailableConsumer;
 
@@ -48,7 +48,7 @@ public final class SubmissionAudit {
   // Guarded by this.
   private Audits audits;
 
-  SubmissionAudit(
+  public SubmissionAudit(
       GradingSettings settings,
       IntakeFile intake,
       Audits audits,
@@ -91,11 +91,11 @@ public final class SubmissionAudit {
   }
 
   /** Takes over a pass from an earlier audit of the same code. */
-  void recordPass(String test) throws IOException {
+  public void recordPass(String test) throws IOException {
     record(file -> file.withFinding(new Finding(test, "")));
   }
 
-  synchronized AuditFile file() {
+  public synchronized AuditFile file() {
     return audits.file();
   }
 

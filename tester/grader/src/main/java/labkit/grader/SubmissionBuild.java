@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.submissions.Sandbox;
+import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.grader.submissions.SubmissionPreparation;
 
 /** Compiles and verifies a submission in its folder of the results, and knows when it need not. */
 record SubmissionBuild(GradingSettings settings, Submission submission, Path folder) {

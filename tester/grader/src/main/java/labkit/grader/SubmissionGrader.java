@@ -35,8 +35,8 @@ import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.submissions.MachineException;
-import labkit.grader.submissions.Sandbox;
+import labkit.grader.sandbox.MachineException;
+import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
@@ -129,8 +129,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     }
 
     @Override
-    public void add(CompletedRun run, SubmissionRunner runner) throws IOException {
+    public CompletedRun runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
+        throws IOException, MachineException {
+      CompletedRun run = runner.run(request, key, _ -> {});
       Objects.requireNonNull(journalWriter).add(run);
+      return run;
     }
   }
 
@@ -162,11 +165,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     return journal.problems();
   }
 
-  /** The same for a student's working copy, which the caller has compiled. */
-  synchronized void prepare(IntakeFile intake, RunCache cache) throws IOException {
+  /** The same for code that the caller has compiled, and whose runs it keeps. */
+  public synchronized void prepare(IntakeFile intake, RunStore runs) throws IOException {
     unstoredIntake = intake;
     if (intake.isRunnable()) {
-      store = cache;
+      store = runs;
       queueMissingRuns();
       expectPrograms();
     } else {
@@ -202,7 +205,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   // ---- Order
 
   /** Empty unless there is a {@link RunOrder}. */
-  synchronized List<PartProgress> progress() {
+  public synchronized List<PartProgress> progress() {
     return progress;
   }
 
@@ -295,8 +298,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     while (seedNumber.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
       Duration start = AwakeClock.SYSTEM.now();
-      CompletedRun run = run(key, runner);
-      store.add(run, runner);
+      CompletedRun run = store.runAndAdd(request(key, runner), key, runner);
       synchronized (this) {
         journal.add(run);
         claims(batch).seedNumbers.remove(key.seedNumber());
@@ -312,19 +314,16 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     leaveBatch(batch);
   }
 
-  private CompletedRun run(RunKey key, SubmissionRunner runner) throws MachineException {
-    return runner.run(
+  private RunRequest request(RunKey key, SubmissionRunner runner) {
+    return runner.request(
         classPath(key.raft()), store.identityOf(key), settings.lab(key.test()), key, seed(key));
   }
 
   /** Repeats a failed run, or only its failed scenario, without recording it. */
-  Optional<TaskResult> repeatWithTraces(
+  public Optional<TaskResult> repeatWithTraces(
       CompletedRun run, Optional<Search.Run> scenario, SubmissionRunner runner)
       throws MachineException {
-    RunKey key = run.key();
-    CachedWorker.RunRequest whole =
-        runner.request(
-            classPath(key.raft()), run.identity(), settings.lab(key.test()), key, seed(key));
+    RunRequest whole = request(run.key(), runner);
     return runner.runWithTraces(scenario.map(Search::only).map(whole::searching).orElse(whole));
   }
 
@@ -397,12 +396,12 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   /** Scores the runs so far for some or all of the plan's parts. */
-  synchronized SubmissionResult scoreSoFar(Plan parts) throws IOException {
+  public synchronized SubmissionResult scoreSoFar(Plan parts) throws IOException {
     return settings.scorer(parts).scoreSoFar(intake(), journal);
   }
 
   /** Scores the plan as if every missing run had failed. */
-  synchronized SubmissionResult scoreWorstCase() throws IOException {
+  public synchronized SubmissionResult scoreWorstCase() throws IOException {
     return settings.scorer().scoreSoFar(intake(), journal.worstCase(settings.plan()));
   }
 

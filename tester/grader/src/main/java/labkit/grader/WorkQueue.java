@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import labkit.grader.submissions.MachineException;
+import labkit.grader.sandbox.MachineException;
 
 /**
  * Distributes the grader's jobs among threads: mostly compiling submissions and running their

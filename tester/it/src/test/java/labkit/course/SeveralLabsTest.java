@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.submissions.ReadableFiles;
+import labkit.grader.sandbox.ReadableFiles;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -22,7 +22,7 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
-import labkit.grader.submissions.Sandbox;
+import labkit.grader.sandbox.Sandbox;
 import labkit.runner.BuiltKit;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.Worker;

@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.gradebook.StoredSubmission.Author;
-import labkit.grader.submissions.NameHints;
+import labkit.course.uploads.NameHints;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.OutputFiles.Output;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.reports.ClassReport;
+import labkit.course.reports.ClassResults;
 import labkit.events.Plurals;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -44,7 +44,7 @@ public final class GradebookExport {
   private final Sheet sheet;
   private final Layout layout;
   private final IOFunction<SubmissionResult, String> feedbackPages;
-  private final Findings findings = new Findings();
+  private final GradebookFindings findings = new GradebookFindings();
   private final FeedbackZip feedback = new FeedbackZip();
   private final FeedbackZip manualFeedback = new FeedbackZip();
   private final Map<String, Set<String>> idsByDoubt = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ public final class GradebookExport {
    *
    * @throws UsageException if the file is unusable or an output was edited; nothing is written
    */
-  public static Findings write(
+  public static GradebookFindings write(
       Path resultsFolder, Path file, GradebookOptions options, TestList testList)
       throws IOException {
     String idColumn = options.idColumn();

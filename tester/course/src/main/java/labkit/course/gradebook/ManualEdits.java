@@ -10,12 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import labkit.KitVersion;
-import labkit.course.gradebook.Findings.Kind;
+import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.reports.ClassReport;
+import labkit.course.reports.ClassResults;
 import labkit.course.reports.Exports;
 import labkit.course.reports.Exports.Format;
 import labkit.course.reports.SubmissionLink;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
@@ -26,7 +26,7 @@ import org.apache.commons.io.function.IOFunction;
  * from the stored results, so it includes no such edit. Checksums may be missing, because an
  * earlier kit wrote the folder or it was copied without its hidden files.
  */
-record ManualEdits(ClassResults all, TestList testList, Findings findings) {
+record ManualEdits(ClassResults all, TestList testList, GradebookFindings findings) {
 
   /** The grader writes the class report after the pages, but copying them changes the order. */
   private static final Duration COPY_TIME = Duration.ofMinutes(1);

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.course.gradebook.PersonName.Fit;
 import labkit.course.gradebook.Sheet.Row;
-import labkit.grader.submissions.NameHints;
+import labkit.course.uploads.NameHints;
 
 /**
  * The names in a sheet. Every system numbers people in its own way, so one number can belong to two

@@ -17,13 +17,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.course.uploads.NameHints;
+import labkit.course.uploads.SubmissionReader;
+import labkit.course.uploads.Submitter;
+import labkit.course.uploads.Upload;
 import labkit.grader.submissions.ArchiveFormat;
-import labkit.grader.submissions.LmsFileName.Lms;
-import labkit.grader.submissions.NameHints;
+import labkit.grader.submissions.Lms;
 import labkit.grader.submissions.Submission;
-import labkit.grader.submissions.SubmissionReader;
-import labkit.grader.submissions.Submitter;
-import labkit.grader.submissions.Upload;
 
 /** Divides a batch, such as an LMS's export, among the students who submitted to it. */
 public final class Batches {

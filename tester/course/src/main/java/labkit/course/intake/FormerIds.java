@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.course.uploads.LmsFileName;
+import labkit.course.uploads.SubmissionNames;
+import labkit.course.uploads.Submitter;
+import labkit.course.uploads.Upload;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.LmsFileName;
-import labkit.grader.submissions.LmsFileName.Lms;
-import labkit.grader.submissions.SubmissionNames;
-import labkit.grader.submissions.Submitter;
-import labkit.grader.submissions.Upload;
+import labkit.grader.submissions.Lms;
 
 /**
  * The IDs under which earlier kits may have stored a student's results, most recent scheme first.

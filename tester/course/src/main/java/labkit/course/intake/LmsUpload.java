@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
+import labkit.course.uploads.LmsFileName;
+import labkit.course.uploads.Submitter;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.ArchiveFormat;
-import labkit.grader.submissions.LmsFileName;
-import labkit.grader.submissions.Submitter;
 import labkit.runner.UsageException;
 
 /**

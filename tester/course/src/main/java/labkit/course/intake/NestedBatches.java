@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import labkit.course.uploads.LmsFileName;
+import labkit.course.uploads.NameHints;
+import labkit.course.uploads.SubmissionEntry;
 import labkit.grader.grades.StudentsFile.Student;
-import labkit.grader.submissions.LmsFileName;
-import labkit.grader.submissions.NameHints;
-import labkit.grader.submissions.SubmissionEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**

@@ -16,18 +16,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.course.uploads.LmsFileName;
+import labkit.course.uploads.NameHints;
+import labkit.course.uploads.SubmissionEntry;
+import labkit.course.uploads.SubmissionNames;
+import labkit.course.uploads.SubmissionReader;
+import labkit.course.uploads.Submitter;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.LmsFileName;
-import labkit.grader.submissions.NameHints;
-import labkit.grader.submissions.SubmissionEntry;
-import labkit.grader.submissions.SubmissionNames;
-import labkit.grader.submissions.SubmissionReader;
-import labkit.grader.submissions.Submitter;
+import labkit.grader.submissions.Lms;
 
 /**
  * Decides which row of the results each student in an export gets. A row is normally named after
@@ -118,7 +119,7 @@ public record Roster(
       }
       for (Submitter each : List.copyOf(unassigned.values())) {
         for (String row : rowsByAccount.getOrDefault(each.account(), List.of())) {
-          if (each.name().lms() != LmsFileName.Lms.MOODLE || isSameMoodleUser(row, each)) {
+          if (each.name().lms() != Lms.MOODLE || isSameMoodleUser(row, each)) {
             give(row, each);
           }
         }
@@ -228,7 +229,7 @@ public record Roster(
               .normalized(Normalizer.Form.NFC);
       // For an upload that came in the zip of a whole class, only the zip's name is stored.
       boolean isClassZip =
-          graded.lms() == LmsFileName.Lms.NONE
+          graded.lms() == Lms.NONE
               && claims.stream().anyMatch(claim -> isInsideZip(claim.submitter, source));
       if (!isClassZip && FormerIds.couldComeFrom(row, source, graded)) {
         return claims.stream().filter(claim -> hasName(claim.submitter, graded)).findFirst();

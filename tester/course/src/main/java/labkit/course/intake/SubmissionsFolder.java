@@ -17,16 +17,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.course.uploads.ArchiveReader;
+import labkit.course.uploads.LmsFileName;
+import labkit.course.uploads.SubmissionContent;
+import labkit.course.uploads.SubmissionEntry;
+import labkit.course.uploads.SubmissionNames;
+import labkit.course.uploads.Upload;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.ArchiveFormat;
-import labkit.grader.submissions.ArchiveReader;
 import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.LmsFileName;
+import labkit.grader.submissions.Lms;
 import labkit.grader.submissions.SourceOutline;
-import labkit.grader.submissions.SubmissionContent;
-import labkit.grader.submissions.SubmissionEntry;
-import labkit.grader.submissions.SubmissionNames;
-import labkit.grader.submissions.Upload;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.lang3.StringUtils;
@@ -126,7 +127,7 @@ record SubmissionsFolder(
 
   /** Lists a folder or zip among the entries, unless it is known to be one student's upload. */
   Optional<SubmissionsFolder> openEntry(SubmissionEntry entry) {
-    if (Upload.of(entry, submitters).rawName().lms() != LmsFileName.Lms.NONE || entry.isHosted()) {
+    if (Upload.of(entry, submitters).rawName().lms() != Lms.NONE || entry.isHosted()) {
       return Optional.empty();
     }
     try {

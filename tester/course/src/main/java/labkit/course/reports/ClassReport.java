@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import labkit.course.copies.Copies;
-import labkit.grader.grades.AuditGaps;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;

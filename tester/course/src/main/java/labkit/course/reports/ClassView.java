@@ -17,8 +17,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.course.copies.Copies;
 import labkit.course.reports.FailureCause.Occurrence;
-import labkit.grader.grades.AuditGaps;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;

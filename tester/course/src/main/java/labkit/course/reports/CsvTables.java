@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StudentsFile;

@@ -15,7 +15,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import labkit.events.Plurals;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.PlanFile;

@@ -11,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.course.reports.FailureCause.Occurrence;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.NotedRuns;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;

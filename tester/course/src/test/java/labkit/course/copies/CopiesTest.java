@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
 import labkit.course.reports.ClassReport;
-import labkit.grader.grades.ClassResults;
+import labkit.course.reports.ClassResults;
+import labkit.course.uploads.SubmissionReader;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.TestList;
-import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.TestArchives;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class CopiesTest {
   /** Stores a solution's files as the grader would, and returns their folder. */
   private Path submit(String id, Path solution) throws IOException {
     TestArchives.put(
-        out.resolve(id), "src", Submission.read(solution, plan.labs(testList)).files());
+        out.resolve(id), "src", SubmissionReader.readOne(solution, plan.labs(testList)).files());
     Samples.result(id).write(out.resolve(id));
     return out.resolve(id).resolve("src");
   }

@@ -26,7 +26,6 @@ import javax.xml.XMLConstants;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import labkit.FileTree;
-import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ReplaysFile;

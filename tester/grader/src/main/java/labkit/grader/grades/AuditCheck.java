@@ -12,13 +12,13 @@ import org.apache.commons.lang3.StringUtils;
  * @param standIns the probes in parentheses
  * @param probes the tests that can carry out this check, best first
  */
-record AuditCheck(
+public record AuditCheck(
     String testPackage, Pattern parts, Pattern names, List<String> standIns, List<String> probes) {
 
   private static final Pattern LINE =
       Pattern.compile("(\\w+) (\\S+) ?(\\S*):((?: \\(\\w+\\))*)((?: \\w+)+)");
 
-  static final List<AuditCheck> ALL =
+  public static final List<AuditCheck> ALL =
       TestMetadata.readTable("audits.txt", LINE).map(AuditCheck::parse).toList();
 
   private static AuditCheck parse(MatchResult line) {
@@ -31,7 +31,7 @@ record AuditCheck(
   }
 
   /** The checks that a test's points need; empty if the audit does not support its lab. */
-  static List<AuditCheck> of(String test, TestList testList) {
+  public static List<AuditCheck> of(String test, TestList testList) {
     if (!testList.has(test)) {
       return List.of();
     }

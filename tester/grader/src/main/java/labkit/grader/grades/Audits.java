@@ -70,7 +70,7 @@ public record Audits(Plan plan, TestList testList, SubmissionResult result, Audi
     return noteCustomLabs(result.withAudit(audit), plan.labs(testList));
   }
 
-  static SubmissionResult noteCustomLabs(SubmissionResult result, List<Lab> labs) {
+  public static SubmissionResult noteCustomLabs(SubmissionResult result, List<Lab> labs) {
     SubmissionResult noted = result;
     for (Lab lab : labs) {
       if (!AuditCheck.supports(lab)) {
@@ -87,13 +87,13 @@ public record Audits(Plan plan, TestList testList, SubmissionResult result, Audi
     return plan.audit() != AuditMode.NONE && result.status() == Status.GRADED;
   }
 
-  Stream<TestResult> earningTests() {
+  public Stream<TestResult> earningTests() {
     List<String> parts =
         result.parts().stream().filter(part -> part.points() > 0).map(PartResult::name).toList();
     return result.tests().stream().filter(test -> test.points() > 0 && parts.contains(test.part()));
   }
 
-  boolean isAudited(TestResult test) {
+  public boolean isAudited(TestResult test) {
     List<List<String>> checks = checksOf(test);
     return isEnabled()
         && !checks.isEmpty()
@@ -105,7 +105,7 @@ public record Audits(Plan plan, TestList testList, SubmissionResult result, Audi
   }
 
   /** For each of a test's checks, the probes that this submission may be able to pass. */
-  List<List<String>> checksOf(TestResult test) {
+  public List<List<String>> checksOf(TestResult test) {
     return AuditCheck.of(test.name(), testList).stream()
         .map(check ->
             Stream.concat(

@@ -14,7 +14,7 @@ import labkit.grader.grades.FileFormat.UnknownFormatException;
  * Formats and parses a line of the grader's journal of completed runs: a format number, a checksum
  * and a run. Lines from the earliest releases have no format number.
  */
-final class JournalLine {
+public final class JournalLine {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
   private static final Pattern LINE =
@@ -23,7 +23,7 @@ final class JournalLine {
 
   private JournalLine() {}
 
-  static String format(CompletedRun run) {
+  public static String format(CompletedRun run) {
     String json = GSON.toJson(run);
     String prefix =
         FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.ORIGINAL);
@@ -34,7 +34,7 @@ final class JournalLine {
    * Parses a line, or throws a {@link ParseException} that says how it is corrupt. The location, a
    * file and line number, is only for messages.
    */
-  static CompletedRun parse(String location, String line)
+  public static CompletedRun parse(String location, String line)
       throws ParseException, UnknownFormatException {
     Matcher matcher = LINE.matcher(line);
     if (!matcher.matches() || !matcher.group(1).equals(ShortHash.of(matcher.group(2)))) {

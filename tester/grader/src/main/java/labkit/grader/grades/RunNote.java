@@ -11,7 +11,7 @@ import labkit.runner.execution.Failure;
 public record RunNote(Severity severity, String text) {
 
   /** For each run and for each test, because a solution can cause any number of them. */
-  static final int MAX_KEPT = 3;
+  public static final int MAX_KEPT = 3;
 
   private static final int MAX_TEXT_LENGTH = 400;
 

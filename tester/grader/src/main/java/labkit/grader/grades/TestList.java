@@ -193,7 +193,7 @@ public final class TestList {
     return entry(test).lab();
   }
 
-  String declaringPackage(String test) {
+  public String declaringPackage(String test) {
     return StringUtils.substringBefore(entry(test).test().declaredIn(), '.');
   }
 

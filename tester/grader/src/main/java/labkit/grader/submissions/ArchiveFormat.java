@@ -28,7 +28,7 @@ public enum ArchiveFormat {
   NONE;
 
   /** How much of a file {@link #of} reads. */
-  static final int HEAD_BYTES = 2_048;
+  public static final int HEAD_BYTES = 2_048;
 
   /** Canvas and browsers number a repeated name before its last extension: lab4.tar-1.gz. */
   private static final Pattern SUPPORTED_NAME =

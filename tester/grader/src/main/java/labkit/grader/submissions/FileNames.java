@@ -18,6 +18,8 @@ import labkit.SourceText;
  */
 public final class FileNames {
 
+  private static final int MAX_SHOWN_LENGTH = 80;
+
   private FileNames() {}
 
   public static String fileName(Path path) {
@@ -26,7 +28,7 @@ public final class FileNames {
   }
 
   /** The file's path relative to the folder, always with forward slashes. */
-  static String relativePath(Path folder, Path file) {
+  public static String relativePath(Path folder, Path file) {
     return decode(uriPath(file).substring(uriPath(folder).length() + 1));
   }
 
@@ -56,7 +58,7 @@ public final class FileNames {
   }
 
   /** The part of a path before its last slash; empty if it has none. */
-  static String parent(String path) {
+  public static String parent(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 
@@ -64,8 +66,22 @@ public final class FileNames {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  static boolean isAscii(String text) {
+  public static boolean isAscii(String text) {
     return text.chars().allMatch(c -> c < 0x80);
+  }
+
+  /** Quotes a name for a message, escaping control characters and truncating it if necessary. */
+  public static String quoted(String name) {
+    StringBuilder line = new StringBuilder("\"");
+    name.codePoints()
+        .limit(MAX_SHOWN_LENGTH)
+        .forEach(c -> {
+          int type = Character.getType(c);
+          boolean isPrintable =
+              type != Character.CONTROL && type != Character.FORMAT && type != Character.SURROGATE;
+          line.append(isPrintable ? Character.toString(c) : "\\u%04x".formatted(c));
+        });
+    return line.append(name.length() > MAX_SHOWN_LENGTH ? "...\"" : "\"").toString();
   }
 
   private static String uriPath(Path path) {

@@ -23,7 +23,7 @@ import labkit.solution.UsedPackages;
  * file in the labs' packages and in any others that those refer to. Every version gets a {@link
  * Fate}.
  */
-final class FileSelection {
+public final class FileSelection {
 
   /** Two different versions of a file, neither of which is known to be the newest. */
   record Conflict(Version one, Version other) {}
@@ -40,7 +40,7 @@ final class FileSelection {
     dropUnusedPackages(labPackages);
   }
 
-  Collection<Version> selected() {
+  public Collection<Version> selected() {
     return selected.values();
   }
 
@@ -79,7 +79,7 @@ final class FileSelection {
   }
 
   /** Every uploaded copy of the same file, including this one. */
-  List<Version> versionsOf(Version version) {
+  public List<Version> versionsOf(Version version) {
     return versionsByPath.getOrDefault(version.path(), List.of());
   }
 
@@ -158,7 +158,7 @@ final class FileSelection {
             labPackages,
             selected.values().stream().collect(groupingBy(FileSelection::packageOf)),
             version -> SourceText.of(version.source().bytes()),
-            SubmissionReader.MAX_BYTES);
+            ChosenFiles.MAX_BYTES);
     selected.values().removeIf(version -> !used.contains(packageOf(version)));
   }
 

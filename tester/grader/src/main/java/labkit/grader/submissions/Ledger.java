@@ -17,7 +17,7 @@ import org.apache.commons.lang3.StringUtils;
  * Accounts for every source file in a student's uploads. The notes are derived from the files'
  * fates, so no file can be left out of grading without one.
  */
-final class Ledger {
+public final class Ledger {
 
   private static final int MAX_LISTED = 8;
 
@@ -93,11 +93,11 @@ final class Ledger {
 
   // ---- Labels, which name the upload and the batch only if there are several
 
-  String label(Version version) {
+  public String label(Version version) {
     return label(version.arrival(), version.source().location());
   }
 
-  String label(Arrival upload, String location) {
+  public String label(Arrival upload, String location) {
     if (uploads.size() == 1) {
       return location;
     }
@@ -106,7 +106,7 @@ final class Ledger {
     return isUploadItself ? label(upload) : label(upload) + "/" + location;
   }
 
-  String label(Arrival upload) {
+  public String label(Arrival upload) {
     String name = upload.contents().name();
     return hasSeveralBatches ? batchLabel(upload) + "/" + name : name;
   }
@@ -121,12 +121,12 @@ final class Ledger {
     return isAmbiguous ? upload.batch() : name;
   }
 
-  String containerLabel(Version version) {
+  public String containerLabel(Version version) {
     String archive = StringUtils.chop(version.source().archive());
     return archive.isEmpty() ? label(version.arrival()) : label(version.arrival(), archive);
   }
 
-  static String list(List<String> names) {
+  public static String list(List<String> names) {
     return names.size() > MAX_LISTED
         ? "%s and %d more".formatted(list(names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED)
         : String.join(", ", names);

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
-import labkit.grader.submissions.SubmissionContent.SourceFile;
 import labkit.grader.submissions.UploadContents.Source;
 import org.apache.commons.lang3.Strings;
 
@@ -22,7 +21,7 @@ import org.apache.commons.lang3.Strings;
  * contains lab packages. The solution is in the Maven source roots if there are any, and otherwise
  * in the outermost roots. Files outside it are placed by their declarations.
  */
-final class SourceRoots {
+public final class SourceRoots {
 
   private static final String MAVEN_ROOT = "src/main/java/";
 
@@ -39,23 +38,25 @@ final class SourceRoots {
   private final Map<String, Fate> skipped = new TreeMap<>();
 
   /** {@code files} are the files directly in this archive, by their paths in the upload. */
-  SourceRoots(String archive, Map<String, SourceFile> files, Set<String> labPackages) {
+  public SourceRoots(String archive, Map<String, SourceFile> files, Set<String> labPackages) {
     this.archive = archive;
     this.files = files;
     this.labPackages = labPackages;
     roots = solutionRoots();
     files.forEach(this::place);
+    skipped.putAll(KitCopies.among(sources, labPackages));
+    sources.removeIf(source -> skipped.containsKey(source.location()));
   }
 
-  List<Source> sources() {
+  public List<Source> sources() {
     return sources;
   }
 
-  Map<String, Fate> skipped() {
+  public Map<String, Fate> skipped() {
     return skipped;
   }
 
-  static boolean isMavenRoot(String root) {
+  public static boolean isMavenRoot(String root) {
     return ("/" + root).endsWith("/" + MAVEN_ROOT);
   }
 

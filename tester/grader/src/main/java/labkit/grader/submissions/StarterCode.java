@@ -8,7 +8,7 @@ import labkit.SourceText;
 import labkit.solution.SourceFingerprint;
 
 /** The skeletons that students start from. Paths are relative to a source root. */
-final class StarterCode {
+public final class StarterCode {
 
   private static final Path ROOT = KitJar.HOME.skeletons();
 
@@ -19,17 +19,17 @@ final class StarterCode {
     return KitCopies.isPlainPath(path) && Files.exists(ROOT.resolve(path));
   }
 
-  static boolean isUntouched(String path, String text) {
+  public static boolean isUntouched(String path, String text) {
     return isUntouched(ROOT, path, text);
   }
 
   /** Whether there are files, and all of them are unchanged except for comments and formatting. */
-  static boolean isUntouched(Map<String, byte[]> files) {
+  public static boolean isUntouched(Map<String, byte[]> files) {
     return isUntouched(ROOT, files);
   }
 
   /** The same, for the skeletons below another root. */
-  static boolean isUntouched(Path root, Map<String, byte[]> files) {
+  public static boolean isUntouched(Path root, Map<String, byte[]> files) {
     return !files.isEmpty()
         && files.entrySet().stream()
             .allMatch(it -> isUntouched(root, it.getKey(), SourceText.of(it.getValue()).text()));

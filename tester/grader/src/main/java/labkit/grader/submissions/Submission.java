@@ -12,11 +12,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.FileTree;
-import labkit.Lab;
 import labkit.Sha256;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.StudentsFile.Student;
-import labkit.solution.SourceFolder;
 
 /**
  * The source files that a student or group submitted.
@@ -43,7 +41,7 @@ public record Submission(
     List<Student> students,
     String uploadHash) {
 
-  static final String LATE_NOTE = "the LMS marked this submission as late";
+  public static final String LATE_NOTE = "the LMS marked this submission as late";
 
   public static final String STARTER_CODE_NOTE =
       "the submission is the unchanged starter code, so the wrong files may have been uploaded";
@@ -70,23 +68,6 @@ public record Submission(
     return new Submission(id, name, origin, new TreeMap<>(), List.of(why), List.of());
   }
 
-  // ---- Reading
-
-  /** Reads a folder or archive as a single submission for these labs. */
-  public static Submission read(Path source, Collection<Lab> labs) throws IOException {
-    return SubmissionReader.readOne(source, Lab.packagesOf(labs));
-  }
-
-  /** Reads a student's {@link SourceFolder} as the grader will read a zip of its files. */
-  public static Submission readSources(Path root, Collection<Lab> labs) throws IOException {
-    SourceFolder sources = SourceFolder.read(root);
-    if (!sources.rejections().isEmpty()) {
-      return new Submission("", "", root, new TreeMap<>(), sources.rejections(), List.of());
-    }
-    Upload upload = Upload.of(SubmissionEntry.ofSources(root, sources.files()), Map.of());
-    return SubmissionReader.read(Submitter.of(List.of(upload)), Lab.packagesOf(labs));
-  }
-
   public Submission withId(String otherId) {
     return new Submission(
         otherId, name, origin, files, refusals, needsReview, notes, students, uploadHash);
@@ -106,7 +87,7 @@ public record Submission(
         id, name, origin, files, refusals, needsReview, all, students, uploadHash);
   }
 
-  Submission withFiles(SortedMap<String, byte[]> otherFiles) {
+  public Submission withFiles(SortedMap<String, byte[]> otherFiles) {
     return new Submission(
         id, name, origin, otherFiles, refusals, needsReview, notes, students, uploadHash);
   }
@@ -178,7 +159,7 @@ public record Submission(
   }
 
   /** Writes the files to a folder, replacing its contents. */
-  void writeTo(Path folder) throws IOException {
+  public void writeTo(Path folder) throws IOException {
     FileTree.delete(folder);
     for (Map.Entry<Path, byte[]> file : filesAt(folder).entrySet()) {
       Files.write(FileTree.withParents(file.getKey()), file.getValue());

@@ -4,7 +4,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import labkit.SourceText;
-import labkit.grader.submissions.LmsFileName.Lms;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -29,13 +28,15 @@ public record UploadContents(
     List<String> problems) {
 
   /** The refusal of an attempt in which the student uploaded no file. */
-  static final String TEXT_ENTRY = "is only a text entry";
+  public static final String TEXT_ENTRY = "is only a text entry";
 
   /** The refusal of a file that is not code, such as a write-up. */
-  static final String OTHER_FILE = "is not a folder or a .zip, .tar, .tar.gz or .tgz archive";
+  public static final String OTHER_FILE =
+      "is not a folder or a .zip, .tar, .tar.gz or .tgz archive";
 
   /**
-   * The evidence for when the upload was made. See {@link LmsFileName} for the LMS's part.
+   * The evidence for when the upload was made. All but the last part come from its name in an
+   * export.
    *
    * @param receivedMicros its latest modification time on disk, when the grader first saw it
    */
@@ -75,7 +76,7 @@ public record UploadContents(
       long modifiedMillis,
       String content) {
 
-    byte[] bytes() {
+    public byte[] bytes() {
       return Base64.getDecoder().decode(content);
     }
 
@@ -88,12 +89,12 @@ public record UploadContents(
     }
   }
 
-  boolean isTextEntry() {
+  public boolean isTextEntry() {
     return refusal.equals(TEXT_ENTRY);
   }
 
   /** The name matters for an archive that an earlier kit did not recognize. */
-  boolean mayBeRefusedCode() {
+  public boolean mayBeRefusedCode() {
     return refusal.equals(OTHER_FILE)
         ? ArchiveFormat.ofName(name).isSupported()
         : !refusal.isEmpty() && !isTextEntry();

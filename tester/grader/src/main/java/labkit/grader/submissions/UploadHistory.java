@@ -26,7 +26,7 @@ public record UploadHistory(String assignment, Map<String, Fate> files, List<Arr
   public record Arrival(String batch, int round, UploadContents contents) {
 
     /** Goes by the upload alone; {@link Version} also weighs the times of the files in it. */
-    boolean isLaterThan(Arrival other) {
+    public boolean isLaterThan(Arrival other) {
       Timing mine = contents.timing();
       Timing theirs = other.contents.timing();
       int attempts = mine.compareAttempts(theirs);
@@ -40,7 +40,7 @@ public record UploadHistory(String assignment, Map<String, Fate> files, List<Arr
     }
 
     /** Whether nothing suggests that the two were handed in on different occasions. */
-    boolean cameWith(Arrival other) {
+    public boolean cameWith(Arrival other) {
       return batch.equals(other.batch)
           && contents.timing().compareAttempts(other.contents.timing()) == 0
           && contents.timing().compareAttachments(other.contents.timing()) == 0;

@@ -13,7 +13,7 @@ import labkit.grader.submissions.UploadHistory.Arrival;
  * One uploaded copy of a file. Versions are only partially ordered: if the evidence is missing or
  * contradictory, neither of two is newer. Each copy is equal only to itself.
  */
-final class Version {
+public final class Version {
 
   /** A checkout or a copy gives files slightly different times, which mean nothing. */
   private static final Duration TIME_TOLERANCE = Duration.ofMinutes(1);
@@ -39,7 +39,7 @@ final class Version {
         .toList();
   }
 
-  Arrival arrival() {
+  public Arrival arrival() {
     return arrival;
   }
 
@@ -47,12 +47,12 @@ final class Version {
     return source;
   }
 
-  String path() {
+  public String path() {
     return source.path();
   }
 
   /** Ignores the encoding and the line endings. */
-  boolean hasSameText(Version other) {
+  public boolean hasSameText(Version other) {
     return textHash.equals(other.textHash);
   }
 

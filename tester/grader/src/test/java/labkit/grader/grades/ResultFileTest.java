@@ -219,22 +219,6 @@ class ResultFileTest {
   }
 
   @Test
-  void readsAClassInIdOrderAndListsMissingResults() throws IOException {
-    result("bob", test()).write(out.resolve("bob"));
-    Files.createDirectories(out.resolve("cyd").resolve("src"));
-    Files.createDirectories(out.resolve(".cache"));
-    Files.writeString(out.resolve("manifest.jsonl"), "");
-    Files.writeString(file, "{");
-    ClassResults read = ClassResults.read(out);
-    assertThat(read.results()).extracting(SubmissionResult::id).containsExactly("bob");
-    assertThat(read.missing()).map(ClassResults.Missing::id).containsExactly("ada", "cyd");
-    for (ClassResults.Missing missing : read.missing()) {
-      WORDING.assertMatches(
-          "no result for " + missing.id(), missing.reason().replace(out + "/", ""));
-    }
-  }
-
-  @Test
   void ignoresReplaysOfAnotherVersionOfTheSubmission() throws IOException {
     SubmissionResult result = SubmissionResult.read(folder);
     assertThat(ReplaysFile.read(folder, result)).isEqualTo(ReplaysFile.NONE);

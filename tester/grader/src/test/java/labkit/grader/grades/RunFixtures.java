@@ -18,7 +18,7 @@ public final class RunFixtures {
     return run(test, seedIndex, Outcome.PASSED, "", "", "a" + seedIndex);
   }
 
-  static CompletedRun noted(String test, int seedIndex, Notice... notices) {
+  public static CompletedRun noted(String test, int seedIndex, Notice... notices) {
     RunKey key = new RunKey(test, RaftImplementation.OWN, seedIndex);
     List<RunNote> notes = RunNote.of(List.of(notices));
     return new CompletedRun(
@@ -42,7 +42,7 @@ public final class RunFixtures {
     return run(test, seedIndex, Outcome.FAILED, "FATAL", reason, "f" + seedIndex);
   }
 
-  static CompletedRun doesNotApply(String test, int seedIndex, String why) {
+  public static CompletedRun doesNotApply(String test, int seedIndex, String why) {
     return run(test, seedIndex, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, why, "");
   }
 

@@ -13,24 +13,24 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.SubmissionResult.Status;
 
 /** Scores runs that are written as a letter each: P passed, F failed, - did not apply. */
-final class RunOutcomes {
+public final class RunOutcomes {
 
-  static final String REASON = "S2 never became leader";
+  public static final String REASON = "S2 never became leader";
 
   private final RunJournal journal = new RunJournal();
 
   /** A test worth 2 points, with these runs on the submission's own Raft. */
-  PlannedTest test(String name, String runs) {
+  public PlannedTest test(String name, String runs) {
     add(RaftImplementation.OWN, name, runs);
     return new PlannedTest(name, 2, runs.length(), 0);
   }
 
-  PlannedTest testAfter(String part, String name, String runs) {
+  public PlannedTest testAfter(String part, String name, String runs) {
     add(RaftImplementation.OWN, name, runs);
     return new PlannedTest(name, 2, runs.length(), 0, part);
   }
 
-  void add(RaftImplementation raft, String test, String runs) {
+  public void add(RaftImplementation raft, String test, String runs) {
     for (int seedIndex = 1; seedIndex <= runs.length(); seedIndex++) {
       CompletedRun run =
           switch (runs.charAt(seedIndex - 1)) {
@@ -42,16 +42,16 @@ final class RunOutcomes {
     }
   }
 
-  void add(CompletedRun run) {
+  public void add(CompletedRun run) {
     journal.add(run);
   }
 
-  static LabPart part(String name, PlannedTest... tests) {
+  public static LabPart part(String name, PlannedTest... tests) {
     return new LabPart(name, List.of(), 0.9, List.of(tests));
   }
 
   /** A plan that stops a test if its first three runs fail. */
-  static Plan plan(RaftSetting raft, LabPart... parts) {
+  public static Plan plan(RaftSetting raft, LabPart... parts) {
     return new Plan(
         "plan",
         raft,
@@ -62,11 +62,11 @@ final class RunOutcomes {
         List.of(parts));
   }
 
-  SubmissionResult score(LabPart... parts) throws IOException {
+  public SubmissionResult score(LabPart... parts) throws IOException {
     return score(plan(RaftSetting.OWN, parts));
   }
 
-  SubmissionResult score(Plan plan) throws IOException {
+  public SubmissionResult score(Plan plan) throws IOException {
     IntakeFile intake =
         new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of());
     return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key")

@@ -22,7 +22,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 /** Writes files and archives without checking names, so that tests can create invalid ones. */
 public final class TestArchives {
 
-  static final byte[] RAFT = bytes("package raft; class Raft {}");
+  public static final byte[] RAFT = bytes("package raft; class Raft {}");
 
   private TestArchives() {}
 
@@ -60,7 +60,7 @@ public final class TestArchives {
   }
 
   /** A zip whose entries have this Unix mode. */
-  static byte[] zip(Map<String, byte[]> files, int mode) throws IOException {
+  public static byte[] zip(Map<String, byte[]> files, int mode) throws IOException {
     return zip(files, mode, _ -> 1);
   }
 

@@ -18,7 +18,7 @@ class WorkingCopyTest {
   @TempDir private Path folder;
 
   private Submission read() throws IOException {
-    return Submission.readSources(folder.resolve("src"), Lab.all(ProjectLayout.CURRENT));
+    return WorkingCopy.read(folder.resolve("src"), Lab.all(ProjectLayout.CURRENT));
   }
 
   private void linkRaftTo(String target) throws IOException {

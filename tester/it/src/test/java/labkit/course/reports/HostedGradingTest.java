@@ -14,7 +14,7 @@ import java.util.Map;
 import labkit.FileTree;
 import labkit.course.GradeCommand;
 import labkit.grader.grades.Isolation;
-import labkit.grader.submissions.Sandboxes;
+import labkit.grader.sandbox.Sandboxes;
 import labkit.packaging.Archive;
 import labkit.runner.ChildProcess;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;

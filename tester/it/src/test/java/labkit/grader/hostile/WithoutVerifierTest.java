@@ -27,7 +27,7 @@ class WithoutVerifierTest {
       """
       package labkit.grader.submissions;
       public final class SandboxedVerifier {
-        public SandboxedVerifier(labkit.grader.submissions.Sandbox sandbox) {}
+        public SandboxedVerifier(labkit.grader.sandbox.Sandbox sandbox) {}
         VerifierResult verify(java.nio.file.Path classes, java.util.List<String> allowed) {
           return new VerifierResult(java.util.List.of(), java.util.List.of());
         }

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import labkit.Rules;
 import labkit.TestName;
 import labkit.events.Plurals;
-import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.ExplorationNotices.Noticed;
@@ -26,7 +25,6 @@ import labkit.runner.workers.Search.Scope;
 import labkit.script.Scenario;
 import labkit.script.ScriptFile;
 import labkit.simulator.StallPoint;
-import labkit.simulator.ThreadStall;
 import org.apache.commons.text.WordUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -246,8 +244,11 @@ final class Exploration {
   }
 
   private static TaskResult asVerdict(Attempt attempt, Trial trial) {
-    return trial.result().withScenario(
-        new FailedScenario(attempt.run, sentencesOf(attempt.task, trial), replayOf(attempt.task)));
+    return trial
+        .result()
+        .withScenario(
+            new FailedScenario(
+                attempt.run, sentencesOf(attempt.task, trial), replayOf(attempt.task)));
   }
 
   private static String sentencesOf(Task run, Trial trial) {
@@ -305,7 +306,8 @@ final class Exploration {
         Stream.of(
                 Stream.of(coverage()),
                 Stream.ofNullable(skipReason).map(reason -> "skipped: " + reason),
-                notices.stream().flatMap(it -> Stream.of(it.line(), INDENT + "replay: " + it.replay())))
+                notices.stream()
+                    .flatMap(it -> Stream.of(it.line(), INDENT + "replay: " + it.replay())))
             .flatMap(Function.identity())
             .toList();
     return new TaskResult(

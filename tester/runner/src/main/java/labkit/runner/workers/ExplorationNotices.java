@@ -28,7 +28,8 @@ final class ExplorationNotices {
     }
 
     String line() {
-      return "%s in %s: %s".formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text());
+      return "%s in %s: %s"
+          .formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text());
     }
   }
 

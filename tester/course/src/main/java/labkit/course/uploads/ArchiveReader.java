@@ -1,0 +1,194 @@
+package labkit.course.uploads;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.Charset;
+import java.util.Collections;
+import java.util.HexFormat;
+import labkit.course.uploads.SubmissionContent.Kind;
+import labkit.grader.submissions.ArchiveFormat;
+import labkit.grader.submissions.FileNames;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.function.IOSupplier;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
+import org.apache.commons.lang3.exception.ExceptionUtils;
+
+/** Reads zip and tar files, including nested ones, without ever unpacking them to disk. */
+public final class ArchiveReader {
+
+  private static final long MAX_BYTES = 64L << 20;
+  private static final String GZIP_MAGIC = "1f8b";
+  private static final String BZIP2_MAGIC = "425a";
+
+  /** The encoding of file names in zips that do not declare one. */
+  private static final Charset LEGACY_CHARSET = Charset.forName("IBM437");
+
+  // Bits of a Unix file mode.
+  private static final int FILE_TYPE_MASK = 0170000;
+  private static final int REGULAR_FILE = 0100000;
+  private static final int FOLDER = 0040000;
+
+  private ArchiveReader() {}
+
+  /** Adds the archive's entries to {@code content}, with {@code prefix} before each path. */
+  static void read(
+      String name, IOSupplier<SeekableByteChannel> bytes, SubmissionContent content, String prefix)
+      throws SubmissionRejectedException {
+    boolean isZip = ArchiveFormat.ofName(name) == ArchiveFormat.ZIP;
+    try (SeekableByteChannel channel = bytes.get()) {
+      if (channel.size() > MAX_BYTES) {
+        throw new SubmissionRejectedException(
+            "is larger than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
+      }
+      isZip = ArchiveFormat.of(name, () -> fromStart(channel)) == ArchiveFormat.ZIP;
+      if (isZip) {
+        try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
+          for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+            addZipEntry(content, prefix + name(entry), entry.getTime(), zip, entry);
+          }
+        }
+      } else {
+        readTar(channel, content, prefix);
+      }
+    } catch (SubmissionRejectedException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      // Commons Compress throws both kinds of exception for invalid archives.
+      String why = FileNames.quoted(String.valueOf(ExceptionUtils.getRootCause(e).getMessage()));
+      throw new SubmissionRejectedException(
+          "cannot be read as a %s archive, so it may be damaged or incomplete (%s)"
+              .formatted(isZip ? "zip" : "tar", why));
+    }
+  }
+
+  /** Closing the stream leaves the channel open. */
+  private static InputStream fromStart(SeekableByteChannel channel) throws IOException {
+    return CloseShieldInputStream.wrap(Channels.newInputStream(channel.position(0)));
+  }
+
+  // ---- Zip
+
+  /** Reads an archive that is itself an entry of a zip. */
+  static void readNested(String name, ZipFile zip, ZipArchiveEntry entry, SubmissionContent content)
+      throws IOException {
+    try (InputStream in = open(zip, entry)) {
+      read(
+          name,
+          () -> new SeekableInMemoryByteChannel(in.readNBytes((int) MAX_BYTES + 1)),
+          content,
+          "");
+    }
+  }
+
+  static void addZipEntry(
+      SubmissionContent content,
+      String path,
+      long modifiedMillis,
+      ZipFile zip,
+      ZipArchiveEntry entry)
+      throws IOException {
+    content.add(path, kind(entry), modifiedMillis, () -> open(zip, entry));
+  }
+
+  /** The entry's name, decoded with the legacy charset if it is not valid UTF-8. */
+  public static String name(ZipArchiveEntry entry) {
+    boolean isDecoded = entry.getName().indexOf('\uFFFD') < 0 || entry.getRawName() == null;
+    return isDecoded ? entry.getName() : new String(entry.getRawName(), LEGACY_CHARSET);
+  }
+
+  private static Kind kind(ZipArchiveEntry entry) {
+    int type = entry.getUnixMode() & FILE_TYPE_MASK;
+    if (entry.isUnixSymlink()) {
+      return Kind.LINK;
+    }
+    if (entry.isDirectory() || type == FOLDER) {
+      return Kind.FOLDER;
+    }
+    return type == 0 || type == REGULAR_FILE ? Kind.FILE : Kind.OTHER;
+  }
+
+  private static InputStream open(ZipFile zip, ZipArchiveEntry entry) throws IOException {
+    if (!zip.canReadEntryData(entry)) {
+      throw new SubmissionRejectedException(
+          "contains a file that is encrypted or uses an unsupported compression method: "
+              + FileNames.quoted(entry.getName()));
+    }
+    return zip.getInputStream(entry);
+  }
+
+  // ---- Tar
+
+  private static void readTar(SeekableByteChannel channel, SubmissionContent content, String prefix)
+      throws IOException {
+    try (InputStream packed = new BufferedInputStream(fromStart(channel));
+        InputStream unpacked = withSizeLimit(decompress(packed));
+        TarArchiveInputStream tar = new TarArchiveInputStream(unpacked)) {
+      TarArchiveEntry entry = tar.getNextEntry();
+      if (entry == null) {
+        throw new SubmissionRejectedException("is empty or is not an archive");
+      }
+      for (; entry != null; entry = tar.getNextEntry()) {
+        long time = entry.getLastModifiedTime().toMillis();
+        content.add(prefix + entry.getName(), kind(entry), time, currentEntry(tar));
+      }
+    }
+  }
+
+  /** Can be opened again after its format has been detected. The tar stays open. */
+  private static IOSupplier<InputStream> currentEntry(TarArchiveInputStream tar) {
+    InputStream data = new BufferedInputStream(tar);
+    data.mark(ArchiveFormat.HEAD_BYTES + 1);
+    return () -> {
+      data.reset();
+      return CloseShieldInputStream.wrap(data);
+    };
+  }
+
+  private static InputStream decompress(InputStream bytes) throws IOException {
+    bytes.mark(2);
+    String magic = HexFormat.of().formatHex(bytes.readNBytes(2));
+    bytes.reset();
+    return switch (magic) {
+      case GZIP_MAGIC ->
+          GzipCompressorInputStream.builder()
+              .setInputStream(bytes)
+              .setDecompressConcatenated(true)
+              .get();
+      case BZIP2_MAGIC -> new BZip2CompressorInputStream(bytes, true);
+      default -> bytes;
+    };
+  }
+
+  private static Kind kind(TarArchiveEntry entry) {
+    if (entry.isSymbolicLink() || entry.isLink()) {
+      return Kind.LINK;
+    }
+    if (entry.isDirectory()) {
+      return Kind.FOLDER;
+    }
+    boolean isOther =
+        entry.isBlockDevice() || entry.isCharacterDevice() || entry.isFIFO() || !entry.isFile();
+    return isOther ? Kind.OTHER : Kind.FILE;
+  }
+
+  /** Stops decompression bombs. The limit also counts the entries that are skipped. */
+  private static InputStream withSizeLimit(InputStream bytes) throws IOException {
+    return BoundedInputStream.builder()
+        .setInputStream(bytes)
+        .setMaxCount(SubmissionContent.MAX_BYTES + 1)
+        .setOnMaxCount((_, _) -> {
+          throw SubmissionContent.tooLarge();
+        })
+        .get();
+  }
+}

@@ -1,0 +1,73 @@
+package labkit.course.uploads;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Ledger;
+import labkit.grader.submissions.Lms;
+import labkit.grader.submissions.UploadContents;
+import labkit.grader.submissions.UploadContents.Source;
+import org.apache.commons.lang3.StringUtils;
+
+/** Notices when an upload that no LMS vouches for may not be one student's. */
+final class Authorship {
+
+  private Authorship() {}
+
+  /** The reason to review the upload, if there is one. */
+  static Optional<String> doubtAbout(UploadContents upload) {
+    if (upload.timing().lms() != Lms.NONE) {
+      return Optional.empty();
+    }
+    String name = FileNames.lastPart(upload.name());
+    if (upload.sources().stream().anyMatch(it -> FileNames.lastPart(it.path()).equals(name))) {
+      return Optional.of(
+          "cannot tell whose file %s is; move it into its author's folder"
+              .formatted(upload.name()));
+    }
+    Map<String, List<String>> copies =
+        upload.sources().stream()
+            .collect(groupingBy(Source::path, TreeMap::new, mapping(Source::location, toList())));
+    return Stream.concat(
+            Stream.of(lmsIds(upload)), copies.values().stream().map(Authorship::personalNames))
+        .filter(authors -> authors.size() > 1)
+        .findFirst()
+        .map(authors ->
+            "%s may hold several students' work (%s); give each student a folder or archive of their own, or keep only the version that counts"
+                .formatted(upload.name(), Ledger.list(authors)));
+  }
+
+  private static List<String> lmsIds(UploadContents upload) {
+    return upload.sources().stream()
+        .flatMap(source -> Stream.of(source.location().split("/")))
+        .distinct()
+        .flatMap(part -> LmsFileName.parse(part).stream())
+        .map(LmsFileName::id)
+        .distinct()
+        .toList();
+  }
+
+  /** The folders or archives that tell copies of a file apart, if they are named like people. */
+  private static List<String> personalNames(List<String> locations) {
+    int start = StringUtils.getCommonPrefix(locations.toArray(String[]::new)).lastIndexOf('/') + 1;
+    Map<String, String> byPerson = new TreeMap<>();
+    for (String location : locations) {
+      int end = location.indexOf('/', start);
+      if (end >= 0) {
+        String name = location.substring(start, end);
+        byPerson.put(
+            LmsFileName.parse(name).map(LmsFileName::id).orElse(NameHints.personalPart(name)),
+            name);
+      }
+    }
+    byPerson.remove("");
+    return List.copyOf(byPerson.values());
+  }
+}

@@ -1,0 +1,320 @@
+package labkit.course.uploads;
+
+import static labkit.grader.submissions.FileNames.quoted;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import labkit.grader.submissions.ArchiveFormat;
+import labkit.grader.submissions.ChosenFiles;
+import labkit.grader.submissions.Fate;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Ledger;
+import labkit.grader.submissions.SourceFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.function.IOSupplier;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Strings;
+
+/**
+ * The Java sources found in a folder or archive, held in memory. Those in nested archives have
+ * paths such as {@code lab4.zip/raft/Raft.java}.
+ */
+public final class SubmissionContent {
+
+  /** The limit on unpacked size. Even a whole project is far smaller. */
+  static final long MAX_BYTES = 64L << 20;
+
+  private static final int MAX_SOURCES = 5_000;
+  private static final int MAX_ENTRIES = 200_000;
+  private static final int MAX_ARCHIVE_DEPTH = 3;
+
+  /** Some editors append .txt to a source file's name, and Windows hides the extension. */
+  private static final Pattern MISNAMED_SOURCE = Pattern.compile("(?is)[^.].*\\.java(?:[-. (].*)?");
+
+  private static final Pattern JAVA_FILE = Pattern.compile("(?s).*\\.(?:java|class|jar)");
+
+  private static final Pattern FILE_IN_PACKAGE =
+      Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
+
+  private final Set<String> labPackages;
+  private final SortedMap<String, SourceFile> sources = new TreeMap<>();
+  private final SortedMap<String, byte[]> unopenedArchives = new TreeMap<>();
+  private final Set<String> openedArchives = new TreeSet<>();
+  private final Set<String> brokenArchives = new TreeSet<>();
+  private final Map<String, String> archiveProblems = new TreeMap<>();
+  private final SortedSet<String> misnamedSources = new TreeSet<>();
+  private long sourceBytes;
+  private long archiveBytes;
+  private int entryCount;
+  private int archiveDepth;
+  private long latestChangeMicros;
+
+  /** Messages list the labs' packages in the order of this set. */
+  public SubmissionContent(Set<String> labPackages) {
+    this.labPackages = labPackages;
+  }
+
+  enum Kind {
+    FILE,
+    FOLDER,
+    LINK,
+    OTHER;
+
+    static Kind of(Path file) throws IOException {
+      BasicFileAttributes attributes =
+          Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      if (attributes.isDirectory()) {
+        return FOLDER;
+      }
+      return attributes.isRegularFile() ? FILE : attributes.isSymbolicLink() ? LINK : OTHER;
+    }
+  }
+
+  // ---- Adding
+
+  /** Adds a folder's files, with the prefix before each relative path. Does not follow links. */
+  void addFolder(Path folder, String prefix) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        String name = FileNames.fileName(file);
+        if (SubmissionNames.isHidden(name)) {
+          continue;
+        }
+        latestChangeMicros = Math.max(latestChangeMicros, SubmissionEntry.modifiedMicros(file));
+        Kind kind = Kind.of(file);
+        if (kind == Kind.FOLDER) {
+          addFolder(file, prefix + name + "/");
+        } else {
+          add(prefix + name, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
+        }
+      }
+    }
+  }
+
+  /** Adds an entry of a folder or archive, which is read only if it is a source or an archive. */
+  void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
+      throws IOException {
+    if (++entryCount > MAX_ENTRIES) {
+      throw new SubmissionRejectedException(
+          "has more than %d entries; submit only the source files".formatted(MAX_ENTRIES));
+    }
+    boolean isSource = path.endsWith(".java");
+    boolean isOwnJar = path.endsWith(".jar") && !path.contains("/"); // others are libraries
+    ArchiveFormat format =
+        kind == Kind.FILE && !JAVA_FILE.matcher(path).matches()
+            ? ArchiveFormat.of(path, opener)
+            : ArchiveFormat.ofName(path);
+    if (kind == Kind.FILE && (format == ArchiveFormat.UNSUPPORTED || isOwnJar)) {
+      archiveProblems.put(path, "was ignored, because only zip and tar archives are supported");
+    }
+    if (kind == Kind.FILE && isMisnamedSource(path) && !format.isSupported()) {
+      misnamedSources.add(path);
+    }
+    if (kind == Kind.FOLDER || !(isSource || format.isSupported() || isLabPackage(path))) {
+      return;
+    }
+    String normalized = SubmissionNames.normalizePath(path);
+    if (SubmissionNames.isHidden(normalized)) {
+      return;
+    }
+    if (kind != Kind.FILE) {
+      String why =
+          kind == Kind.LINK
+              ? "contains a link, %s; submit the file itself"
+              : "contains a special file, %s; submit only regular files";
+      throw new SubmissionRejectedException(why.formatted(quoted(path)));
+    }
+    if (isSource) {
+      addSource(normalized, modifiedMillis, opener);
+    } else if (format.isSupported()) {
+      addArchive(normalized, opener);
+    }
+  }
+
+  static boolean isMisnamedSource(String path) {
+    return !path.endsWith(".java")
+        && !ArchiveFormat.ofName(path).isSupported()
+        && MISNAMED_SOURCE.matcher(FileNames.lastPart(path)).matches();
+  }
+
+  /** Whether the entry is named like a lab package, so that a link in its place is rejected. */
+  private boolean isLabPackage(String path) {
+    return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
+  }
+
+  private void addSource(String path, long modifiedMillis, IOSupplier<InputStream> opener)
+      throws IOException {
+    if (sources.size() >= MAX_SOURCES) {
+      throw new SubmissionRejectedException(
+          "has more than %d Java files; submit only the labs' packages".formatted(MAX_SOURCES));
+    }
+    if (sources.containsKey(path)) {
+      throw new SubmissionRejectedException("contains " + quoted(path) + " twice");
+    }
+    byte[] read = read(opener, ChosenFiles.MAX_FILE_BYTES + 1);
+    sourceBytes += read.length;
+    if (sourceBytes > MAX_BYTES) {
+      throw tooLarge();
+    }
+    sources.put(path, new SourceFile(read, Math.max(0, modifiedMillis)));
+  }
+
+  private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
+    byte[] read = read(opener, (int) (MAX_BYTES - archiveBytes) + 1);
+    if (archiveBytes + read.length > MAX_BYTES) {
+      archiveProblems.put(path, "is too large");
+    } else {
+      archiveBytes += read.length;
+      unopenedArchives.put(path, read);
+    }
+  }
+
+  private static byte[] read(IOSupplier<InputStream> opener, int max) throws IOException {
+    try (InputStream in = opener.get()) {
+      return in.readNBytes(max);
+    }
+  }
+
+  static SubmissionRejectedException tooLarge() {
+    return new SubmissionRejectedException(
+        "unpacks to more than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
+  }
+
+  // ---- Nested archives
+
+  /** Opens nested archives, except those that were packed together with a lab package. */
+  public SubmissionContent openNestedArchives() {
+    while (archiveDepth < MAX_ARCHIVE_DEPTH && !unopenedArchives.isEmpty()) {
+      openArchives(isBesidePackages().negate());
+    }
+    return this;
+  }
+
+  /** Opens one more level of archives. */
+  void openArchives(Predicate<String> byPath) {
+    archiveDepth++;
+    Map<String, byte[]> found = new TreeMap<>(unopenedArchives);
+    found.keySet().removeIf(byPath.negate());
+    unopenedArchives.keySet().removeAll(found.keySet());
+    found.forEach(this::open);
+  }
+
+  private Predicate<String> isBesidePackages() {
+    Set<String> withPackages =
+        sourceRoots().stream().map(this::archiveOf).collect(Collectors.toSet());
+    return path -> withPackages.contains(archiveOf(path));
+  }
+
+  /** An unreadable archive does not get the submission rejected, as another one may be fine. */
+  private void open(String path, byte[] packed) {
+    String prefix = path + "/";
+    try {
+      ArchiveReader.read(path, () -> new SeekableInMemoryByteChannel(packed), this, prefix);
+      openedArchives.add(prefix);
+    } catch (SubmissionRejectedException e) {
+      FileNames.filesUnder(path, sources).clear();
+      brokenArchives.add(path);
+      archiveProblems.put(path, String.valueOf(e.getMessage()));
+    }
+  }
+
+  // ---- Results
+
+  /** When anything in the folders on disk last changed, which a folder's own time does not show. */
+  long latestChangeMicros() {
+    return latestChangeMicros;
+  }
+
+  Set<String> labPackages() {
+    return labPackages;
+  }
+
+  public Set<String> labPackagesPresent() {
+    return labPackages.stream()
+        .filter(name ->
+            sources.keySet().stream().anyMatch(path -> ("/" + path).contains("/" + name + "/")))
+        .collect(Collectors.toSet());
+  }
+
+  /** The folders that contain lab packages. Each path is empty or ends with a slash. */
+  public List<String> sourceRoots() {
+    return sources.keySet().stream()
+        .map(FILE_IN_PACKAGE::matcher)
+        .filter(path -> path.matches() && labPackages.contains(path.group("package")))
+        .map(path -> path.group("root"))
+        .distinct()
+        .toList();
+  }
+
+  public SortedMap<String, SourceFile> sources() {
+    return sources;
+  }
+
+  /** The innermost archive that contains a path, with a trailing slash; empty if none does. */
+  String archiveOf(String path) {
+    String folder = FileNames.parent(path);
+    while (!folder.isEmpty() && !openedArchives.contains(folder + "/")) {
+      folder = FileNames.parent(folder);
+    }
+    return folder.isEmpty() ? "" : folder + "/";
+  }
+
+  /** What may have been meant as a part of the solution, but yielded no source file. */
+  Map<String, Fate> unread() {
+    Map<String, Fate> unread = new TreeMap<>();
+    misnamedSources.forEach(path -> unread.put(path, Fate.MISNAMED));
+    Stream.concat(archiveProblems.keySet().stream(), unopenedArchives.keySet().stream())
+        .filter(isBesidePackages().negate().or(brokenArchives::contains))
+        .forEach(path -> unread.put(path, Fate.UNREAD_ARCHIVE));
+    openedArchives.stream()
+        .map(StringUtils::chop)
+        .filter(path -> FileNames.filesUnder(path, sources).isEmpty())
+        .filter(path -> NameHints.isImpersonal(FileNames.lastPart(path)))
+        .forEach(path -> unread.put(path, Fate.EMPTY_ARCHIVE));
+    unread.keySet().removeIf(path -> SubmissionNames.isHidden(Strings.CS.removeStart(path, "./")));
+    return unread;
+  }
+
+  /** Messages about archives that were not read and sources with the wrong extension. */
+  List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    addProblem(
+        problems,
+        "ignored these files, because their names do not end in .java",
+        misnamedSources.stream());
+    archiveProblems.forEach((path, why) -> problems.add(quoted(path) + " " + why));
+    Predicate<String> isBesidePackages = isBesidePackages();
+    addProblem(
+        problems,
+        "did not open these archives, because the lab packages were found outside them",
+        unopenedArchives.keySet().stream().filter(isBesidePackages));
+    addProblem(
+        problems,
+        "did not open these archives, because they are nested inside too many others",
+        unopenedArchives.keySet().stream().filter(isBesidePackages.negate()));
+    return problems;
+  }
+
+  private static void addProblem(List<String> problems, String message, Stream<String> paths) {
+    List<String> names = paths.map(FileNames::quoted).toList();
+    if (!names.isEmpty()) {
+      problems.add(message + ": " + Ledger.list(names));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package labkit.course.uploads;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import labkit.Sha256;
+import labkit.grader.submissions.FileNames;
+import org.apache.commons.lang3.StringUtils;
+
+/** Derives safe submission ids, and validates the paths inside a submission. */
+public final class SubmissionNames {
+
+  private static final Pattern VALID_ID =
+      Pattern.compile("[A-Za-z0-9_](?:[A-Za-z0-9._+@,-]{0,98}[A-Za-z0-9_+@,-])?");
+
+  /** Matches the grader's own files, which sit next to the result folders named after the ids. */
+  private static final Pattern RESERVED_NAME =
+      Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)", Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern UNSAFE_CHARACTERS = Pattern.compile("[^A-Za-z0-9_]+");
+  private static final Pattern WINDOWS_DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
+  private static final int MAX_PATH_LENGTH = 1_000;
+  private static final int MAX_NAME_PART_LENGTH = 40;
+  private static final int HASH_LENGTH = 8;
+
+  private SubmissionNames() {}
+
+  /**
+   * An ASCII id that is safe as a folder name. If the name has to be changed, the id gets a hash
+   * suffix so that different names stay distinct.
+   */
+  public static String id(String name) {
+    return isValidId(name) ? name : asciiId(name) + "-" + hash(name);
+  }
+
+  /** The id of a student who has a unique number, such as a user ID. */
+  public static String id(String name, String number) {
+    String id = asciiId(name) + "_" + number;
+    return isValidId(id) ? id : asciiId(name) + "-" + hash(name + number);
+  }
+
+  /** Disambiguates an id that two students would otherwise share. */
+  public static String distinctId(String id, String studentKey) {
+    return id + "-" + hash(studentKey);
+  }
+
+  /** The id that the earliest kits derived, which had an underscore for any non-ASCII letter. */
+  public static String untransliteratedId(String name) {
+    return isValidId(name)
+        ? name
+        : truncate(UNSAFE_CHARACTERS.matcher(name).replaceAll("_")) + "-" + hash(name);
+  }
+
+  private static boolean isValidId(String name) {
+    return VALID_ID.matcher(name).matches() && !RESERVED_NAME.matcher(name).matches();
+  }
+
+  private static String asciiId(String name) {
+    String latin = UNSAFE_CHARACTERS.matcher(LatinLetters.transliterate(name)).replaceAll("_");
+    String id = truncate(StringUtils.strip(latin, "_"));
+    return id.isEmpty() ? "student" : id;
+  }
+
+  private static String truncate(String id) {
+    return StringUtils.left(id, MAX_NAME_PART_LENGTH);
+  }
+
+  private static String hash(String name) {
+    return new Sha256().add(name).hex().substring(0, HASH_LENGTH);
+  }
+
+  /** Normalizes a path in an archive, and throws if it is invalid or escapes the archive. */
+  static String normalizePath(String path) throws SubmissionRejectedException {
+    if (path.isBlank() || path.codePoints().anyMatch(Character::isISOControl)) {
+      throw new SubmissionRejectedException(
+          "contains an invalid file name: " + FileNames.quoted(path));
+    }
+    if (path.length() > MAX_PATH_LENGTH) {
+      throw new SubmissionRejectedException(
+          "contains a path of more than %d characters: %s"
+              .formatted(MAX_PATH_LENGTH, FileNames.quoted(path)));
+    }
+    if (path.startsWith("/") || path.indexOf('\\') >= 0 || WINDOWS_DRIVE.matcher(path).matches()) {
+      throw new SubmissionRejectedException(
+          "contains an absolute path or a path with a backslash: "
+              + FileNames.quoted(path)
+              + "; create the archive with relative paths that use /");
+    }
+    List<String> parts = new ArrayList<>(List.of(path.split("/")));
+    parts.removeIf(part -> part.isEmpty() || part.equals("."));
+    if (parts.contains("..")) {
+      throw new SubmissionRejectedException(
+          "contains a path that leads outside the archive: " + FileNames.quoted(path));
+    }
+    return String.join("/", parts);
+  }
+
+  /** Whether a file belongs to an editor, the operating system or version control. */
+  public static boolean isHidden(String path) {
+    return Stream.of(path.split("/"))
+        .anyMatch(part -> part.startsWith(".") || part.equals("__MACOSX"));
+  }
+}

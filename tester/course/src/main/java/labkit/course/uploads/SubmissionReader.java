@@ -1,0 +1,132 @@
+package labkit.course.uploads;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import labkit.Lab;
+import labkit.Sha256;
+import labkit.grader.submissions.ChosenFiles;
+import labkit.grader.submissions.Fate;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Submission;
+import labkit.grader.submissions.UploadHistory;
+import labkit.grader.submissions.UploadHistory.Arrival;
+
+/**
+ * Turns all of a student's uploads into one submission. It is refused if it breaks a rule, and it
+ * needs review if it is unclear whose files these are or which versions count.
+ */
+public final class SubmissionReader {
+
+  private final Submitter submitter;
+  private final List<Arrival> uploads;
+  private final ChosenFiles chosen;
+  private final UnusedUploads unused;
+  private final List<String> doubts;
+  private final List<String> refusals;
+
+  public SubmissionReader(Submitter submitter, List<Arrival> uploads, Set<String> labPackages) {
+    this.submitter = submitter;
+    // A text entry matters only for which attempt is the last.
+    this.uploads = uploads.stream().filter(it -> !it.contents().isTextEntry()).toList();
+    chosen = new ChosenFiles(this.uploads, labPackages);
+    unused = new UnusedUploads(uploads, chosen.selection(), chosen.ledger());
+    doubts = findDoubts();
+    refusals = doubts.isEmpty() ? findRefusals() : doubts;
+  }
+
+  /** Reads the submission for labs with these packages, ignoring any other batches. */
+  public static Submission read(Submitter submitter, Set<String> packages) {
+    List<Arrival> uploads = UploadHistory.add(List.of(), "", submitter.readUploads(packages));
+    return new SubmissionReader(submitter, uploads, packages).submission();
+  }
+
+  /** Reads a folder or archive as a single submission. */
+  public static Submission readOne(Path source, Collection<Lab> labs) {
+    Set<String> packages = Lab.packagesOf(labs);
+    try {
+      return read(Submitter.of(List.of(Upload.of(SubmissionEntry.of(source), Map.of()))), packages);
+    } catch (IOException _) {
+      String name = FileNames.fileName(source);
+      String why = "the submission cannot be read: file not found";
+      return Submission.refused(SubmissionNames.id(name), name, source, why);
+    }
+  }
+
+  public Submission submission() {
+    SortedMap<String, byte[]> files = new TreeMap<>();
+    List<String> notes = new ArrayList<>();
+    if (refusals.isEmpty()) {
+      unused.note().ifPresent(notes::add);
+      files = chosen.files(notes);
+    }
+    Sha256 uploadHash = new Sha256();
+    uploads.stream().map(it -> it.contents().hash()).distinct().sorted().forEach(uploadHash::add);
+    return new Submission(
+        submitter.id(),
+        submitter.name().name(),
+        origin(),
+        files,
+        refusals,
+        // On a hosted autograder, the student sees a refusal at once and can submit again.
+        !doubts.isEmpty() && !submitter.isHosted(),
+        notes,
+        submitter.students(),
+        uploadHash.hex());
+  }
+
+  public Map<String, Fate> fates() {
+    return refusals.isEmpty() ? chosen.fates() : chosen.fatesIfNotRun();
+  }
+
+  /** The batches that the selected files come from. */
+  public List<String> batchesUsed() {
+    return chosen.selection().selected().stream()
+        .map(it -> it.arrival().batch())
+        .distinct()
+        .toList();
+  }
+
+  /** An upload that files are taken from, preferably one in the current batch. */
+  private Path origin() {
+    List<String> used =
+        chosen.selection().selected().stream().map(it -> it.arrival().contents().origin()).toList();
+    List<Path> current = submitter.uploads().stream().map(it -> it.entry().origin()).toList();
+    return current.stream()
+        .filter(path -> used.contains(FileNames.displayPath(path)))
+        .findFirst()
+        .orElseGet(() -> used.isEmpty() ? current.getLast() : Path.of(used.getFirst()));
+  }
+
+  // ---- Reasons not to run it
+
+  private List<String> findDoubts() {
+    List<String> authors =
+        submitter.isHosted()
+            ? List.of()
+            : uploads.stream()
+                .flatMap(it -> Authorship.doubtAbout(it.contents()).stream())
+                .toList();
+    if (!authors.isEmpty()) {
+      return authors;
+    }
+    // A hosted autograder sees one attempt, and its notes reach the student at once.
+    return chosen.conflict().or(() -> unused.doubt().filter(_ -> !submitter.isHosted())).stream()
+        .toList();
+  }
+
+  private List<String> findRefusals() {
+    if (uploads.isEmpty()) {
+      return List.of(
+          "no files were submitted, only a text entry: "
+              + FileNames.quoted(submitter.uploads().getLast().entry().name()));
+    }
+    return chosen.refusals();
+  }
+}

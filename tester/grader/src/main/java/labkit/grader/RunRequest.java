@@ -1,0 +1,17 @@
+package labkit.grader;
+
+import java.time.Duration;
+import labkit.grader.InitializerOrders.Program;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import labkit.runner.workers.Search;
+import labkit.runner.workers.Task;
+
+/** Everything that a worker needs for one graded run. */
+@InvalidatesStoredRunsIfChanged
+public record RunRequest(
+    Program program, Task task, RunResultConverter converter, Duration maxTime) {
+
+  public RunRequest searching(Search search) {
+    return new RunRequest(program, task.searching(search), converter, maxTime);
+  }
+}

@@ -1,0 +1,232 @@
+package labkit.grader.compilation;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import labkit.CacheFolder;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.PublishedTests;
+import labkit.grader.grades.TestList;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.StarterCode;
+import labkit.grader.submissions.Submission;
+import labkit.grader.submissions.WorkingCopy;
+import labkit.packaging.Archive;
+import labkit.runner.UsageException;
+import labkit.solution.AllowList;
+import labkit.solution.Compilation;
+import labkit.solution.KitFiles;
+import labkit.solution.TaskInstrumenter;
+import org.apache.commons.lang3.SystemUtils;
+
+/**
+ * The labs' compiled tests, which every submission runs against. They are compiled once per version
+ * of the kit ({@link #hash}), against the reference solution.
+ */
+public final class KitClasses {
+
+  /** The subfolders of {@link #folder} that hold the tests' classes and sources. */
+  public static final String TESTS = "tests";
+
+  public static final String TEST_SOURCES = "test-sources";
+
+  /** The subfolder that holds the skeletons, in a handout only. */
+  public static final String STARTER_CODE = "starter-code";
+
+  private final ProjectLayout project;
+  private final String hash;
+  private final Submission reference;
+  private final Path folder;
+
+  private KitClasses(ProjectLayout project, String hash, Submission reference, Path folder) {
+    requireUsableOnClassPath(project.root());
+    this.project = project;
+    this.hash = hash;
+    this.reference = reference;
+    this.folder = folder;
+  }
+
+  /** Otherwise the JVM would split the path, and a correct solution would seem to lack files. */
+  public static void requireUsableOnClassPath(Path folder) {
+    Path absolute = folder.toAbsolutePath().normalize();
+    if (absolute.toString().contains(File.pathSeparator)) {
+      throw new UsageException(
+          "Java cannot load classes from below a folder whose name contains '%s'%s; rename or move %s"
+              .formatted(
+                  File.pathSeparator,
+                  SystemUtils.IS_OS_MAC ? ", which Finder shows as '/'" : "",
+                  absolute));
+    }
+  }
+
+  /** Opens the kit in a project, compiling the tests if necessary. */
+  public static KitClasses open(ProjectLayout project) throws IOException {
+    // Validate the list of allowed classes now. Otherwise an error in it fails every submission.
+    try {
+      AllowList.read(project);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+    Submission reference = readKitSources(project, project.mainSources());
+    String hash = KitHash.of(project).compute(reference.hash());
+    Path folder = project.graderTarget().resolve("tests-" + hash);
+    KitClasses kit = new KitClasses(project, hash, reference, folder);
+    FileTree.createOnce(folder, kit::compileInto);
+    return kit;
+  }
+
+  /** Unpacks the tests that came with a handout, which has no reference solution. */
+  public static KitClasses ofHandout(ProjectLayout handout, Path parent) throws IOException {
+    String hash = KitHash.ofHandout(handout);
+    Path folder = parent.resolve("tests-" + hash);
+    CacheFolder.ensureFilled(
+        folder, into -> Archive.extract(PublishedTests.archive(handout), into));
+    Submission none = new Submission("", "", folder, new TreeMap<>(), List.of(), List.of());
+    return new KitClasses(handout, hash, none, folder);
+  }
+
+  private static Submission readKitSources(ProjectLayout project, Path sources) throws IOException {
+    Submission submission = WorkingCopy.read(sources, Lab.all(project));
+    if (submission.isRefused()) {
+      throw new IOException(String.join("; ", submission.refusals()));
+    }
+    return submission;
+  }
+
+  /** In a handout, whether one of a submission's packages is still exactly as it was handed out. */
+  public boolean isStarterCode(Submission submission, String packageName) {
+    return StarterCode.isUntouched(
+        folder.resolve(STARTER_CODE), FileNames.filesUnder(packageName, submission.files()));
+  }
+
+  /** The starter code, as a submission. */
+  public Submission skeleton() throws IOException {
+    Submission submission = readKitSources(project, project.skeletons());
+    return new Submission(
+        "skeleton", "skeleton", submission.origin(), submission.files(), List.of(), List.of());
+  }
+
+  private void compileInto(Path newFolder) throws IOException {
+    SortedMap<String, byte[]> sources = new TreeMap<>(reference.files());
+    for (Lab lab : Lab.all(project)) {
+      if (lab.isSolvedSeparately()) { // its tests need only the skeleton's signatures
+        sources.putAll(FileNames.filesUnder(lab.testPackage(), skeleton().files()));
+      }
+    }
+    reference.withFiles(sources).writeTo(newFolder.resolve("src"));
+    Path referenceClasses = Files.createDirectories(newFolder.resolve("solution"));
+    compile(FileTree.files(newFolder.resolve("src")), List.of(), referenceClasses);
+    List<Path> tests = TestList.read(project).sources();
+    compile(tests, List.of(referenceClasses), Files.createDirectories(newFolder.resolve(TESTS)));
+    for (Path test : tests) {
+      Path relative = project.testSources().relativize(test);
+      FileTree.copy(test, newFolder.resolve(TEST_SOURCES).resolve(relative));
+    }
+    // Instrument the reference like a submission, so tests see what its executor tasks throw.
+    TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
+  }
+
+  private void compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
+    List<String> options = new ArrayList<>(SandboxedCompiler.OPTIONS);
+    options.remove("-implicit:none"); // a custom lab may need a former helper from kit.jar
+    String sourcePath = KitFiles.testSourcePath(project.testSources());
+    options.addAll(List.of("-d", classes.toString(), "-sourcepath", sourcePath));
+    Optional<String> errors = Compilation.compileSilently(sources, libraries, options);
+    if (errors.isPresent()) {
+      throw new IOException("the kit's own tests do not compile: " + errors.get());
+    }
+  }
+
+  public ProjectLayout project() {
+    return project;
+  }
+
+  public String hash() {
+    return hash;
+  }
+
+  public Path folder() {
+    return folder;
+  }
+
+  public String classPath(Path submissionFolder, RaftImplementation raft) {
+    return classPath(classesFolder(submissionFolder, raft));
+  }
+
+  private String classPath(Path classes) {
+    return Compilation.classPath(
+        List.of(folder.resolve(TESTS).toAbsolutePath(), classes.toAbsolutePath()));
+  }
+
+  /** A worker's class path for each Raft (the student's or the kit's); empty if not compiled. */
+  public Map<RaftImplementation, String> classPaths(
+      Path submissionFolder, Set<RaftImplementation> rafts) {
+    Map<RaftImplementation, String> classPaths = new EnumMap<>(RaftImplementation.class);
+    for (RaftImplementation raft : rafts) {
+      Path classes = classesFolder(submissionFolder, raft);
+      if (!Files.isDirectory(classes)) {
+        return Map.of();
+      }
+      classPaths.put(raft, classPath(classes));
+    }
+    return classPaths;
+  }
+
+  /** Whether a submission has classes for all the packages that a lab's tests need. */
+  public static boolean isCompiled(Path submissionFolder, RaftImplementation raft, Lab lab) {
+    Path classes = classesFolder(submissionFolder, raft);
+    return lab.packages().stream().allMatch(name -> Files.isDirectory(classes.resolve(name)));
+  }
+
+  /** A handout's jars for the labs' packages that these sources lack. */
+  List<Path> givenJars(Path sources, List<Lab> labs) {
+    return Lab.packagesOf(labs).stream()
+        .filter(name -> !Files.isDirectory(sources.resolve(name)))
+        .map(project::givenJar)
+        .filter(Files::exists)
+        .toList();
+  }
+
+  public static Path classesFolder(Path submissionFolder, RaftImplementation raft) {
+    return submissionFolder.resolve("classes").resolve(raft.name().toLowerCase(Locale.ROOT));
+  }
+
+  /** A worker's class path for the reference solution, which is known to start. */
+  public String referenceClassPath() {
+    return classPath(folder.resolve("solution"));
+  }
+
+  /** A source root that contains only the labs' tests. */
+  Path testSources() {
+    return folder.resolve(TEST_SOURCES);
+  }
+
+  /** Fills in the missing given packages (those students need not write) from the reference. */
+  public Submission addGivenPackages(Submission submission, Collection<String> given) {
+    List<String> missing = given.stream().filter(name -> !submission.hasPackage(name)).toList();
+    return submission.isRefused() ? submission : withReferencePackages(submission, missing);
+  }
+
+  /** A copy of the submission with these packages replaced by the reference solution's. */
+  Submission withReferencePackages(Submission submission, List<String> packages) {
+    SortedMap<String, byte[]> all = new TreeMap<>(submission.withoutPackages(packages).files());
+    for (String name : packages) {
+      all.putAll(FileNames.filesUnder(name, reference.files()));
+    }
+    return submission.withFiles(all);
+  }
+}

@@ -1,0 +1,104 @@
+package labkit.grader.compilation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import labkit.FileChecksum;
+import labkit.KitJar;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.grader.grades.PublishedTests;
+import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.TestList;
+import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import labkit.packaging.Archive;
+
+/**
+ * Hashes everything that a run depends on besides the submission and the grading plan. Stored runs
+ * are reused only while this hash stays the same.
+ *
+ * @param jar the compiled kit, which also contains the scripts that tests run
+ * @param files the tests' sources and the workers' JVM flags
+ */
+public record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs) {
+
+  /**
+   * Left out of the hash unless annotated with {@link InvalidatesStoredRunsIfChanged}, so that
+   * scoring, reports and the handout can be corrected without repeating any run.
+   */
+  private static final Pattern GRADER_FILES =
+      Pattern.compile("labkit/(grader|course|handout|packaging)/.*");
+
+  static KitHash of(ProjectLayout project) throws IOException {
+    List<Path> files = new ArrayList<>(TestList.read(project).sources());
+    files.add(KitJar.HOME.buildFile("sim.args"));
+    files.add(KitJar.HOME.buildFile("jvm.args"));
+    List<Path> libraries =
+        KitJar.classPath().stream()
+            .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
+            .toList();
+    return new KitHash(KitJar.path(), libraries, files, Lab.all(project));
+  }
+
+  /** The hash of a handout's kit. */
+  static String ofHandout(ProjectLayout handout) throws IOException {
+    ShortHash hash = new ShortHash().add("JDK " + Runtime.version().feature());
+    List<Path> archives = new ArrayList<>(List.of(KitJar.path(), PublishedTests.archive(handout)));
+    Lab.allPackages(handout).stream()
+        .map(handout::givenJar)
+        .filter(Files::exists)
+        .forEach(archives::add);
+    for (Path archive : archives) {
+      hash.add(FileChecksum.of(archive));
+    }
+    for (String name : List.of("sim.args", "jvm.args")) {
+      hash.add(Files.readAllBytes(handout.buildFile(name)));
+    }
+    return hash.toString();
+  }
+
+  /** Includes the reference solution's hash, because students may be given its packages. */
+  String compute(String solutionHash) throws IOException {
+    return compute(solutionHash, Runtime.version());
+  }
+
+  String compute(String solutionHash, Runtime.Version jdk) throws IOException {
+    // Only the feature release counts, since a security update can arrive in the middle of grading.
+    ShortHash hash = new ShortHash().add("JDK " + jdk.feature()).add(solutionHash);
+    Archive.read(jar, KitHash::affectsRuns).forEach((name, bytes) -> hash.add(name).add(bytes));
+    for (Path file : files) {
+      hash.add(file.toString()).add(Files.readAllBytes(file));
+    }
+    for (Lab lab : labs) {
+      hash.add(lab.name()).add(lab.testClass()).add(String.join(",", lab.packages()));
+    }
+    // Use only file names, in sorted order, because an exported autograder has the libraries in
+    // another folder and order.
+    for (Path library :
+        libraries.stream().sorted(Comparator.comparing(Path::getFileName)).toList()) {
+      CRC32 checksum = new CRC32(); // SHA-256 of all libraries would delay every start
+      checksum.update(Files.readAllBytes(library));
+      hash.add(library.getFileName() + " " + checksum.getValue());
+    }
+    return hash.toString();
+  }
+
+  private static boolean affectsRuns(String name) {
+    return !GRADER_FILES.matcher(name).matches() || (name.endsWith(".class") && isAnnotated(name));
+  }
+
+  private static boolean isAnnotated(String classFile) {
+    String topLevel = classFile.replaceFirst("[$.].*", "").replace('/', '.');
+    try {
+      return Class.forName(topLevel, false, KitHash.class.getClassLoader())
+          .isAnnotationPresent(InvalidatesStoredRunsIfChanged.class);
+    } catch (ClassNotFoundException _) {
+      return true; // when in doubt, repeat the runs
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package labkit.grader.compilation;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import labkit.FileTree;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.sandbox.SandboxedProgram;
+import labkit.grader.sandbox.SandboxedProgram.Result;
+import labkit.solution.VerifierCommand;
+
+/**
+ * Runs the verifier, which checks that a submission's bytecode follows the submission policy, as
+ * {@code make check-submission} does. Each broken rule is a <em>refusal</em>.
+ *
+ * @param mainClass the verifier's main class; the kit's own tests substitute another
+ */
+public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
+
+  /** Holds the lists of the kit's files and of allowed classes, which the verifier reads. */
+  private static final Path BUILD_FOLDER = Path.of("build");
+
+  private static final String SUMMARY_PREFIX = "check-submission: "; // starts its last line
+  private static final String CANNOT_VERIFY = "the submission's classes cannot be verified";
+
+  public SandboxedVerifier(Sandbox sandbox) {
+    this(sandbox, VerifierCommand.class.getName());
+  }
+
+  /** Verifies the classes. {@code allowed} lists extra classes and members that they may use. */
+  VerifierResult verify(Path classes, List<String> allowed) throws IOException {
+    Result result = run(classes, allowed);
+    if (!hasSummaryLine(result)) {
+      requireWorkingVerifier();
+    }
+    int status = result.status();
+    if (status == Result.LIMIT_EXCEEDED) {
+      return VerifierResult.refused(CANNOT_VERIFY + ": the verifier " + result.output());
+    }
+    List<String> refusals = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    for (String line : result.output().lines().toList()) {
+      if (line.startsWith(VerifierCommand.NOTE_PREFIX)) {
+        notes.add(line.substring(VerifierCommand.NOTE_PREFIX.length()));
+      } else if (status != 0 && !line.startsWith(SUMMARY_PREFIX)) {
+        refusals.add(line);
+      }
+    }
+    // Status 0 means accepted. Status 1 means refused, and must come with reasons.
+    return status == 0 || (status == 1 && !refusals.isEmpty())
+        ? new VerifierResult(refusals, notes)
+        : VerifierResult.refused(CANNOT_VERIFY + " (exit status %d)".formatted(status));
+  }
+
+  private static boolean hasSummaryLine(Result result) {
+    return result.output().lines().anyMatch(line -> line.startsWith(SUMMARY_PREFIX));
+  }
+
+  /**
+   * Throws if the verifier fails even on an empty folder. In that case the kit or the machine is at
+   * fault, not the submission.
+   */
+  private void requireWorkingVerifier() throws IOException {
+    Path emptyFolder = sandbox.newFolder();
+    try {
+      Result result = run(emptyFolder, List.of());
+      if (!hasSummaryLine(result)) {
+        throw new IOException(
+            "the verifier does not work, even on an empty submission: " + result.output().strip());
+      }
+    } finally {
+      FileTree.delete(emptyFolder);
+    }
+  }
+
+  private Result run(Path classes, List<String> allowed) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(List.of(mainClass, classes.toAbsolutePath().toString()));
+    arguments.addAll(allowed);
+    return SandboxedProgram.runKitClass(sandbox, arguments, BUILD_FOLDER, classes);
+  }
+}

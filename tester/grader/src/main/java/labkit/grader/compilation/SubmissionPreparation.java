@@ -1,0 +1,244 @@
+package labkit.grader.compilation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import labkit.FileTree;
+import labkit.KitJar;
+import labkit.Lab;
+import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Submission;
+import labkit.solution.TaskInstrumenter;
+
+/**
+ * Compiles submissions and checks that they use only allowed classes. Not thread-safe, and needs
+ * exclusive use of its sandbox.
+ */
+public final class SubmissionPreparation {
+
+  private static final int MAX_MESSAGES = 20;
+  private static final String RAFT = "raft";
+
+  /** Holds a hash of the lab names and the list of allowed classes that a compilation used. */
+  private static final Path STAMP = Path.of("classes", "stamp");
+
+  private final KitClasses kit;
+  private final Sandbox sandbox;
+  private final Set<RaftImplementation> rafts; // each submission is built once per Raft
+
+  public SubmissionPreparation(KitClasses kit, Sandbox sandbox, Set<RaftImplementation> rafts) {
+    this.kit = kit;
+    this.sandbox = sandbox;
+    this.rafts = rafts;
+  }
+
+  private record Job(
+      Submission submission,
+      Path folder,
+      List<String> allowed,
+      List<Lab> labs,
+      Set<String> notes,
+      Map<RaftImplementation, List<String>> compileErrors,
+      SandboxedCompiler javac) {}
+
+  /**
+   * The outcome of compiling and verifying a submission.
+   *
+   * @param compileErrors those of the notes that say why some labs cannot be tested on any Raft
+   */
+  public record Prepared(IntakeFile intake, AboutFile about, List<String> compileErrors) {}
+
+  /**
+   * Compiles and verifies a submission in its folder, and writes its notes there. The result says
+   * whether the submission can be run.
+   *
+   * @param allowed extra classes and members that this submission may use
+   * @param labs the labs to test; a lab can be tested as long as its own packages compile
+   */
+  public IntakeFile prepare(
+      Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
+    Prepared prepared = build(submission, folder, allowed, labs);
+    prepared.about.write(folder);
+    return prepared.intake;
+  }
+
+  /** The same, but writes only the sources and their classes. */
+  public Prepared build(Submission submission, Path folder, List<String> allowed, List<Lab> labs)
+      throws IOException {
+    Job job =
+        new Job(
+            submission,
+            folder,
+            allowed,
+            labs,
+            new LinkedHashSet<>(submission.notes()),
+            new EnumMap<>(RaftImplementation.class),
+            new SandboxedCompiler(sandbox));
+    IntakeFile intake =
+        submission.isRefused()
+            ? intake(
+                submission,
+                submission.needsReview() ? Status.REVIEW : Status.REFUSED,
+                submission.refusals())
+            : compileAndVerify(job);
+    Collection<List<String>> errors = job.compileErrors.values();
+    return new Prepared(
+        intake,
+        new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)),
+        errors.isEmpty() || errors.contains(List.of()) ? List.of() : errors.iterator().next());
+  }
+
+  private IntakeFile compileAndVerify(Job job) throws IOException {
+    job.notes.addAll(missingPackages(job));
+    Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
+    Files.deleteIfExists(job.folder.resolve(STAMP));
+    job.submission.writeTo(job.folder.resolve("src"));
+    for (RaftImplementation raft : rafts) {
+      Optional<IntakeFile> rejection = compileAndVerify(job, raft);
+      if (rejection.isPresent()) {
+        FileTree.delete(job.folder.resolve("classes"));
+        return rejection.get();
+      }
+    }
+    if (!job.javac.wasCutShort()) {
+      Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
+    }
+    return intake(job.submission, Status.GRADED, List.of()); // here, GRADED means runnable
+  }
+
+  /** Whether the folder's classes were compiled for these labs and meet the current rules. */
+  public static boolean isUpToDate(Path folder, List<Lab> labs) throws IOException {
+    Path file = folder.resolve(STAMP);
+    return Files.exists(file) && Files.readString(file).equals(stamp(labs));
+  }
+
+  private static String stamp(List<Lab> labs) throws IOException {
+    // The sandboxed verifier runs in the kit's home, so that is the list it reads.
+    ShortHash hash = new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed")));
+    labs.stream().map(Lab::name).sorted().forEach(hash::add);
+    return hash.toString();
+  }
+
+  /** Builds against the OWN (student's) or GIVEN (kit's) Raft. Returns the rejection, if any. */
+  private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft)
+      throws IOException {
+    Path classes = KitClasses.classesFolder(job.folder, raft);
+    FileTree.delete(classes);
+    Path sources = job.folder.resolve(raft == RaftImplementation.OWN ? "src" : "src-given");
+    if (raft == RaftImplementation.GIVEN) {
+      kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
+    }
+    List<Path> givenJars = kit.givenJars(sources, job.labs);
+    List<String> errors = new ArrayList<>(missingPackages(job));
+    job.compileErrors.put(raft, errors);
+    LabCompiler compiler =
+        new LabCompiler(kit.project(), sandbox, job.javac, job.labs, errors, givenJars);
+    if (raft == RaftImplementation.OWN
+        && !job.submission.hasPackage(RAFT)
+        && rafts.contains(RaftImplementation.GIVEN)) {
+      job.notes.add(
+          "the submission has no raft package, so only its results on the kit's Raft count");
+      if (!compileWithoutRaft(job, sources, classes)) {
+        Files.createDirectories(classes); // left empty, so every run on the missing Raft fails
+        return Optional.empty();
+      }
+    } else {
+      Optional<String> error = compiler.compile(sources, classes);
+      if (error.isPresent()) {
+        return rejectIfAny(
+            job, Status.NOT_COMPILED, List.of(IntakeFile.COMPILE_ERROR_PREFIX + error.get()));
+      }
+    }
+    job.notes.addAll(errors);
+    VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
+    job.notes.addAll(verified.notes());
+    List<String> problems =
+        verified.refusals().isEmpty() ? instrumentExecutorTasks(classes) : verified.refusals();
+    if (!problems.isEmpty()) {
+      return rejectIfAny(job, Status.REFUSED, truncated(problems));
+    }
+    List<String> testErrors = compiler.compileTests(kit.testSources(), classes);
+    job.notes.addAll(errors);
+    return rejectIfAny(job, Status.NOT_COMPILED, testErrors);
+  }
+
+  private static List<String> missingPackages(Job job) {
+    Map<String, List<String>> missing = new LinkedHashMap<>();
+    for (Lab lab : job.labs) {
+      if (!job.submission.hasPackage(lab.testPackage())) {
+        missing.computeIfAbsent(lab.testPackage(), _ -> new ArrayList<>()).add(lab.name());
+      }
+    }
+    return missing.entrySet().stream()
+        .map(it ->
+            "the submission has no %s package, which the tests of %s need"
+                .formatted(it.getKey(), String.join(", ", it.getValue())))
+        .toList();
+  }
+
+  /** Compiles the labs that don't use Raft. Returns false if there are none or none compiles. */
+  private boolean compileWithoutRaft(Job job, Path sources, Path classes) throws IOException {
+    return job.labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
+        && new LabCompiler(
+                kit.project(), sandbox, job.javac, job.labs, new ArrayList<>(), List.of())
+            .compile(sources, classes)
+            .isEmpty();
+  }
+
+  private Optional<IntakeFile> rejectIfAny(Job job, Status status, List<String> why) {
+    return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
+  }
+
+  private IntakeFile intake(Submission submission, Status status, List<String> why) {
+    return new IntakeFile(
+        submission.id(),
+        FileNames.displayPath(submission.origin()),
+        submission.hash(),
+        kit.hash(),
+        status,
+        why,
+        submission.uploadHash());
+  }
+
+  private static List<String> truncated(Collection<String> messages) {
+    List<String> all = new ArrayList<>(messages);
+    int more = all.size() - MAX_MESSAGES;
+    if (more > 0) {
+      all.subList(MAX_MESSAGES, all.size()).clear();
+      all.add("and %d more".formatted(more));
+    }
+    return all;
+  }
+
+  /**
+   * Makes the tasks' exceptions reach the test. Returns an error if a class cannot be rewritten, as
+   * when a method is too large for the added calls.
+   */
+  private static List<String> instrumentExecutorTasks(Path classes) throws IOException {
+    try {
+      TaskInstrumenter.instrumentFolder(classes, List.of());
+      return List.of();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      return List.of(
+          "the submission's classes cannot be instrumented for simulation: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package labkit.grader.sandbox;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import labkit.FileTree;
+import labkit.runner.UsageException;
+import labkit.runner.workers.AwakeClock;
+import labkit.runner.workers.Jvm;
+import labkit.runner.workers.OwnCpuTime;
+import labkit.runner.workers.Worker;
+
+/**
+ * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
+ * exhaust time or memory, so it runs in a sandbox.
+ *
+ * @param folder the sandbox folder that the program may write to; deleted on close
+ * @param cpuLimit the main time limit; it counts CPU time, because the machine may be busy
+ */
+public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
+    implements Closeable {
+
+  public static final Duration DEFAULT_CPU_LIMIT = Duration.ofSeconds(60);
+
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          ("-Xmx512m -Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
+                  + " -XX:-StackTraceInThrowable -Duser.language=en"
+                  + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8")
+              .split(" "));
+
+  /** The exit status after signal 9: 128 + 9. */
+  private static final int SIGKILL_STATUS = 137;
+
+  private static final int MAX_ATTEMPTS = 5;
+
+  /** The real-time limit, as a multiple of the CPU limit. */
+  private static final int WALL_TIME_FACTOR = 20;
+
+  private static final int POLL_MS = 200;
+  private static final long MAX_WRITTEN_BYTES = 64L << 20;
+  private static final int MAX_OUTPUT_BYTES = 64 * 1024;
+  private static final String TRUNCATION_NOTICE = "\n... (output truncated)\n";
+
+  /**
+   * How the program ended. If it exceeded a limit, the status is {@link #LIMIT_EXCEEDED} and the
+   * output is a phrase such as "did not finish within 60 s".
+   */
+  public record Result(int status, String output) {
+    public static final int LIMIT_EXCEEDED = -1;
+  }
+
+  /**
+   * Runs the kit's main class that the first of {@code arguments} names. It may read {@code
+   * extraFolder} and the submission's {@code classes}.
+   */
+  public static Result runKitClass(
+      Sandbox sandbox, List<String> arguments, Path extraFolder, Path classes) throws IOException {
+    try (var program = new SandboxedProgram(sandbox, sandbox.newFolder(), DEFAULT_CPU_LIMIT)) {
+      return program.run(arguments, List.of(extraFolder, classes), classes);
+    }
+  }
+
+  /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
+  public Result run(List<String> arguments, List<Path> readOnly, Path strippedPath)
+      throws IOException {
+    if (sandbox.runsToolsInProcess()) {
+      ByteArrayOutputStream output = new ByteArrayOutputStream();
+      int status = InProcessTools.run(arguments, output);
+      return new Result(
+          status, readOutput(new ByteArrayInputStream(output.toByteArray()), strippedPath));
+    }
+    List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
+    // A sandbox can always read kit.jar, but not a folder of classes that stands in for it.
+    String classPath = System.getProperty("java.class.path") + File.pathSeparator + Sandbox.KIT_JAR;
+    command.addAll(List.of("-cp", classPath));
+    command.addAll(OwnCpuTime.limited(cpuLimit));
+    command.addAll(arguments);
+    for (int attempt = 1; ; attempt++) {
+      Result result = runOnce(command, readOnly, strippedPath);
+      if (Worker.SIGNAL_STATUSES.contains(result.status())) {
+        // As when a job is cancelled. That must not pass for a compile error or a refusal.
+        throw new UsageException("a signal stopped the compiler or the verifier");
+      }
+      // Retry if something else killed the process, since that says nothing about the submission.
+      if (result.status() != SIGKILL_STATUS || attempt == MAX_ATTEMPTS) {
+        return result;
+      }
+    }
+  }
+
+  private Result runOnce(List<String> command, List<Path> readOnly, Path strippedPath)
+      throws IOException {
+    Process process =
+        sandbox.startMerged(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
+    try {
+      CompletableFuture<String> output =
+          CompletableFuture.supplyAsync(
+              () -> readOutput(process.getInputStream(), strippedPath),
+              reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
+      String exceededLimit = awaitExit(process);
+      int status = exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED;
+      sandbox.terminate(process);
+      String printed = output.join();
+      return new Result(status, exceededLimit.isEmpty() ? printed : exceededLimit);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while compiling a submission", e);
+    } finally {
+      if (process.isAlive()) {
+        sandbox.terminate(process);
+      }
+    }
+  }
+
+  /**
+   * Keeps the start of the output and drains the rest, so that the program never blocks. Replaces
+   * control characters, because javac quotes lines from the submission.
+   */
+  private static String readOutput(InputStream in, Path strippedPath) {
+    try {
+      byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
+      boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;
+      return new String(kept, StandardCharsets.UTF_8)
+              .replace(strippedPath + File.separator, "")
+              .replace("\r\n", "\n")
+              .replaceAll("[\\x00-\\x1F\\x7F-\\x9F&&[^\\n\\t]]", "?")
+          + (isTruncated ? TRUNCATION_NOTICE : "");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Waits for the program, and returns which limit it exceeded; empty if it exited by itself. */
+  private String awaitExit(Process process) throws InterruptedException {
+    String tooSlow = "did not finish within %d s".formatted(cpuLimit.toSeconds());
+    Duration deadline = AwakeClock.SYSTEM.now().plus(cpuLimit.multipliedBy(WALL_TIME_FACTOR));
+    while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
+      if (AwakeClock.SYSTEM.hasReached(deadline)) {
+        return tooSlow;
+      }
+      if (bytesIn(folder) > MAX_WRITTEN_BYTES) {
+        return "wrote more than %d MB".formatted(MAX_WRITTEN_BYTES >> 20);
+      }
+    }
+    return process.exitValue() == OwnCpuTime.EXIT_LIMIT_EXCEEDED ? tooSlow : "";
+  }
+
+  /** The total size of a folder's files; 0 if one disappears while they are counted. */
+  public static long bytesIn(Path folder) {
+    try {
+      return FileTree.files(folder, LinkOption.NOFOLLOW_LINKS).stream()
+          .mapToLong(file -> file.toFile().length())
+          .sum();
+    } catch (IOException | UncheckedIOException _) {
+      return 0;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    FileTree.delete(folder);
+  }
+}

@@ -1,0 +1,118 @@
+package labkit.grader.student;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import labkit.CacheFolder;
+import labkit.Lab;
+import labkit.TestName;
+import labkit.grader.GradingSettings;
+import labkit.grader.compilation.KitClasses;
+import labkit.grader.compilation.SubmissionPreparation;
+import labkit.grader.compilation.SubmissionPreparation.Prepared;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.GradingIdentity;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.TestList;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.student.CodeFingerprints.Entry;
+import labkit.grader.student.CodeFingerprints.Fingerprint;
+import labkit.grader.student.RunCache.Place;
+import labkit.grader.submissions.Submission;
+import labkit.runner.execution.TestFinder.Found;
+
+/** A student's code as one command compiles it, and the fingerprints of its parts. Thread-safe. */
+final class CompiledSolution implements RunCache.Code {
+
+  private final GradingSettings settings;
+  private final Submission submission;
+  private final Path folder;
+
+  // Guarded by this.
+  private final Map<RaftImplementation, CodeFingerprints> codeByRaft = new HashMap<>();
+
+  CompiledSolution(GradingSettings settings, Submission submission) {
+    this.settings = settings;
+    this.submission = submission;
+    folder = settings.resultsFolder().submissionFolder(submission.id());
+  }
+
+  /** Call this before any other method. */
+  Prepared compile() throws IOException {
+    try (Sandbox tools = Sandbox.forOwnCode()) {
+      Prepared prepared =
+          new SubmissionPreparation(settings.kit(), tools, settings.rafts())
+              .build(submission, folder, /* allowed= */ List.of(), settings.labs());
+      if (prepared.intake().isRunnable()) {
+        for (RaftImplementation raft : settings.rafts()) {
+          ClassOrigins.write(settings.kit().project(), submission, folder, raft);
+        }
+        CacheFolder.seal(folder);
+      }
+      return prepared;
+    }
+  }
+
+  /** A handout has no reference solution, so these classes stand in for it. */
+  String referenceClassPath() {
+    return settings.kit().classPath(folder, settings.rafts().iterator().next());
+  }
+
+  /** Whether the packages that the run needs have compiled. */
+  boolean isCompiled(CompletedRun run) {
+    return KitClasses.isCompiled(folder, run.key().raft(), settings.lab(run.key().test()));
+  }
+
+  @Override
+  public boolean isIntact() {
+    return CacheFolder.isIntact(folder) && CacheFolder.isIntact(settings.kit().folder());
+  }
+
+  @Override
+  public Place placeOf(String test, RaftImplementation raft) throws IOException {
+    return placeOf(entryOf(test), raft);
+  }
+
+  /** An audit may pass on either Raft, so it depends on both. */
+  @Override
+  public String placeOfAudit(String test) throws IOException {
+    Lab lab = settings.lab(test);
+    Entry entry = new Entry(lab.testClass(), lab.testClass(), /* groupsByLine= */ false);
+    ShortHash hash = new ShortHash().add(test);
+    for (RaftImplementation raft : settings.plan().rafts(lab)) {
+      hash.add(placeOf(entry, raft).byBehavior());
+    }
+    return hash.toString();
+  }
+
+  private Entry entryOf(String test) {
+    Lab lab = settings.lab(test);
+    String workerClass = lab.testClassOf(test);
+    if (TestName.of(test).isExploration()) {
+      return new Entry(workerClass, workerClass, /* groupsByLine= */ true);
+    }
+    String owner =
+        settings.testList().found(lab.name()).stream()
+            .filter(found -> found.method().name().equals(TestList.methodName(test)))
+            .map(Found::owner)
+            .findFirst()
+            .orElse(workerClass);
+    return new Entry(workerClass, owner, /* groupsByLine= */ false);
+  }
+
+  private synchronized Place placeOf(Entry entry, RaftImplementation raft) throws IOException {
+    CodeFingerprints code = codeByRaft.get(raft);
+    if (code == null) {
+      Path tests = settings.kit().folder().resolve(KitClasses.TESTS);
+      code = new CodeFingerprints(tests, KitClasses.classesFolder(folder, raft));
+      codeByRaft.put(raft, code);
+    }
+    Fingerprint fingerprint = code.of(entry);
+    GradingIdentity identity = settings.scorer().gradingIdentity(fingerprint.behavior());
+    String byBehavior = ShortHash.of(identity + " " + raft);
+    return new Place(identity, byBehavior, byBehavior + "-" + fingerprint.text());
+  }
+}

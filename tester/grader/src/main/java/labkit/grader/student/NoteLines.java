@@ -1,0 +1,136 @@
+package labkit.grader.student;
+
+import static labkit.grader.student.FailureLines.INDENT;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import labkit.events.Plurals;
+import labkit.events.Screen;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.NoteGroup;
+import labkit.grader.grades.NotedRuns;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.PlainText;
+import labkit.grader.grades.SkippedRuns;
+
+/** Lays out what keeps a pass of {@code make grade} from being clean: notes and skipped runs. */
+record NoteLines(Standing standing, ReplayCommands replays) {
+
+  private static final int MIN_NOTES_SHOWN = 2;
+  private static final int MAX_TEXT_LENGTH = 500;
+
+  /** Such as {@code 1 note, 8 runs skipped}; empty if the part has neither. */
+  String summarize(PartProgress part) {
+    int notes = notes(part::equals).size();
+    int skipped = skips(part::equals).stream().mapToInt(SkippedRuns::count).sum();
+    List<String> counts = new ArrayList<>();
+    if (notes > 0) {
+      counts.add(Plurals.of(notes, "note", "notes"));
+    }
+    if (skipped > 0) {
+      counts.add(Plurals.of(skipped, "run", "runs") + " skipped");
+    }
+    return String.join(", ", counts);
+  }
+
+  boolean hasNotes() {
+    return !notes(_ -> true).isEmpty();
+  }
+
+  /**
+   * The worst notes with their replay commands, then the tests that were skipped most. The first
+   * ones are shown even if they do not fit.
+   */
+  List<String> describe(int maxRows) {
+    List<NoteGroup> notes = notes(_ -> true);
+    List<List<String>> skips = describeSkips();
+    int rowsForNotes = maxRows - (skips.isEmpty() ? 0 : Screen.rows(skips.getFirst()));
+    List<String> rows = new ArrayList<>();
+    List<List<String>> worst =
+        notes.stream().limit(NoteGroup.MAX_SHOWN).map(this::describe).toList();
+    addWhileFitting(rows, worst, MIN_NOTES_SHOWN, rowsForNotes);
+    addWhileFitting(rows, skips, /* min= */ 1, maxRows);
+    return rows;
+  }
+
+  private static void addWhileFitting(
+      List<String> rows, List<List<String>> items, int min, int maxRows) {
+    for (int i = 0; i < items.size(); i++) {
+      if (i >= min && Screen.rows(rows) + Screen.rows(items.get(i)) > maxRows) {
+        return;
+      }
+      rows.addAll(items.get(i));
+    }
+  }
+
+  private List<String> describe(NoteGroup group) {
+    List<String> rows = new ArrayList<>(wrap(group.line()));
+    rows.add(INDENT + "replay: " + replays.forRun(keyOf(group.example())));
+    return rows;
+  }
+
+  /** Both Rafts may have a run with this seed. */
+  private RunKey keyOf(NotedRuns noted) {
+    return standing.parts().stream()
+        .flatMap(part -> part.tests().stream())
+        .filter(test -> test.name().equals(noted.test()))
+        .flatMap(test -> test.runs().stream())
+        .filter(run -> run.key().seedNumber() == noted.run())
+        .filter(run -> run.allNotes().contains(noted.note()))
+        .map(CompletedRun::key)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Tests with the largest share of skipped runs come first. */
+  private List<List<String>> describeSkips() {
+    Map<String, Integer> seeds =
+        standing
+            .settings()
+            .plan()
+            .tests()
+            .collect(Collectors.toMap(it -> it.name(), it -> it.seeds()));
+    return skips(_ -> true).stream()
+        .sorted(
+            Comparator.comparingDouble(
+                it -> -(double) it.count() / seeds.getOrDefault(it.test(), 1)))
+        .map(it ->
+            wrap(
+                "%s skipped %d of %s (%sseed %d): %s"
+                    .formatted(
+                        it.test(),
+                        it.count(),
+                        Plurals.of(seeds.getOrDefault(it.test(), it.count()), "run", "runs"),
+                        it.count() == 1 ? "" : "starting with ",
+                        it.run(),
+                        it.reason())))
+        .toList();
+  }
+
+  private static List<String> wrap(String text) {
+    return FailureLines.wrapHanging(PlainText.sanitizeLine(text, MAX_TEXT_LENGTH));
+  }
+
+  private List<NoteGroup> notes(Predicate<PartProgress> filter) {
+    List<String> parts = gradedParts(filter);
+    return NoteGroup.worstFirst(
+        standing.result().allNotes().stream().filter(it -> parts.contains(it.part())).toList());
+  }
+
+  private List<SkippedRuns> skips(Predicate<PartProgress> filter) {
+    List<String> parts = gradedParts(filter);
+    return standing.result().skipped().stream().filter(it -> parts.contains(it.part())).toList();
+  }
+
+  private List<String> gradedParts(Predicate<PartProgress> filter) {
+    return standing.parts().stream()
+        .filter(filter.and(standing::isGraded))
+        .map(part -> part.part().name())
+        .toList();
+  }
+}

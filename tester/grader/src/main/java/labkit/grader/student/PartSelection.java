@@ -1,0 +1,53 @@
+package labkit.grader.student;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.runner.UsageException;
+
+/**
+ * The names of the parts that a student's command grades.
+ *
+ * @param asked those that {@code -run} matches
+ * @param included those, and the parts that their points depend on
+ */
+record PartSelection(Set<String> asked, Set<String> included) {
+
+  /** The parts whose names match or, if there are none, that have a test that does. */
+  static PartSelection of(Plan plan, Pattern run) {
+    List<LabPart> parts = plan.parts();
+    List<LabPart> chosen = parts.stream().filter(part -> run.matcher(part.name()).find()).toList();
+    if (chosen.isEmpty()) {
+      chosen =
+          parts.stream()
+              .filter(part -> part.tests().stream().anyMatch(it -> run.matcher(it.name()).find()))
+              .toList();
+    }
+    if (chosen.isEmpty()) {
+      throw new UsageException(
+          "-run %s selects no graded part; choose from %s"
+              .formatted(run, parts.stream().map(LabPart::name).collect(Collectors.joining(", "))));
+    }
+    Set<String> asked = chosen.stream().map(LabPart::name).collect(Collectors.toSet());
+    Set<String> included = new HashSet<>(asked);
+    for (LabPart part : parts.reversed()) {
+      if (included.contains(part.name())) {
+        included.addAll(part.needs());
+      }
+    }
+    return new PartSelection(asked, included);
+  }
+
+  boolean wasAskedFor(PartProgress part) {
+    return asked.contains(part.part().name());
+  }
+
+  boolean includes(PartProgress part) {
+    return included.contains(part.part().name());
+  }
+}

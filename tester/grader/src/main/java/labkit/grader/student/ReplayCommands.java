@@ -1,0 +1,43 @@
+package labkit.grader.student;
+
+import labkit.Rules;
+import labkit.command.HandoutGrader.Request;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.TestList;
+import labkit.runner.workers.FailedScenario;
+import org.apache.commons.lang3.Strings;
+
+/**
+ * Builds every replay command of {@code make grade}, so that each has the same settings as its run.
+ */
+record ReplayCommands(HandoutCourse course, Request request) {
+
+  String forRun(RunKey key) {
+    return withSettings(
+        key.raft(),
+        course.testList().replayCommand(Rules.LATEST, "", key.test(), key.seedNumber()));
+  }
+
+  String forScenario(RunKey key, FailedScenario scenario) {
+    return withSettings(key.raft(), scenario.replay());
+  }
+
+  String forAudit(String test, RaftImplementation raft) {
+    String lab = course.testList().lab(test).name();
+    return withSettings(
+        raft, "make PROCESS=all RUN=\"-run '^%s$'\" %s".formatted(TestList.methodName(test), lab));
+  }
+
+  /** Adds the plan's rules, the solution and its Raft to a plain {@code make} command. */
+  private String withSettings(RaftImplementation raft, String command) {
+    return request.program()
+        + " "
+        + course.plan().rules().makeVariable()
+        + request.variables()
+        + (raft == RaftImplementation.GIVEN
+            ? "RAFT=" + request.project().givenJar("raft") + " "
+            : "")
+        + Strings.CS.removeStart(command, "make ");
+  }
+}

@@ -1,0 +1,167 @@
+package labkit.grader.student;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.grader.GradingSettings;
+import labkit.grader.SubmissionGrader;
+import labkit.grader.compilation.KitClasses;
+import labkit.grader.compilation.SubmissionPreparation.Prepared;
+import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.AuditFile.Finding;
+import labkit.grader.grades.Audits;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Audit;
+import labkit.grader.grades.SubmissionResult.PartResult;
+import labkit.grader.grades.SubmissionResult.Status;
+
+/**
+ * What is known about a student's working copy.
+ *
+ * @param result the points of the parts that are finished or have a failure
+ * @param worstCase the points if every missing run fails
+ * @param audits the audit of the parts that have passed
+ */
+record Standing(
+    List<PartProgress> parts,
+    PartSelection selection,
+    SubmissionResult result,
+    SubmissionResult worstCase,
+    Audits audits,
+    Prepared build,
+    GradingSettings settings) {
+
+  /** {@code audited} is empty unless the audit has begun. */
+  static Standing of(
+      SubmissionGrader grader,
+      PartSelection selection,
+      Prepared build,
+      Optional<AuditFile> audited,
+      GradingSettings settings)
+      throws IOException {
+    List<PartProgress> parts = grader.progress();
+    Plan decided =
+        planOf(settings, parts.stream().filter(it -> it.isFinished() || !it.failures().isEmpty()));
+    Plan passed =
+        planOf(settings, parts.stream().filter(it -> it.isFinished() && it.failures().isEmpty()));
+    SubmissionResult result = grader.scoreSoFar(decided);
+    return new Standing(
+        parts,
+        selection,
+        result,
+        parts.stream().allMatch(PartProgress::isFinished) ? result : grader.scoreWorstCase(),
+        new Audits(
+            passed,
+            settings.testList(),
+            passed.equals(decided) ? result : grader.scoreSoFar(passed),
+            audited.orElse(AuditFile.empty(result, passed))),
+        build,
+        settings);
+  }
+
+  private static Plan planOf(GradingSettings settings, Stream<PartProgress> parts) {
+    List<String> tests =
+        parts.flatMap(part -> part.part().tests().stream()).map(PlannedTest::name).toList();
+    return settings.plan().keepingTests(tests::contains);
+  }
+
+  /** Whether the code compiles and follows the submission policy. */
+  boolean isRunnable() {
+    return result.status() == Status.GRADED;
+  }
+
+  /** False if a compile error or a missing package keeps only some of the labs from running. */
+  boolean isCompiled(Lab lab, RaftImplementation raft) {
+    return KitClasses.isCompiled(folder(), raft, lab);
+  }
+
+  boolean isCompiled(Lab lab) {
+    return settings.plan().rafts(lab).stream().anyMatch(raft -> isCompiled(lab, raft));
+  }
+
+  boolean usesOwnRaft() {
+    return Files.isDirectory(folder().resolve("src").resolve("raft"));
+  }
+
+  private Path folder() {
+    return settings.resultsFolder().submissionFolder(result.id());
+  }
+
+  /**
+   * Whether the table shows a verdict for the part. Grading ends at the first selected part that
+   * fails. How far another thread had got beyond it is a matter of chance, so that does not count.
+   */
+  boolean isGraded(PartProgress part) {
+    boolean isBeyondFailure =
+        parts.subList(0, parts.indexOf(part)).stream()
+            .anyMatch(it -> selection.wasAskedFor(it) && !it.failures().isEmpty());
+    return isRunnable() && !isBeyondFailure && (part.isFinished() || !part.failures().isEmpty());
+  }
+
+  /** Exact if the part is finished, and otherwise a lower bound. */
+  double points(PartProgress part) {
+    if (part.isFinished()) {
+      return score(part).map(PartResult::points).orElse(0.0);
+    }
+    return dependsOnUnfinishedPart(part)
+        ? 0
+        : scoreIn(worstCase, part).map(PartResult::points).orElse(0.0);
+  }
+
+  /** A failure there can change which of this part's tests count, for better or worse. */
+  private boolean dependsOnUnfinishedPart(PartProgress part) {
+    List<String> earlier =
+        Stream.concat(
+                part.part().needs().stream(),
+                part.part().tests().stream().flatMap(test -> Stream.ofNullable(test.after())))
+            .toList();
+    return parts.subList(0, parts.indexOf(part)).stream()
+        .filter(it -> earlier.contains(it.part().name()))
+        .anyMatch(it -> !it.isFinished() || dependsOnUnfinishedPart(it));
+  }
+
+  Optional<PartResult> score(PartProgress part) {
+    return scoreIn(result, part);
+  }
+
+  private static Optional<PartResult> scoreIn(SubmissionResult scores, PartProgress part) {
+    return scores.parts().stream().filter(it -> it.name().equals(part.part().name())).findFirst();
+  }
+
+  /** A part can lose points without a failure, for example if none of its tests applied. */
+  boolean hasPassed(PartProgress part) {
+    return part.isFinished()
+        && part.failures().isEmpty()
+        && score(part).filter(it -> it.points() >= it.maxPoints()).isPresent();
+  }
+
+  /** The selected part to work on next, preferably one that was asked for and has a failure. */
+  Optional<PartProgress> firstPartNotPassed() {
+    List<PartProgress> open =
+        parts.stream().filter(it -> selection.includes(it) && !hasPassed(it)).toList();
+    return open.stream()
+        .filter(part -> selection.wasAskedFor(part) && !part.failures().isEmpty())
+        .findFirst()
+        .or(() -> open.stream().filter(part -> !part.failures().isEmpty()).findFirst())
+        .or(() -> open.stream().findFirst());
+  }
+
+  Optional<Finding> failedAudit() {
+    Audit audit = audits.applyFindingsSoFar().audit();
+    return audit.tests().stream().findFirst().flatMap(audits.file()::findingFor);
+  }
+
+  boolean hasPassed() {
+    return isRunnable()
+        && firstPartNotPassed().isEmpty()
+        && audits.apply().status() == Status.GRADED;
+  }
+}

@@ -1,0 +1,316 @@
+package labkit.grader.student;
+
+import static labkit.grader.student.FailureLines.INDENT;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import labkit.Lab;
+import labkit.command.HandoutGrader.Request;
+import labkit.events.Plurals;
+import labkit.events.Screen;
+import labkit.grader.grades.AuditFile.Finding;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.PlainText;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.AuditMode;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.SubmissionResult.Audit.Verdict;
+import labkit.grader.grades.SubmissionResult.PartResult;
+import labkit.grader.grades.SubmissionResult.Status;
+import labkit.solution.InputFiles;
+import org.apache.commons.lang3.Strings;
+
+/**
+ * What {@code make grade} prints in a handout: a row for each part, and the one thing to do next.
+ */
+final class StandingReport {
+
+  private static final int MAX_DETAILS = 3;
+  private static final int MAX_NAMES_LENGTH = 80;
+  private static final String NOT_GRADED = "not graded";
+
+  /** Leaves room for the verdict on the last failure, make's error message and the prompt. */
+  private static final int MAX_ROWS = Screen.ROWS - 3;
+
+  private final Standing standing;
+  private final HandoutCourse course;
+  private final Request request;
+  private final ReplayCommands replays;
+  private final FailureLines failureLines;
+  private final NoteLines noteLines;
+  private final List<String> lines = new ArrayList<>();
+
+  StandingReport(Standing standing, HandoutCourse course, Request request, RunCache cache) {
+    this.standing = standing;
+    this.course = course;
+    this.request = request;
+    replays = new ReplayCommands(course, request);
+    failureLines = new FailureLines(replays, cache);
+    noteLines = new NoteLines(standing, replays);
+  }
+
+  /** Takes the fingerprints of the command's files when it began, and now. */
+  String format(InputFiles.Fingerprint graded, InputFiles.Fingerprint current) {
+    addTable();
+    lines.add("");
+    addCaveats();
+    if (!graded.equals(current)) {
+      lines.add(
+          graded.sources().equals(current.sources())
+              ? "A file in build/ or lib/ has changed since grading began, and these results predate that."
+              : "Your code has changed since grading began, and these results are for the old code.");
+    }
+    if (!graded.equals(current) && standing.hasPassed()) {
+      lines.add("Next: run the same command again.");
+    } else {
+      addNextStep();
+    }
+    return String.join("\n", lines) + "\n";
+  }
+
+  // ---- Table
+
+  private void addTable() {
+    addCodeRow();
+    standing.parts().forEach(this::addRow);
+    if (course.plan().audit() != AuditMode.NONE) {
+      addAuditRow();
+    }
+    boolean isWhole =
+        !standing.isRunnable()
+            || standing.parts().stream().allMatch(it -> it.isFinished() && standing.isGraded(it));
+    if (standing.failedAudit().isPresent()) {
+      addRow("total", "", "", "no grade while the audit fails");
+    } else {
+      double points =
+          standing.parts().stream().filter(standing::isGraded).mapToDouble(standing::points).sum();
+      addRow("total", "", score(points, course.plan().maxPoints()), isWhole ? "" : "so far");
+    }
+  }
+
+  private void addRow(PartProgress part) {
+    String name = part.part().name();
+    if (!standing.isGraded(part)) {
+      addRow(name, NOT_GRADED, "- of " + PlainText.formatNumber(part.part().maxPoints(), 2), "");
+      return;
+    }
+    addRow(
+        name,
+        standing.hasPassed(part) ? "PASS" : "FAIL",
+        (part.isFinished() ? "" : "at least ")
+            + score(standing.points(part), part.part().maxPoints()),
+        part.isFinished() ? remarkOn(part) : "stopped early");
+  }
+
+  private String remarkOn(PartProgress part) {
+    if (!part.failures().isEmpty()) {
+      return Plurals.of(part.failures().size(), "test fails", "tests fail");
+    }
+    String notes = noteLines.summarize(part);
+    return notes.isEmpty() || standing.hasPassed() || !standing.hasPassed(part)
+        ? notes
+        : notes + "; see " + gradeCommand(part.part().name());
+  }
+
+  private void addCodeRow() {
+    if (!standing.isRunnable()) {
+      addRow("code", "FAIL", "", "");
+    } else if (!standing.build().compileErrors().isEmpty()) {
+      addRow("code", "FAIL", "", "some of it is missing or does not compile");
+    } else {
+      addRow("code", "PASS", "", "");
+    }
+  }
+
+  private void addAuditRow() {
+    List<String> audited = standing.audits().plan().parts().stream().map(LabPart::name).toList();
+    String scope =
+        audited.size() < standing.parts().size() ? "only " + String.join(", ", audited) : "";
+    Verdict verdict = standing.audits().apply().audit().verdict();
+    switch (verdict) {
+      case AGREES -> addRow("audit", "PASS", "", scope);
+      case DIFFERS -> addRow("audit", "FAIL", "", "");
+      case NOT_RUN -> addRow("audit", "not run", "", howToAudit());
+    }
+  }
+
+  /** The audit waits for the selected parts to pass, but an earlier part may be due first. */
+  private String howToAudit() {
+    List<PartProgress> passed = standing.parts().stream().takeWhile(standing::hasPassed).toList();
+    if (passed.isEmpty() || standing.firstPartNotPassed().isEmpty()) {
+      return "";
+    }
+    String name = passed.getLast().part().name();
+    return "to audit %s now: %s".formatted(name, gradeCommand(name));
+  }
+
+  private String gradeCommand(String part) {
+    return command("RUN=\"-run %s\" grade".formatted(selection(part)));
+  }
+
+  /** A custom part's name may need quoting. */
+  private static String selection(String part) {
+    return part.matches("\\w+") ? part : "'" + part.replaceAll("\\W", ".") + "'";
+  }
+
+  private static String score(double points, double maxPoints) {
+    return PlainText.formatScore(points, maxPoints);
+  }
+
+  private void addRow(String name, String verdict, String points, String remark) {
+    int width =
+        standing.parts().stream().mapToInt(it -> it.part().name().length()).reduce(5, Math::max);
+    String row = "%-" + width + "s  %-10s  %20s  %s";
+    lines.add(row.formatted(name, verdict, points, remark).stripTrailing());
+  }
+
+  private void addCaveats() {
+    String caveats = "The points are an estimate, because your course grades with other seeds.";
+    int withheld = course.published().withheld();
+    if (withheld > 0) {
+      caveats +=
+          " It also grades %s that you do not have."
+              .formatted(Plurals.of(withheld, "test", "tests"));
+    }
+    Plan used = standing.settings().plan();
+    if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
+      caveats += " Your course may also run some tests on the kit's Raft instead of yours.";
+    }
+    addWrapped(caveats);
+    if (standing.parts().stream().anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
+      lines.add(
+          "To finish a part that stopped early, run the same command "
+              + (request.isWatching() ? "without WATCH." : "again without changing your code."));
+    }
+  }
+
+  // ---- Next step
+
+  private void addNextStep() {
+    Optional<PartProgress> part = standing.firstPartNotPassed();
+    if (!standing.isRunnable()) {
+      boolean isRefused = standing.result().status() != Status.NOT_COMPILED;
+      lines.add(isRefused ? "Next: follow the submission policy." : "Next: fix the compile error.");
+      addDetails(standing.result().why());
+      lines.add(INDENT + "details: " + command("check-submission"));
+    } else if (standing.failedAudit().isPresent()) {
+      addAuditFailure(standing.failedAudit().get());
+    } else if (part.isPresent() && !part.get().failures().isEmpty()) {
+      addFailures(part.get());
+    } else if (part.isPresent() && part.get().isFinished()) {
+      lines.add("Next: " + part.get().part().name() + " loses points although no test fails.");
+      addDetails(standing.score(part.get()).map(PartResult::why).stream().toList());
+    } else if (standing.hasPassed()) {
+      addSuccess();
+    } else {
+      lines.add("Next: run the same command again to resume.");
+    }
+  }
+
+  private void addFailures(PartProgress part) {
+    List<CompletedRun> failures = failureLines.mostUsefulFirst(part.failures());
+    List<String> others = new ArrayList<>();
+    if (failures.size() > 1) {
+      others.add(INDENT + "also failing: " + names(failures.subList(1, failures.size())));
+    }
+    standing.parts().subList(0, standing.parts().indexOf(part)).stream()
+        .filter(earlier -> !earlier.failures().isEmpty())
+        .limit(1)
+        .map(earlier -> earlier.part().name())
+        .forEach(name ->
+            others.add(
+                "%s still fails too, and may be the cause. To see why: %s"
+                    .formatted(name, gradeCommand(name))));
+    addFailure(failures.getFirst(), MAX_ROWS - lines.size() - others.size());
+    lines.addAll(others);
+  }
+
+  /** As many as fit on one line. */
+  private static String names(List<CompletedRun> failures) {
+    List<String> names = new ArrayList<>();
+    for (CompletedRun run : failures) {
+      String test = run.key().test();
+      if (!names.isEmpty()
+          && String.join(", ", names).length() + test.length() > MAX_NAMES_LENGTH) {
+        return String.join(", ", names) + " and %d more".formatted(failures.size() - names.size());
+      }
+      names.add(test);
+    }
+    return String.join(", ", names);
+  }
+
+  private void addFailure(CompletedRun run, int maxRows) {
+    String test = run.key().test();
+    Lab lab = course.testList().lab(test);
+    if (!standing.isCompiled(lab, run.key().raft())) {
+      List<String> errors = standing.build().compileErrors();
+      lines.add(
+          "Next: %s cannot run, because code that it needs is missing or does not compile."
+              .formatted(test));
+      addDetails(errors.isEmpty() ? standing.build().about().notes() : errors);
+      lines.add(INDENT + "details: " + command("check-submission"));
+      return;
+    }
+    lines.add("Next: %s fails.".formatted(test));
+    lines.addAll(failureLines.describe(run, maxRows - 1));
+  }
+
+  private void addAuditFailure(Finding finding) {
+    addWrapped(
+        "Next: %s passes in simulation, but fails when each server and clerk has its own process. Do they share memory, such as a static field?"
+            .formatted(finding.test()));
+    List<String> details = new ArrayList<>(List.of("Fatal: " + finding.failure()));
+    standing.build().about().notes().forEach(note -> details.add("note: " + note));
+    addDetails(details);
+    Lab lab = course.testList().lab(finding.test());
+    RaftImplementation raft = standing.settings().plan().rafts(lab).getLast(); // as in the finding
+    lines.add(INDENT + "replay: " + replays.forAudit(finding.test(), raft));
+  }
+
+  private void addSuccess() {
+    List<LabPart> passed =
+        standing.parts().stream().filter(standing::hasPassed).map(PartProgress::part).toList();
+    boolean isEverything = passed.size() == standing.parts().size();
+    Predicate<String> compiles =
+        labOrPart -> course.neededLabs(labOrPart).stream().allMatch(standing::isCompiled);
+    String handIn = command(new HandInAdvice(course.testList(), compiles).targetFor(passed));
+    String pack =
+        "pack %s for upload with %s"
+            .formatted(
+                isEverything
+                    ? "your work"
+                    : Plurals.list(passed.stream().map(LabPart::name).toList()),
+                handIn);
+    lines.addAll(noteLines.describe(MAX_ROWS - lines.size() - 1));
+    if (noteLines.hasNotes()) {
+      lines.add("Next: look into the notes, which cost no points but may be bugs. Then " + pack);
+    } else if (isEverything) {
+      boolean hasSkips = !standing.result().skipped().isEmpty();
+      lines.add(
+          "Next: %s, so %s".formatted(hasSkips ? "no test fails" : "everything passes", pack));
+    } else {
+      lines.add("Next: " + pack);
+    }
+  }
+
+  private String command(String arguments) {
+    return request.program() + " " + request.variables() + arguments;
+  }
+
+  private void addDetails(List<String> details) {
+    details.stream()
+        .filter(detail -> !detail.isBlank())
+        .limit(MAX_DETAILS)
+        .map(detail -> Strings.CS.removeStart(detail, IntakeFile.COMPILE_ERROR_PREFIX))
+        .forEach(detail -> lines.addAll(FailureLines.detail(detail)));
+  }
+
+  private void addWrapped(String text) {
+    lines.addAll(FailureLines.wrap("", text));
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * A student's commands in a handout: {@code make grade} and {@code make lab4a}.
+ *
+ * <p>Start with {@code SelfGrading} and {@code HandIn}, which apply the grader's steps to a
+ * student's own work. Only here does a run outlive an edit: {@code RunCache} files it under the
+ * {@code CodeFingerprints} of its test, in the {@code GradingFolder}.
+ */
+@NullMarked
+package labkit.grader.student;
+
+import org.jspecify.annotations.NullMarked;

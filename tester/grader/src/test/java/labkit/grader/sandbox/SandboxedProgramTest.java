@@ -1,0 +1,62 @@
+package labkit.grader.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import labkit.grader.grades.Isolation;
+import labkit.grader.sandbox.SandboxedProgram.Result;
+import org.junit.jupiter.api.Test;
+
+/** A program's limits and output do not depend on the operating system. */
+class SandboxedProgramTest {
+
+  /** Ends long before the real-time limit, so only the CPU limit can stop it. */
+  public static final class Spins {
+    public static void main(String[] arguments) {
+      long start = System.nanoTime();
+      while (System.nanoTime() - start < Duration.ofSeconds(9).toNanos()) {
+        Thread.onSpinWait();
+      }
+    }
+  }
+
+  public static final class PrintsAsOnWindows {
+    public static void main(String[] arguments) {
+      System.out.print("Zähler.java:2: error\r\n\033[2J");
+    }
+  }
+
+  public static final class EndsAsAfterSigterm {
+    public static void main(String[] arguments) {
+      Runtime.getRuntime().halt(143);
+    }
+  }
+
+  @Test
+  void aCancelledProgramHasNoResult() {
+    assertThatThrownBy(() -> run(EndsAsAfterSigterm.class, SandboxedProgram.DEFAULT_CPU_LIMIT))
+        .hasMessageContaining("a signal stopped");
+  }
+
+  private static Result run(Class<?> main, Duration cpuLimit) throws IOException {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE);
+        var program = new SandboxedProgram(sandbox, sandbox.newFolder(), cpuLimit)) {
+      return program.run(List.of(main.getName()), List.of(), Path.of("none"));
+    }
+  }
+
+  @Test
+  void programEnforcesItsOwnCpuLimit() throws IOException {
+    assertThat(run(Spins.class, Duration.ofMillis(500)).status()).isEqualTo(Result.LIMIT_EXCEEDED);
+  }
+
+  @Test
+  void replacesControlCharactersButNotWindowsLineEnds() throws IOException {
+    assertThat(run(PrintsAsOnWindows.class, SandboxedProgram.DEFAULT_CPU_LIMIT))
+        .isEqualTo(new Result(0, "Zähler.java:2: error\n?[2J"));
+  }
+}

@@ -1,0 +1,32 @@
+package labkit.grader.student;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.runner.workers.FailedScenario;
+import labkit.runner.workers.Search;
+import org.junit.jupiter.api.Test;
+
+class ReplayCommandsTest {
+
+  @Test
+  void everyCommandHasTheRulesTheSolutionAndTheRaftOfItsRun() throws IOException {
+    ReplayCommands replays = SampleHandout.replays();
+    RunKey key = new RunKey("TestBasic4A", RaftImplementation.GIVEN, 2);
+    FailedScenario scenario = new FailedScenario(new Search.Run(1, 0), "", "make SCRIPT=x rsm1");
+
+    assertThat(
+            List.of(
+                replays.forRun(key),
+                replays.forScenario(key, scenario),
+                replays.forAudit(key.test(), key.raft())))
+        .map(it -> it.replace("./lab RULES=1.2.0 SOLUTION=mine RAFT=lib/raft.jar ", "... "))
+        .containsExactly(
+            "... SIM=1 SEED=2 RUN=\"-run '^TestBasic4A$'\" rsm1",
+            "... SCRIPT=x rsm1",
+            "... PROCESS=all RUN=\"-run '^TestBasic4A$'\" rsm1");
+  }
+}

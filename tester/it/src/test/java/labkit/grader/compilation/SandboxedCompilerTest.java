@@ -1,0 +1,126 @@
+package labkit.grader.compilation;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import labkit.grader.grades.Isolation;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.sandbox.Sandboxes;
+import labkit.grader.submissions.TestArchives;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Submissions are compiled in a sandbox, with only the kit on the class path. */
+@Tag("long")
+class SandboxedCompilerTest {
+
+  @TempDir private Path folder;
+
+  private Path classes() {
+    return folder.resolve("classes");
+  }
+
+  private Optional<String> compile(Isolation isolation, Path sources) throws IOException {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
+      return new SandboxedCompiler(sandbox).compile(sources, classes());
+    }
+  }
+
+  /** Writes a source file, and returns the source folder. */
+  private Path writeSource(String file, String text) throws IOException {
+    return TestArchives.put(folder, "src", Map.of(file, TestArchives.bytes(text)));
+  }
+
+  /** The compile errors for a file in package raft with this body. */
+  private String compileErrors(String text) throws IOException {
+    Optional<String> errors =
+        compile(Isolation.NONE, writeSource("raft/Raft.java", "package raft;\n" + text));
+    assertThat(classes()).doesNotExist();
+    return errors.orElseThrow();
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  void compilesTheSkeleton(Isolation isolation) throws IOException {
+    assertThat(compile(isolation, Path.of("src", "skeleton", "java"))).isEmpty();
+    assertThat(classes().resolve("raft/Raft.class")).isRegularFile();
+    assertThat(classes().resolve("raft/Persister.class")).doesNotExist();
+  }
+
+  @Test
+  void reportsCompileErrorsAndFindsNoTestsAndNoLibraries() throws IOException {
+    assertThat(
+            compileErrors("class Raft { int x = \"\";\nvoid f() { RaftTest test; picocli.X x; } }"))
+        .startsWith("raft/Raft.java:2: error: incompatible types")
+        .contains("cannot find symbol", "package picocli does not exist");
+  }
+
+  @Test
+  void treatsOptionLikeNamesAsFilesAndRunsNoAnnotationProcessor() throws IOException {
+    writeSource("META-INF/services/javax.annotation.processing.Processor", "raft.Evil");
+    writeSource("raft/-version.java", "package raft; @Deprecated class A {}");
+    Path sources = writeSource("raft/@x \"y.java", "package raft; class B {}");
+    assertThat(compile(Isolation.NONE, sources)).isEmpty();
+    assertThat(classes().resolve("raft/A.class")).isRegularFile();
+    assertThat(classes().resolve("raft/B.class")).isRegularFile();
+  }
+
+  @Test
+  void truncatesLongOutput() throws IOException {
+    String line = "int x = y" + "z".repeat(5_000) + ";\n";
+    assertThat(compileErrors("class Raft {" + line.repeat(90) + "}"))
+        .hasSizeLessThanOrEqualTo(64 * 1024)
+        .containsPattern("\n\\.\\.\\. \\(.*\\)\n\\z");
+  }
+
+  @Test
+  void blamesACompilerCrashOnTheSubmission() throws IOException {
+    String deep = "(".repeat(20_000) + "1" + ")".repeat(20_000);
+    assertThat(compileErrors("class Raft { int x = " + deep + "; }"))
+        .containsPattern("status \\d+")
+        .hasLineCount(1);
+  }
+
+  @Test
+  @Tag("soak")
+  void rejectsTooManyClasses() throws IOException {
+    String many = IntStream.range(0, 6_000).mapToObj(i -> "class C" + i + "{}").collect(joining());
+    assertThat(compileErrors(many)).contains("5,000").hasLineCount(1);
+  }
+
+  /** Constant folding turns 200 KB of source into 60 MB of classes. */
+  @Test
+  @Tag("soak")
+  void rejectsOversizedClasses() throws IOException {
+    StringBuilder text = new StringBuilder("class S { static final String S0 = \"x\"; ");
+    for (int i = 1; i <= 15; i++) {
+      text.append("static final String S%d = S%d + S%d;".formatted(i, i - 1, i - 1));
+    }
+    text.append("}");
+    for (int i = 0; i < 2_000; i++) {
+      text.append("class C%d { static final String T = S.S15 + %d; }".formatted(i, i));
+    }
+    assertThat(compileErrors(text.toString())).contains(" MB");
+  }
+
+  @Test
+  void stopsWhenTheTimeIsUp() throws IOException {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
+      SandboxedCompiler compiler = new SandboxedCompiler(sandbox, Duration.ofMillis(10));
+      assertThat(
+              compiler.compile(
+                  writeSource("raft/Raft.java", "package raft; class Raft {}"), classes()))
+          .hasValueSatisfying(error -> assertThat(error).endsWith(" 0 s"));
+      assertThat(compiler.wasCutShort()).isTrue();
+    }
+  }
+}
