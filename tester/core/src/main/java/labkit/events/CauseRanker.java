@@ -89,28 +89,21 @@ final class CauseRanker {
         || (violation.isSure() && !rival.isSure())) {
       return false;
     }
-    if (violation.kind() == rival.kind()) {
+    if (violation.kind() == rival.kind() || rival.kind().isRefutationOf(violation.kind())) {
       return true;
     }
-    return switch (rival.kind()) {
-      // The right entry reached this server, so what became of other servers' entries is moot.
-      case APPLIED_REPLACED_ENTRY, APPLIED_WRONG_COMMAND ->
-          violation.kind() == ViolationKind.KEPT_CONFLICTING_ENTRY
-              || (!violation.subjects().indexes().isEmpty()
-                  && Collections.disjoint(violation.servers(), rival.subjects().servers()));
-      // Operations on different keys do not affect each other.
-      default ->
-          !failureSubjects().keys().isEmpty()
-              && !violation.subjects().keys().isEmpty()
-              && !rival.kind().isSymptom();
-    };
+    if (rival.kind().isLocal()) {
+      return !violation.subjects().indexes().isEmpty()
+          && Collections.disjoint(violation.servers(), rival.subjects().servers());
+    }
+    // Operations on different keys do not affect each other.
+    return !failureSubjects().keys().isEmpty()
+        && !violation.subjects().keys().isEmpty()
+        && !rival.kind().isSymptom();
   }
 
-  /** Once a server has executed an entry twice, even a correct submit() returns wrong results. */
   private static boolean followsFrom(Violation effect, Violation cause) {
-    return effect.kind() == ViolationKind.SUBMIT_RETURNED_WRONG_RESULT
-        && cause.kind() == ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY
-        && cause.nanos() <= effect.nanos();
+    return effect.kind().isConsequenceOf(cause.kind()) && cause.nanos() <= effect.nanos();
   }
 
   /**

@@ -85,6 +85,18 @@ class CauseRankerTest {
   }
 
   @Test
+  void dropsAViolationThatFollowsFromAnEarlierOneOrIsRefuted() {
+    Violation reapplied = about(2, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, entry(0, 1));
+    Violation before = about(1, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, Subjects.NONE);
+    Violation after = about(3, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, Subjects.NONE);
+    assertThat(rank(null, before, reapplied, after)).containsExactly(before, reapplied);
+
+    Violation kept = about(1, ViolationKind.KEPT_CONFLICTING_ENTRY, entry(4, 9));
+    Violation apply = about(9, ViolationKind.APPLIED_WRONG_COMMAND, entry(4, 5));
+    assertThat(blamedFor(entry(4, 5), kept, apply)).isEqualTo(apply);
+  }
+
+  @Test
   void prefersOngoingViolationsForLackOfProgress() {
     Violation over = VOTE.withOutcome(Harm.DATA, 4);
     assertThat(rank(Harm.PROGRESS, over, SILENCE)).containsExactly(SILENCE, over);

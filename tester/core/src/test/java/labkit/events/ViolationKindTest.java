@@ -21,7 +21,7 @@ class ViolationKindTest {
     assertThat(subjects.servers()).isEqualTo(numbersAfter("\\bS", headline));
   }
 
-  /** Fails if a kind is added to the wrong section. */
+  /** Fails if a kind declares the wrong layer. */
   @ParameterizedTest
   @EnumSource
   void onlyShardingKindsMentionGroupsShardsOrControllers(ViolationKind kind) {
