@@ -195,7 +195,6 @@ class ContractKvTest {
     if (!wasReplyLost) {
       kv.cluster()
           .run()
-          .events()
           .markNotApplicable(
               "no Put was executed while the clerk's replies were lost, as happens if a clerk asks a question before each Put");
     }

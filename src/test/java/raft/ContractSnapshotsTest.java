@@ -103,11 +103,10 @@ class ContractSnapshotsTest {
     if (last.isEmpty() || !covered.equals("last") || end > index + interval) {
       cluster
           .run()
-          .events()
           .markNotApplicable(
               "extra elections kept the snapshot from ending at the entry that the test had prepared");
     } else if (term == 0) {
-      cluster.run().events().markNotApplicable("the follower caught up without a snapshot");
+      cluster.run().markNotApplicable("the follower caught up without a snapshot");
     } else {
       expect(
           term == last.get().term(),
@@ -217,7 +216,6 @@ class ContractSnapshotsTest {
     if (!Await.until(wait, () -> cluster.termOfSnapshot(old) > 0)) {
       cluster
           .run()
-          .events()
           .markNotApplicable(
               "a follower whose replies were all lost got no snapshot, as happens if a leader probes first");
     }

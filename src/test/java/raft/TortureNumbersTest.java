@@ -63,7 +63,7 @@ class TortureNumbersTest {
         commitSomething(cluster, new TortureSteps(cluster, TORTURE));
       }
     } else {
-      cluster.run().events().markNotApplicable(HighTerms.NOT_REACHED);
+      cluster.run().markNotApplicable(HighTerms.NOT_REACHED);
     }
     TortureMixTest.torment(cluster, new TortureSteps(cluster, TORTURE));
   }
@@ -136,7 +136,7 @@ class TortureNumbersTest {
           cluster.oneWithRetry(
               cluster.randomCommand(), 1); // making no progress at all is still a failure
         }
-        cluster.run().events().markNotApplicable(obstacle.get());
+        cluster.run().markNotApplicable(obstacle.get());
         cluster.end();
       }
     }

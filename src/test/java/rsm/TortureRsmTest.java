@@ -56,7 +56,7 @@ public class TortureRsmTest {
         injectRandomFault(ledgers);
       }
     } else {
-      ledgers.cluster().run().events().markNotApplicable(HighTerms.NOT_REACHED);
+      ledgers.cluster().run().markNotApplicable(HighTerms.NOT_REACHED);
     }
     ledgers.endInAgreement();
   }

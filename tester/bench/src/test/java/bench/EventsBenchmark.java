@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import labkit.advice.Pace;
 import labkit.cluster.RunSettings;
 import labkit.cluster.internal.SimulatedTest;
-import labkit.events.EventLog;
+import labkit.events.EventHooks;
 import labkit.events.TraceLevel;
 import labkit.runner.execution.RunMonitors;
 import labkit.simulator.Simulation;
@@ -52,7 +52,7 @@ public final class EventsBenchmark {
             .sorted()
             .toList();
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.setListenerFactory(
+    EventHooks.setListenerFactory(
         (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }

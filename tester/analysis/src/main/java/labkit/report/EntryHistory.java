@@ -92,7 +92,7 @@ public final class EntryHistory {
 
   /** Traces the entry that the failure itself names, if any. */
   static Optional<EntryHistory> ofFailure(Timeline timeline) {
-    Violation.Subjects failure = timeline.recording().log().failureSubjects();
+    Violation.Subjects failure = timeline.recording().log().diagnosis().ranker().failureSubjects();
     return failure.indexes().stream()
         .findFirst()
         .map(index -> new EntryHistory(timeline, index, failure.servers(), Long.MAX_VALUE));
@@ -117,7 +117,8 @@ public final class EntryHistory {
               indexes.getLast();
           default -> indexes.getFirst();
         };
-    List<Integer> failed = timeline.recording().log().failureSubjects().indexes();
+    List<Integer> failed =
+        timeline.recording().log().diagnosis().ranker().failureSubjects().indexes();
     return index > 0 && (failed.isEmpty() || failed.contains(index))
         ? Optional.of(new EntryHistory(timeline, index, violation.servers(), violation.nanos()))
         : ofFailure(timeline);

@@ -55,7 +55,7 @@ public final class TextLog {
       throws IOException {
     TextLog log = new TextLog(timeline, new EventFormatter(timeline, detailLevel));
     writeHeader(out, timeline, summary);
-    FieldHistory fields = timeline.recording().log().fieldHistory();
+    FieldHistory fields = timeline.recording().log().details().fieldHistory();
     Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());
     for (RecordedEvent entry : timeline.entries()) {
       while (!changes.isEmpty() && changes.getFirst().afterEvent() < entry.number()) {
@@ -152,7 +152,7 @@ public final class TextLog {
     for (String note : DroppedEvents.notes(recording.log())) {
       writeComment(out, note);
     }
-    for (String note : recording.log().fieldHistory().notes()) {
+    for (String note : recording.log().details().fieldHistory().notes()) {
       writeComment(out, note);
     }
     writeComment(out, "time     who  term role      event (#: an RPC, op: a client operation)");

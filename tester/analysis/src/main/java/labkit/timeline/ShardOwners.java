@@ -80,7 +80,7 @@ public final class ShardOwners {
     // if it has a listener (the monitors). Buffers with negative IDs hold no server's events.
     EventLog log = timeline.recording().log();
     boolean hasAllSteps =
-        log.hasListener() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
+        log.diagnosis().hasListener() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
         case Event.GroupAdded(int group, int _) ->

@@ -79,7 +79,7 @@ public record Timeline(
 
   /** The invariant violation that best explains the failure, if the monitors found any. */
   public Optional<Violation> topViolation() {
-    return recording.log().explanation().stream().findFirst();
+    return recording.log().diagnosis().explanation().stream().findFirst();
   }
 
   public Optional<Event.NotLinearizable> linearizabilityViolation() {

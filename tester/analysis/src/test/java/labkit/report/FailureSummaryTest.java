@@ -261,7 +261,7 @@ class FailureSummaryTest {
     assertThat(RpcCounts.ifLimitExceeded(script.timeline()))
         .as("the wording does not decide")
         .isEmpty();
-    script.recording().log().setFailureHarm(Harm.MESSAGES);
+    script.recording().log().diagnosis().ranker().setFailureHarm(Harm.MESSAGES);
     assertGolden("too-many-rpcs", new FailureSummary(script.recording()).full());
     assertThat(new FailureSummary(new SyntheticRun().start(1).fail("no leader").recording()).full())
         .noneMatch(line -> line.contains("RPCs"));
@@ -270,7 +270,7 @@ class FailureSummaryTest {
   @Test
   void namesTheVotersAndLearners() {
     SyntheticRunParser run = new SyntheticRunParser();
-    run.run().recording().log().waive(Assumption.FIXED_MEMBERSHIP);
+    run.run().recording().log().diagnosis().waive(Assumption.FIXED_MEMBERSHIP);
     run.step("C0 sends S0 Store.membership {}: {'voters':[0],'learners':[]}");
     run.step("C0 sends S0 Store.addLearner {'server':1}: {'outcome':'OK'}");
     run.step("C0 sends S0 Store.promote {'server':1}: {'outcome':'REFUSED'}");
@@ -292,7 +292,7 @@ class FailureSummaryTest {
 
   @Test
   void takesTheFirstVotersFromAScript() {
-    script.recording().log().waive(Assumption.FIXED_MEMBERSHIP);
+    script.recording().log().diagnosis().waive(Assumption.FIXED_MEMBERSHIP);
     script.start(5).add(new Event.ScriptLine(1, "voters 2", new Action.Voters(2)));
     script.partition(List.of(List.of(0, 1), List.of(2, 3, 4))).fail("no");
     assertThat(new FailureSummary(script.recording()).full())

@@ -12,6 +12,7 @@ import labkit.advice.Advisor;
 import labkit.advice.Pace;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.EventHooks;
 import labkit.events.EventListener;
 import labkit.events.EventLog;
 import labkit.events.MessageJson;
@@ -57,7 +58,7 @@ public final class SyntheticRun {
 
   /** Creates a run that the monitors watch, so that its reports include their violations. */
   public static SyntheticRun watched() {
-    EventLog.setListenerFactory((_, _) -> newMonitors(Pace.STEADY));
+    EventHooks.setListenerFactory((_, _) -> newMonitors(Pace.STEADY));
     return new SyntheticRun(TraceLevel.FULL);
   }
 

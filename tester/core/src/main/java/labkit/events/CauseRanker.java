@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-final class CauseRanker {
+public final class CauseRanker {
 
   /** The kind of harm that the failure demonstrates; null if unknown. */
   private volatile @Nullable Harm failureHarm;
@@ -34,7 +34,10 @@ final class CauseRanker {
   /** Whether the test can pass even if servers persist nothing. */
   private volatile boolean isPersistenceOptional;
 
-  void setFailureHarm(Harm harm) {
+  CauseRanker() {}
+
+  /** Records what kind of damage the failure shows, such as wrong data or lack of progress. */
+  public void setFailureHarm(Harm harm) {
     failureHarm = harm;
   }
 
@@ -42,20 +45,21 @@ final class CauseRanker {
     return failureHarm;
   }
 
-  /** Only the first call counts, because the first failure is the verdict. */
-  void setFailureSubjects(Subjects subjects) {
+  /** Records what the failure is about. Only the first call counts, since it is the verdict. */
+  public void setFailureSubjects(Subjects subjects) {
     failureSubjects.compareAndSet(Subjects.NONE, subjects);
   }
 
-  Subjects failureSubjects() {
+  public Subjects failureSubjects() {
     return failureSubjects.get();
   }
 
-  boolean failureDemonstrates(Harm harm) {
+  public boolean failureDemonstrates(Harm harm) {
     return failureHarm == harm;
   }
 
-  void markBlockedThreadsKnown() {
+  /** Records that blocked threads caused the failure, so suspected violations are only symptoms. */
+  public void markBlockedThreadsKnown() {
     areBlockedThreadsKnown = true;
   }
 
@@ -63,7 +67,8 @@ final class CauseRanker {
     isPersistenceOptional = true;
   }
 
-  void setTriggeringFaultTime(long nanos) {
+  /** Records when a fault was injected without which the test passes. */
+  public void setTriggeringFaultTime(long nanos) {
     triggeringFaultNanos = nanos;
   }
 

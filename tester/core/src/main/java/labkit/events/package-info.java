@@ -3,8 +3,8 @@
  * labkit.timeline.Timeline} interprets them.
  *
  * <p>Start with {@link labkit.events.Event}, the sealed type of everything that can happen; {@link
- * labkit.events.EventLog}, which keeps a run's events and passes them to a listener; and {@link
- * labkit.events.Violation}, which is what a listener finds.
+ * labkit.events.EventLog}, which keeps a run's events; and {@link labkit.events.Diagnosis}, which
+ * says what a listener has found in them.
  */
 @NullMarked
 package labkit.events;

@@ -24,7 +24,7 @@ class EarlierNamesTest {
   @Test
   void showsSetsTheFailuresHarm() {
     log.shows(Harm.TIME);
-    assertThat(log.failureDemonstrates(Harm.TIME)).isTrue();
+    assertThat(log.diagnosis().ranker().failureDemonstrates(Harm.TIME)).isTrue();
   }
 
   @Test

@@ -148,7 +148,7 @@ public final class ClientHistory {
     if (!cluster.network().isReliable()) {
       conditions.add(RunCondition.LOST_MESSAGES);
     }
-    if (!cluster.run().events().assumes(Assumption.LOGGED_READS)) {
+    if (!cluster.run().events().diagnosis().assumes(Assumption.LOGGED_READS)) {
       conditions.add(RunCondition.UNLOGGED_READS);
     }
     return new KvChecker(conditions).check(recorder.operations());
@@ -160,7 +160,12 @@ public final class ClientHistory {
       return checkMessage;
     }
     recorder.recordViolation(illegal);
-    cluster.run().events().setFailureHarm(Harm.DATA); // blame only causes of wrong data
+    cluster
+        .run()
+        .events()
+        .diagnosis()
+        .ranker()
+        .setFailureHarm(Harm.DATA); // blame only causes of wrong data
     boolean leadsWithCheck = headline == Headline.CHECK && !checkMessage.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
     if (leadsWithCheck) {

@@ -186,7 +186,7 @@ public final class Cluster {
       run.events().add(new Event.GroupAdded(number, size));
     }
     if (size > 1 || number > 0) {
-      run.events().add(WorkDone.PEERS_ADDED);
+      run.events().details().addWork(WorkDone.PEERS_ADDED);
     }
     groupsByNumber.put(number, group);
     allGroups.add(group);
@@ -242,7 +242,7 @@ public final class Cluster {
   public synchronized ClientConnections makeConnections(int client) {
     ClientConnections created = new ClientConnections(network, recorder, run, client);
     connections.add(created);
-    run.events().add(WorkDone.CLIENT_CONNECTED);
+    run.events().details().addWork(WorkDone.CLIENT_CONNECTED);
     serverAboutToCrash.ifPresent(created::keepRepliesAfterCrash);
     return created;
   }
@@ -372,7 +372,7 @@ public final class Cluster {
     } catch (InterruptedException e) {
       throw CheckFailedError.interrupted(e);
     }
-    if (run.events().skipReason().isPresent()) {
+    if (run.events().details().skipReason().isPresent()) {
       return; // a skipped run has not passed
     }
     run.passed("passed");
@@ -438,7 +438,7 @@ public final class Cluster {
    */
   public void countOperation() {
     operationCount.incrementAndGet();
-    run.events().add(WorkDone.ONE_OPERATION);
+    run.events().details().addWork(WorkDone.ONE_OPERATION);
   }
 
   /** A server has flooded the network: fails the test and aborts the calls instead of waiting. */

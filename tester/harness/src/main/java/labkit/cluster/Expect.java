@@ -30,7 +30,7 @@ public final class Expect {
   public static void expect(
       Harm limitKind, boolean holds, String message, @Nullable Object... args) {
     if (!holds) {
-      TestRun.current().events().setFailureHarm(limitKind);
+      TestRun.current().events().diagnosis().ranker().setFailureHarm(limitKind);
     }
     expect(holds, message, args);
   }

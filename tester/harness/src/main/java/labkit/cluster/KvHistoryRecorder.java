@@ -59,7 +59,10 @@ public final class KvHistoryRecorder {
             .map(it -> it.input().key())
             .distinct()
             .toList();
-    events.setFailureSubjects(new Violation.Subjects(List.of(), List.of(), keys));
+    events
+        .diagnosis()
+        .ranker()
+        .setFailureSubjects(new Violation.Subjects(List.of(), List.of(), keys));
     events.add(
         new Event.NotLinearizable(
             illegal.form(), illegal.explanation(), illegal.argument(), illegal.operations()));

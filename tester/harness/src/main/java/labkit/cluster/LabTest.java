@@ -71,7 +71,7 @@ public @interface LabTest {
       Assumption[] waived = ArrayUtils.removeElements(Assumption.values(), assumed);
       return () -> {
         for (Assumption assumption : waived) {
-          TestRun.current().events().waive(assumption);
+          TestRun.current().events().diagnosis().waive(assumption);
         }
         body.run();
       };

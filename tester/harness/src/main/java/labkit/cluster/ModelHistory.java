@@ -163,6 +163,6 @@ public final class ModelHistory<I, O> {
     lines.addFirst(OneLine.of(culprit.input() + " -> " + culprit.output().orElseThrow()));
     events.add(
         new Event.NotLinearizable(ModelVerdict.Illegal.KIND, lines, illegal.argument(), ids));
-    events.setFailureHarm(Harm.DATA); // blame only causes of wrong data
+    events.diagnosis().ranker().setFailureHarm(Harm.DATA); // blame only causes of wrong data
   }
 }

@@ -154,7 +154,7 @@ class TestSettingsTest {
       }
     });
 
-    assertThat(RecordedRun.latest().orElseThrow().log().work())
+    assertThat(RecordedRun.latest().orElseThrow().log().details().work())
         .isEqualTo(new WorkDone(2, 2, true, true));
   }
 }

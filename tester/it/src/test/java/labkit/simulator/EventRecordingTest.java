@@ -8,7 +8,7 @@ import labkit.Sampled;
 import labkit.advice.Pace;
 import labkit.cluster.RunSettings;
 import labkit.cluster.internal.SimulatedTest;
-import labkit.events.EventLog;
+import labkit.events.EventHooks;
 import labkit.events.RecordedRun;
 import labkit.events.TraceLevel;
 import labkit.runner.execution.RunMonitors;
@@ -33,7 +33,7 @@ class EventRecordingTest {
   @Sampled("Persist1|Recover4C")
   void recordingDoesNotChangeARun(String testClass, String test) {
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.setListenerFactory(
+    EventHooks.setListenerFactory(
         (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
 
     for (int seed = 5; seed < 5 + SEEDS; seed++) {

@@ -141,7 +141,8 @@ class ScriptRunsTest {
 
     ScriptRun skipped = run("skip if unreachable\n" + script);
     assertThat(skipped.failure()).isEmpty();
-    assertThat(skipped.recording().log().skipReason().orElseThrow()).contains("a.play:4: " + line);
+    assertThat(skipped.recording().log().details().skipReason().orElseThrow())
+        .contains("a.play:4: " + line);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import labkit.events.EventLog;
+import labkit.events.EventHooks;
 import labkit.events.FieldHistory;
 import labkit.simulator.fields.CodeSites;
 import labkit.simulator.fields.FieldRecorder;
@@ -48,13 +48,13 @@ public final class FieldRecording {
   public static FieldHistory record(BooleanSupplier replay) {
     FieldRecorder recorder =
         new FieldRecorder(Objects.requireNonNull(selection), FieldRecording::runningThread, NOTES);
-    EventLog.setObserver(recorder::onEvent);
+    EventHooks.setObserver(recorder::onEvent);
     ChangeHooks.setChangeListener(recorder);
     try {
       return replay.getAsBoolean() ? recorder.history() : FieldHistory.empty(List.of(DIVERGED));
     } finally {
       ChangeHooks.setChangeListener(null);
-      EventLog.setObserver(null);
+      EventHooks.setObserver(null);
     }
   }
 

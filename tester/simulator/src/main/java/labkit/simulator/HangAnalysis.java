@@ -79,7 +79,8 @@ final class HangAnalysis {
     return question
         .account()
         .flatMap(original ->
-            log.account(List.of())
+            log.diagnosis()
+                .account(List.of())
                 .filter(it -> it.sinceNanos() == original.sinceNanos())
                 .filter(it -> it.servers().equals(original.servers())))
         .isPresent();
@@ -109,7 +110,7 @@ final class HangAnalysis {
 
   private List<String> clues(List<Waiter> waiters) {
     if (question.account().isEmpty()) {
-      return log.describeBlockedClient().isPresent()
+      return log.diagnosis().describeBlockedClient().isPresent()
           ? HangClues.aboutClients(paths, log.nowNanos())
           : List.of();
     }

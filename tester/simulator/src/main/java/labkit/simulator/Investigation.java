@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import labkit.events.Event;
+import labkit.events.EventHooks;
 import labkit.events.EventLog;
 import labkit.events.FieldChange;
 import labkit.events.OpenQuestion;
@@ -81,7 +82,7 @@ public final class Investigation {
 
   private void follow(Runnable replay) {
     current = this;
-    EventLog.setObserver(this::onEvent);
+    EventHooks.setObserver(this::onEvent);
     ChangeHooks.setChangeListener(fields);
     PathHooks.setPathListener(question instanceof OpenQuestion.NewValue ? null : paths);
     try {
@@ -89,7 +90,7 @@ public final class Investigation {
     } finally {
       PathHooks.setPathListener(null);
       ChangeHooks.setChangeListener(null);
-      EventLog.setObserver(null);
+      EventHooks.setObserver(null);
       current = null;
     }
     if (question instanceof OpenQuestion.NewValue wanted) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.events.Event;
+import labkit.events.EventHooks;
 import labkit.events.EventListener;
 import labkit.events.EventLog;
 import labkit.events.Harm;
@@ -60,7 +61,7 @@ class InvestigationTest {
 
     long simulate() {
       isDone = false;
-      EventLog.setListenerFactory((_, _) -> this);
+      EventHooks.setListenerFactory((_, _) -> this);
       return Simulation.run(1, SimulationOptions.DEFAULT, this::body).hash();
     }
 

@@ -163,7 +163,7 @@ final class ClusterHistory {
         partitions,
         clientReaches,
         steps.toData(problem),
-        steps.isScript() ? ScriptOutline.of(timeline.recording().log().script()) : null,
+        steps.isScript() ? ScriptOutline.of(timeline.recording().log().details().script()) : null,
         problem.orElse(null),
         servers.areLogsReadable());
   }

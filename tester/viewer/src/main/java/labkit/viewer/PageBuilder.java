@@ -85,7 +85,7 @@ final class PageBuilder {
         testSteps,
         servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
         PageService.toData(timeline, service, rpcs, guilty),
-        FieldData.of(recording.log().fieldHistory()),
+        FieldData.of(recording.log().details().fieldHistory()),
         thinning.notes(),
         similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
   }

@@ -35,7 +35,7 @@ final class PageVerdict {
       found.add(line(warned.summary()));
       warned.details().stream().limit(MAX_DETAILS).forEach(it -> found.add("    " + line(it)));
     }
-    int failedLine = timeline.recording().log().failedScriptLine();
+    int failedLine = timeline.recording().log().details().failedScriptLine();
     return new PageData.Verdict(
         summary.result(), ResultText.sentence(timeline, summary), lines, found, failedLine);
   }

@@ -131,7 +131,7 @@ class FailureCauseTest {
       run.at(1 + i / 100.0).appendEntries(0, 1 + i % 2, 1, 0, 1, 0);
     }
     run.at(5).fail("too many RPCs (9) for 1 entries");
-    run.recording().log().setFailureHarm(Harm.MESSAGES);
+    run.recording().log().diagnosis().ranker().setFailureHarm(Harm.MESSAGES);
     PageData page = build();
     assertThat(page.focus().fromMicros()).isZero();
     assertThat(page.focus().toMicros()).isEqualTo(5_000_000);

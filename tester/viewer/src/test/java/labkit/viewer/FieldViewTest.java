@@ -37,7 +37,8 @@ class FieldViewTest extends BrowserTest {
             change(2, lifecycle.get(1), "{k=first}"),
             change(3, lifecycle.getLast(), MARKUP),
             change(4, lifecycle.getLast(), "{}"));
-    log.setFieldHistory(new FieldHistory(changes, lifecycle, Set.of(), stoppedAtNanos, List.of()));
+    log.details()
+        .setFieldHistory(new FieldHistory(changes, lifecycle, Set.of(), stoppedAtNanos, List.of()));
     open(SampleRuns.page(run, "wrong"), address, WIDTH, HEIGHT);
   }
 

@@ -23,6 +23,7 @@ final class ScriptedRuns {
     SyntheticRun run = new SyntheticRun().start(3);
     run.recording()
         .log()
+        .details()
         .setScript(
             """
             # %1$s?

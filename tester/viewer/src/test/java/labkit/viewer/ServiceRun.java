@@ -27,7 +27,10 @@ final class ServiceRun {
   final SyntheticRun run = SyntheticRun.watched().start(3);
 
   ServiceRun() {
-    run.recording().log().waive(Assumption.RAFT); // these runs omit most of Raft's messages
+    run.recording()
+        .log()
+        .diagnosis()
+        .waive(Assumption.RAFT); // these runs omit most of Raft's messages
   }
 
   static Command put(String value, long version) {

@@ -59,8 +59,10 @@ record Findings(
    */
   private List<Violation> violations() {
     EventLog events = timeline.recording().log();
-    List<Violation> causes = timeline.failure().isPresent() ? events.explanation() : List.of();
-    return Stream.concat(events.violations().stream().filter(Violation::isSure), causes.stream())
+    List<Violation> causes =
+        timeline.failure().isPresent() ? events.diagnosis().explanation() : List.of();
+    return Stream.concat(
+            events.diagnosis().violations().stream().filter(Violation::isSure), causes.stream())
         .filter(it -> it.explainsWrongAnswer() && it.kind().isAboveRaft())
         .toList();
   }

@@ -119,7 +119,7 @@ public final class LivelockDetector {
   }
 
   private long completed() {
-    return completed + events.work().operations();
+    return completed + events.details().work().operations();
   }
 
   void onSent(long rpc, Caller from, int to) {

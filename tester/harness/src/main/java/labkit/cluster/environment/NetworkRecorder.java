@@ -84,7 +84,7 @@ public final class NetworkRecorder implements NetworkObserver {
   public void sent(long rpc, String endName, String serverName, String method, byte[] request) {
     Caller from = caller(endName);
     int to = server(serverName);
-    events.add(WorkDone.ONE_RPC);
+    events.details().addWork(WorkDone.ONE_RPC);
     if (inFlightRpcs != null) {
       inFlightRpcs.onCalled(rpc);
     }

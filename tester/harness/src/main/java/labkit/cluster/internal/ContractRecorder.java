@@ -68,11 +68,11 @@ final class ContractRecorder {
   }
 
   private static void installObserver(EventLog events) {
-    ContractHooks.observer = events.hasListener() ? new Dispatcher() : null;
+    ContractHooks.observer = events.diagnosis().hasListener() ? new Dispatcher() : null;
   }
 
   boolean isOn() {
-    return events.hasListener() && events.isOn() && events.retainsCommands();
+    return events.diagnosis().hasListener() && events.isOn() && events.retainsCommands();
   }
 
   /** Passes each call to the recorder of the calling thread's server. */

@@ -68,7 +68,7 @@ final class ProgressWatch implements AutoCloseable {
         Thread.sleep(period);
         long now = run.events().nowNanos();
         long operationsBefore = operations;
-        operations = run.events().work().operations();
+        operations = run.events().details().work().operations();
         if (operations != operationsBefore || !isWaitingForSolution()) {
           quietSinceNanos = now;
           quietPeriods = 0;
@@ -123,7 +123,8 @@ final class ProgressWatch implements AutoCloseable {
                 AllThreads.userCodeLocationOf(body),
                 run.settings().limit().toSeconds()));
     // The account's first thread is the lock holder, if there is one.
-    Optional<Violation> account = run.events().account(ServerThreads.positions(run.owner()));
+    Optional<Violation> account =
+        run.events().diagnosis().account(ServerThreads.positions(run.owner()));
     Stream<String> details =
         account
             .map(it -> Stream.concat(Stream.of(it.headline()), it.moreEvidence().stream().limit(1)))
@@ -135,6 +136,7 @@ final class ProgressWatch implements AutoCloseable {
   private Stream<String> describeCallAndLock(List<RecordedEvent> events) {
     Optional<String> call =
         run.events()
+            .diagnosis()
             .describeBlockedClient()
             .or(() -> oldestPendingCall(events).map(it -> it.text() + " has not returned"));
     return Stream.concat(

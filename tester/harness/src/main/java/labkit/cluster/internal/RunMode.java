@@ -65,7 +65,7 @@ public final class RunMode {
   /** Describes why a simulation is stuck, if it is, and marks that as the failure's cause. */
   Optional<String> blameDeadlockIfAny(EventLog events) {
     blamed = isSimulated ? Simulation.noProgressCause() : Optional.empty();
-    blamed.ifPresent(_ -> events.markBlockedThreadsKnown());
+    blamed.ifPresent(_ -> events.diagnosis().ranker().markBlockedThreadsKnown());
     return blamed.map(why -> why.summary().text());
   }
 

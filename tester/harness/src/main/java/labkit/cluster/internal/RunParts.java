@@ -68,7 +68,7 @@ public record RunParts(
 
   /** Prints a warning or a note, and records it so that multi-seed runs can count it. */
   public void tell(Notice notice) {
-    events.warn(notice);
+    events.details().warn(notice);
     TestOutput.print(notice.line());
   }
 }

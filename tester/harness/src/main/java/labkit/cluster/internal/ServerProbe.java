@@ -134,7 +134,7 @@ final class ServerProbe extends Probe {
     if (events.isOn()) {
       int length = Math.min(written.length, STATE_PREFIX_BYTES);
       MessageJson prefix =
-          events.hasListener() // the monitors
+          events.diagnosis().hasListener() // the monitors
               ? new MessageJson(Arrays.copyOf(written, length), written.length)
               : MessageJson.NONE;
       // isNewSnapshot misses an empty or unchanged snapshot, but a shrinking log reveals it.

@@ -126,9 +126,9 @@ public final class TestDriver {
   /** A failed run needs no cleanup, because the rest of the simulation never runs again. */
   private void runSimulated(Executable body) throws Throwable {
     events.add(new Event.Step("schedule: " + Simulation.describeSchedule(), Event.StepResult.NONE));
-    Simulation.observeInterference(events::onInterference);
+    Simulation.observeInterference(events.diagnosis()::onInterference);
     if (parts.settings().traces() == TraceLevel.FULL) {
-      ThreadPositions.observeExpiredWaits(events::onWaitExpired);
+      ThreadPositions.observeExpiredWaits(events.diagnosis()::onWaitExpired);
     }
     Thread bodyThread = startBody(Thread.ofVirtual(), body);
     Throwable failure = awaitVerdict(bodyThread);
@@ -176,9 +176,9 @@ public final class TestDriver {
     StackTraceElement[] frames = bodyThread.getStackTrace();
     mode.beginFailureOutput();
     Optional<String> stuckReason = mode.blameDeadlockIfAny(events);
-    Optional<String> blockedOn = stuckReason.or(events::describeBlockedClient);
+    Optional<String> blockedOn = stuckReason.or(events.diagnosis()::describeBlockedClient);
     if (blockedOn.isEmpty()) {
-      events.setFailureHarm(Harm.TIME); // nothing is stuck, so blame slowness
+      events.diagnosis().ranker().setFailureHarm(Harm.TIME); // nothing is stuck, so blame slowness
     }
     String locations = ServerThreads.testThreadLocations(parts.owner(), parts.threads());
     String why =
@@ -191,7 +191,7 @@ public final class TestDriver {
             .formatted(parts.settings().limit().toSeconds(), why.isEmpty() ? "" : "; " + why));
     List<String> threads = new ArrayList<>(parts.otherProcesses().describe());
     // An account of the stage that has stopped lists the threads that matter.
-    if (stuckReason.isPresent() || events.account(List.of()).isEmpty()) {
+    if (stuckReason.isPresent() || events.diagnosis().account(List.of()).isEmpty()) {
       threads.addAll(0, ServerThreads.describeWaiting(parts.owner()));
     }
     if (!mode.isDeadlockBlamed() && !threads.isEmpty()) {

@@ -203,13 +203,13 @@ public final class TestVerdict {
   /** Tells the event log what kind of failure this is, and records it as the last event. */
   private void recordFinalEvents(Throwable failure) {
     if (failure instanceof CheckFailedError check && check.isSafetyViolation()) {
-      events.setFailureHarm(Harm.DATA);
+      events.diagnosis().ranker().setFailureHarm(Harm.DATA);
     }
     if (failure instanceof DeadlockError) {
-      events.markBlockedThreadsKnown();
+      events.diagnosis().ranker().markBlockedThreadsKnown();
     }
-    if (events.hasListener() && mayBeHang) {
-      events.setThreadsAtFailure(ServerThreads.positions(test));
+    if (events.diagnosis().hasListener() && mayBeHang) {
+      events.diagnosis().setThreadsAtFailure(ServerThreads.positions(test));
       Investigation.beforeFailure(events);
     }
     mode.warnings().forEach(events::add);

@@ -121,7 +121,12 @@ final class AppliedLog {
   }
 
   private static void blameEntry(ThreadOwner owner, int server, int index) {
-    owner.testRun().events().setFailureSubjects(new Subjects(List.of(server), List.of(index)));
+    owner
+        .testRun()
+        .events()
+        .diagnosis()
+        .ranker()
+        .setFailureSubjects(new Subjects(List.of(server), List.of(index)));
   }
 
   private boolean wasSubmitted(Object command) {

@@ -79,7 +79,7 @@ public final class ScriptRunner {
         recording,
         lines(recording.log().entries()),
         Optional.ofNullable(outcome.failure())
-            .map(thrown -> FailureText.of(thrown, recording.log().explanation())));
+            .map(thrown -> FailureText.of(thrown, recording.log().diagnosis().explanation())));
   }
 
   private static List<LineRun> lines(List<RecordedEvent> entries) {

@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import labkit.advice.Pace;
 import labkit.events.Assumption;
+import labkit.events.EventHooks;
 import labkit.events.EventListener;
-import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.RecordedEvent;
 import labkit.events.ThreadPosition;
@@ -50,7 +50,7 @@ public final class BackgroundMonitors implements EventListener {
 
   public static void install() {
     // STEADY: real-time tests inject no long pauses, so monitors with timeouts can run.
-    EventLog.setListenerFactory((level, rules) ->
+    EventHooks.setListenerFactory((level, rules) ->
         new BackgroundMonitors(RunMonitors.create(level, rules, Pace.STEADY, RunNotes::add)));
   }
 

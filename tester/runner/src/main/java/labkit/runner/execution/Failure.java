@@ -119,7 +119,7 @@ public record Failure(
    * about a server's state changing across a restart follows, if there is one. A mere suspicion is
    * also followed by the account of where work had stopped.
    *
-   * @param violations best explanation first; see {@link labkit.events.EventLog#explanation}
+   * @param violations best explanation first; see {@link labkit.events.Diagnosis#explanation}
    */
   public Failure explainedBy(List<Violation> violations) {
     if (violations.isEmpty()) {

@@ -38,12 +38,12 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
   }
 
   public List<Violation> violations() {
-    return log().map(EventLog::violations).orElse(List.of());
+    return log().map(log -> log.diagnosis().violations()).orElse(List.of());
   }
 
   /** The invariant violations that may explain a failure, most relevant first. */
   public List<Violation> explainingViolations() {
-    return log().map(EventLog::explanation).orElse(List.of());
+    return log().map(log -> log.diagnosis().explanation()).orElse(List.of());
   }
 
   /** Describes what the run threw, together with the violation that best explains it. */
@@ -52,7 +52,7 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
     Failure failure = withHarm(FailureText.of(thrown, violations));
     return log()
         .filter(_ -> violations.stream().limit(1).noneMatch(RunEvidence::explainsDivergence))
-        .flatMap(EventLog::describeDivergence)
+        .flatMap(log -> log.diagnosis().describeDivergence())
         .map(it -> failure.withLinesBelow(violations.stream().findFirst(), List.of("also: " + it)))
         .orElse(failure);
   }
@@ -67,7 +67,10 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
 
   private Failure withHarm(Failure failure) {
     return log()
-        .flatMap(log -> Stream.of(Harm.values()).filter(log::failureDemonstrates).findFirst())
+        .flatMap(log ->
+            Stream.of(Harm.values())
+                .filter(log.diagnosis().ranker()::failureDemonstrates)
+                .findFirst())
         .map(failure::withHarm)
         .orElse(failure);
   }

@@ -15,7 +15,7 @@ final class RunNotes {
   }
 
   static void add(Notice note) {
-    RecordedRun.latest().ifPresent(run -> run.log().warn(note));
+    RecordedRun.latest().ifPresent(run -> run.log().details().warn(note));
     TestOutput.printNote(note.line());
   }
 }

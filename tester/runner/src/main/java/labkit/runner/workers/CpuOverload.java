@@ -47,9 +47,9 @@ final class CpuOverload {
         failure.kind() == Failure.Kind.FATAL || failure.kind() == Failure.Kind.ASSERTION;
     return isFailedCheck
         && (log == null
-            || (!log.failureDemonstrates(Harm.DATA)
-                && !log.failureDemonstrates(Harm.SPACE)
-                && log.explanation().stream().noneMatch(Violation::isSure)));
+            || (!log.diagnosis().ranker().failureDemonstrates(Harm.DATA)
+                && !log.diagnosis().ranker().failureDemonstrates(Harm.SPACE)
+                && log.diagnosis().explanation().stream().noneMatch(Violation::isSure)));
   }
 
   static boolean wasBusy(long wallNanos, long cpuNanos) {

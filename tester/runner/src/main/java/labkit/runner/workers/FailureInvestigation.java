@@ -26,7 +26,8 @@ final class FailureInvestigation {
   /** Returns the failure as it is if the run that produced the log leaves no question open. */
   static Failure explain(Failure failure, EventLog log, SimulatedTestExecutor executor) {
     Optional<OpenQuestion> question =
-        log.openQuestion()
+        log.diagnosis()
+            .openQuestion()
             .filter(
                 it -> failure.kind() != Failure.Kind.PANIC || it instanceof OpenQuestion.NewValue);
     List<String> classes = question.isPresent() ? ClassList.SOLUTION.read() : List.of();
@@ -45,12 +46,13 @@ final class FailureInvestigation {
     List<String> findings =
         Investigation.answer(
             question.orElseThrow(),
-            log.failureNanos(),
+            log.diagnosis().failureNanos(),
             selection,
             CPU_LIMIT,
             () -> executor.repeatWithMonitorsOnly(log));
-    Optional<Violation> violation = log.violationInQuestion();
-    Optional<Violation> above = violation.or(() -> log.explanation().stream().findFirst());
+    Optional<Violation> violation = log.diagnosis().violationInQuestion();
+    Optional<Violation> above =
+        violation.or(() -> log.diagnosis().explanation().stream().findFirst());
     String indent = violation.isPresent() ? "  " : "";
     return failure.withLinesBelow(above, findings.stream().map(indent::concat).toList());
   }

@@ -44,7 +44,11 @@ record FieldFocus(long nanos, long event, List<Integer> servers) {
       case Cause.NotLinearizable _ when !timeline.nonLinearizableCalls().isEmpty() ->
           new FieldFocus(timeline.nonLinearizableCalls().getLast().endNanos(), END, List.of());
       case Cause.Deadlock it -> new FieldFocus(END, END, it.warning().servers());
-      default -> new FieldFocus(END, END, timeline.recording().log().failureSubjects().servers());
+      default ->
+          new FieldFocus(
+              END,
+              END,
+              timeline.recording().log().diagnosis().ranker().failureSubjects().servers());
     };
   }
 

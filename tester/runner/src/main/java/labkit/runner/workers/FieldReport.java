@@ -46,7 +46,8 @@ record FieldReport(FieldQuery query, FieldHistory history, FieldFocus focus) {
     }
     return setup
         .fields()
-        .map(query -> new FieldReport(query, log.fieldHistory(), FieldFocus.of(run, summary)))
+        .map(query ->
+            new FieldReport(query, log.details().fieldHistory(), FieldFocus.of(run, summary)))
         .map(report -> report.lines(summary.replayCommand()))
         .orElse(
             summary.result() == RunSummary.Result.FAILED && log.hasServers()

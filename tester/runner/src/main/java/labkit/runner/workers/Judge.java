@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import labkit.Rules;
 import labkit.TestName;
 import labkit.cluster.RunSettings;
-import labkit.events.EventLog;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
@@ -145,8 +144,8 @@ final class Judge {
     }
     return outcome
         .log()
-        .filter(log -> log.skipReason().isEmpty())
-        .flatMap(log -> VacuousRuns.checkPass(setup.testClass(), log.work()));
+        .filter(log -> log.details().skipReason().isEmpty())
+        .flatMap(log -> VacuousRuns.checkPass(setup.testClass(), log.details().work()));
   }
 
   private TestOutcome execute(Task task) {
@@ -159,7 +158,7 @@ final class Judge {
         outcome.skippedIf(
             outcome
                 .log()
-                .flatMap(EventLog::skipReason)
+                .flatMap(log -> log.details().skipReason())
                 .map(reason ->
                     settings.script().isPresent()
                         ? reason

@@ -136,7 +136,8 @@ record SimulatedReruns(
   void recordFields(RunEvidence described) {
     described
         .log()
-        .ifPresent(log -> log.setFieldHistory(FieldRecording.record(() -> executor.repeat(log))));
+        .ifPresent(log ->
+            log.details().setFieldHistory(FieldRecording.record(() -> executor.repeat(log))));
   }
 
   /** Repeats the run that the report describes, to find the lines behind a hang or slowdown. */
@@ -245,6 +246,8 @@ record SimulatedReruns(
           .evidence
           .log()
           .orElseThrow()
+          .diagnosis()
+          .ranker()
           .setTriggeringFaultTime(explanation.injections().getLast().nanos());
     }
     report.describe(simpler.evidence);

@@ -11,7 +11,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
-import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.Screen;
 import labkit.events.Violation;
@@ -98,8 +97,8 @@ final class TaskReport {
     evidence
         .log()
         .ifPresent(log -> {
-          warnings.addAll(log.warnings());
-          work = log.work();
+          warnings.addAll(log.details().warnings());
+          work = log.details().work();
         });
   }
 
@@ -149,7 +148,7 @@ final class TaskReport {
     } else if (outcome.skipReason() == null) {
       kind = Kind.PASSED;
       details = Details.ofFiles(writeArtifacts(evidence, Result.PASSED, "", List.of()));
-    } else if (evidence.log().flatMap(EventLog::skipReason).isPresent()) {
+    } else if (evidence.log().flatMap(log -> log.details().skipReason()).isPresent()) {
       String reason = "does not apply: " + outcome.skipReason();
       details = Details.ofFiles(writeArtifacts(evidence, Result.SKIPPED, reason, List.of()));
     }

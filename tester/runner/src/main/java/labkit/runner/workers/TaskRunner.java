@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import labkit.Lab;
-import labkit.events.EventLog;
 import labkit.events.RecordedRun;
 import labkit.events.Violation;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
@@ -127,7 +126,7 @@ final class TaskRunner {
   }
 
   private static int lastScriptLine(RunEvidence run) {
-    return run.log().map(EventLog::scriptLine).orElse(0);
+    return run.log().map(log -> log.details().scriptLine()).orElse(0);
   }
 
   /**

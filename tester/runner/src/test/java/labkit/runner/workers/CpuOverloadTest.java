@@ -48,7 +48,7 @@ class CpuOverloadTest {
     assertThat(CpuOverload.mayBeCausedByLoad(Failure.of(Failure.Kind.STANDSTILL, ""), log))
         .isFalse();
 
-    log.setFailureHarm(Harm.DATA);
+    log.diagnosis().ranker().setFailureHarm(Harm.DATA);
     assertThat(CpuOverload.mayBeCausedByLoad(check, log)).isFalse();
   }
 

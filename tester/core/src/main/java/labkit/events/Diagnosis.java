@@ -1,0 +1,190 @@
+package labkit.events;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is wrong with one run. It passes the run's events to an {@link EventListener}, and has a
+ * {@link CauseRanker} weigh what that finds against the failure. Thread-safe.
+ */
+public final class Diagnosis {
+
+  private static final EventListener NO_LISTENER =
+      new EventListener() {
+        @Override
+        public void onEvent(RecordedEvent entry) {}
+
+        @Override
+        public List<Violation> violations() {
+          return List.of();
+        }
+      };
+
+  private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
+
+  private final LongSupplier clock;
+  private final EventListener listener;
+  private final boolean hasListener;
+  private final CauseRanker ranker = new CauseRanker();
+  private final CopyOnWriteArrayList<Assumption> waived = new CopyOnWriteArrayList<>();
+
+  private volatile @Nullable ViolationCallback callback;
+  private volatile @Nullable List<ThreadPosition> threadsAtFailure;
+  private volatile long failureNanos;
+  private volatile boolean hasEnded;
+
+  Diagnosis(LongSupplier clock, @Nullable EventListener listener) {
+    this.clock = clock;
+    this.listener = listener == null ? NO_LISTENER : listener;
+    hasListener = listener != null;
+  }
+
+  public boolean hasListener() {
+    return hasListener;
+  }
+
+  /** Holds what is known about the failure. */
+  public CauseRanker ranker() {
+    return ranker;
+  }
+
+  /** Stops blaming servers for behavior that is wrong only under this assumption. */
+  public void waive(Assumption assumption) {
+    if (waived.addIfAbsent(assumption)) {
+      listener.waive(assumption);
+    }
+  }
+
+  public boolean assumes(Assumption assumption) {
+    return !waived.contains(assumption);
+  }
+
+  // ---- During the run
+
+  void onEvent(RecordedEvent entry) {
+    if (entry.event() instanceof Event.Conflict(int index, int first, int second)) {
+      ranker.setFailureSubjects(new Violation.Subjects(List.of(second, first), List.of(index)));
+    } else if (entry.event() instanceof Event.Threw threw) {
+      ranker.setFailureSubjects(new Violation.Subjects(List.of(threw.server()), List.of()));
+    }
+    listener.onEvent(entry);
+    ViolationCallback armed = callback;
+    if (armed != null && latestViolations().stream().anyMatch(armed.filter)) {
+      callback = null;
+      armed.action.run();
+    }
+  }
+
+  /** Runs the action once, in the thread that records the next match. Replaces any earlier one. */
+  public void onNextViolation(Predicate<Violation> filter, Runnable action) {
+    callback = new ViolationCallback(filter, action);
+  }
+
+  List<Violation> latestViolations() {
+    return listener.latestViolations();
+  }
+
+  List<RecordedEvent> eventsToRetain() {
+    return listener.eventsToRetain();
+  }
+
+  public void onWaitExpired(ExpiredWait wait) {
+    if (!hasEnded) {
+      listener.onWaitExpired(wait);
+    }
+  }
+
+  /** See {@link EventListener#onInterference}. */
+  public void onInterference() {
+    listener.onInterference();
+  }
+
+  /**
+   * Records where the threads are as the test fails, so that {@link #explanation} has an account.
+   */
+  public void setThreadsAtFailure(List<ThreadPosition> threads) {
+    failureNanos = clock.getAsLong();
+    threadsAtFailure = List.copyOf(threads);
+  }
+
+  void onEnd() {
+    hasEnded = true;
+    listener.onEnd();
+  }
+
+  // ---- Findings
+
+  /** Everything that the listener has found: certain violations first, then suspicions. */
+  public List<Violation> violations() {
+    return listener.violations();
+  }
+
+  /** See {@link EventListener#notices}. */
+  public List<Notice> notices() {
+    return listener.notices();
+  }
+
+  /** The violations that may have caused the test's failure, most likely first. */
+  public List<Violation> explanation() {
+    List<Violation> all = new ArrayList<>(violations());
+    all.addAll(listener.explanatoryViolations());
+    List<ThreadPosition> threads = threadsAtFailure;
+    if (threads != null) {
+      listener.account(failureNanos, ranker.failureHarm(), threads).ifPresent(all::add);
+    }
+    return describeBlockedClient().isPresent()
+        ? ranker.rankForBlockedClient(all)
+        : ranker.rank(all);
+  }
+
+  /** The part of the {@link #explanation} that the {@link #openQuestion} is about. */
+  public Optional<Violation> violationInQuestion() {
+    List<Violation> all = explanation();
+    return all.stream()
+        .filter(it -> it.certainty() == Violation.Certainty.OBSERVED || it.isSure())
+        .findFirst()
+        .filter(it -> !it.isSure() || it.equals(all.getFirst()));
+  }
+
+  /** What a rerun could add to the report of this run's failure. */
+  public Optional<OpenQuestion> openQuestion() {
+    if (!hasListener) {
+      return Optional.empty();
+    }
+    Optional<Violation> violation = violationInQuestion();
+    if (violation.isPresent()) {
+      return listener.questionAbout(violation.get());
+    }
+    Harm harm = ranker.failureHarm();
+    return threadsAtFailure != null && (harm == null || harm == Harm.PROGRESS || harm == Harm.TIME)
+        ? Optional.of(OpenQuestion.Stuck.ANYWHERE)
+        : Optional.empty();
+  }
+
+  /** If the failure is a wrong result, the first operation on which the replicas disagree. */
+  public Optional<String> describeDivergence() {
+    return ranker.failureDemonstrates(Harm.DATA) ? listener.describeDivergence() : Optional.empty();
+  }
+
+  /** Says which client has been blocked longest and why; empty if none has waited long. */
+  public Optional<String> describeBlockedClient() {
+    return listener.describeBlockedClient();
+  }
+
+  /**
+   * Where work has stopped by now, given the threads' positions. See {@link EventListener#account}.
+   */
+  public Optional<Violation> account(List<ThreadPosition> threads) {
+    return listener.account(clock.getAsLong(), ranker.failureHarm(), threads);
+  }
+
+  /** When {@link #setThreadsAtFailure} was called. */
+  public long failureNanos() {
+    return failureNanos;
+  }
+}

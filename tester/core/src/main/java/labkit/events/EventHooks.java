@@ -1,0 +1,39 @@
+package labkit.events;
+
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import labkit.Rules;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the runner and the simulator listen to the logs that the tests in this process create. */
+public final class EventHooks {
+
+  private static volatile @Nullable BiFunction<TraceLevel, Rules, EventListener> listenerFactory;
+  private static volatile @Nullable BiConsumer<EventLog, RecordedEvent> observer;
+
+  private EventHooks() {}
+
+  /** Sets the source of the listeners that check the events of future logs for violations. */
+  public static void setListenerFactory(BiFunction<TraceLevel, Rules, EventListener> factory) {
+    listenerFactory = factory;
+  }
+
+  /** Shows every event of every log to the observer, on the thread that records it. */
+  public static void setObserver(@Nullable BiConsumer<EventLog, RecordedEvent> newObserver) {
+    observer = newObserver;
+  }
+
+  static @Nullable EventListener newListener(TraceLevel traces, Rules rules) {
+    var factory = listenerFactory;
+    return factory == null || traces == TraceLevel.NONE || traces == TraceLevel.EVENTS_ONLY
+        ? null
+        : factory.apply(traces, rules);
+  }
+
+  static void notifyObserver(EventLog log, RecordedEvent entry) {
+    BiConsumer<EventLog, RecordedEvent> current = observer;
+    if (current != null) {
+      current.accept(log, entry);
+    }
+  }
+}

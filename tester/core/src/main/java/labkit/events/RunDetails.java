@@ -1,0 +1,89 @@
+package labkit.events;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** What a run reports besides its verdict, even if it records no events. Thread-safe. */
+public final class RunDetails {
+
+  private static final int MAX_WARNINGS = 50;
+
+  private final List<Notice> warnings = new CopyOnWriteArrayList<>();
+  private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
+  private volatile @Nullable String skipReason;
+  private volatile String script = "";
+  private volatile int scriptLine;
+  private volatile int failedScriptLine;
+  private volatile FieldHistory fieldHistory = FieldHistory.NONE;
+
+  RunDetails() {}
+
+  public void warn(Notice notice) {
+    if (warnings.size() < MAX_WARNINGS) {
+      warnings.add(notice);
+    }
+  }
+
+  /** The first {@link #MAX_WARNINGS} warnings, in order. */
+  public List<Notice> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Adds to the run's totals. */
+  public void addWork(WorkDone reportedWork) {
+    work.accumulateAndGet(reportedWork, WorkDone::plus);
+  }
+
+  public WorkDone work() {
+    return work.get();
+  }
+
+  /** Records that the test could not set up its scenario for this solution. */
+  public void markSkipped(String why) {
+    skipReason = why;
+  }
+
+  public Optional<String> skipReason() {
+    return Optional.ofNullable(skipReason);
+  }
+
+  /** Records the run's scenario script, whose comments become captions in the timeline. */
+  public void setScript(String source) {
+    script = source;
+  }
+
+  /** The source of the run's script; empty if it has none. */
+  public String script() {
+    return script;
+  }
+
+  public void setScriptLine(int line) {
+    scriptLine = line;
+  }
+
+  /** The number of the last line that the script reached; 0 if none. */
+  public int scriptLine() {
+    return scriptLine;
+  }
+
+  public void setFailedScriptLine(int line) {
+    failedScriptLine = line;
+  }
+
+  /** The line that the script could not get past; 0 if there is none. */
+  public int failedScriptLine() {
+    return failedScriptLine;
+  }
+
+  public void setFieldHistory(FieldHistory history) {
+    fieldHistory = history;
+  }
+
+  /** Empty unless the user asked for it with {@code FIELD=}. */
+  public FieldHistory fieldHistory() {
+    return fieldHistory;
+  }
+}
