@@ -231,7 +231,9 @@ class RsmTest {
                 });
     Thread.sleep(20);
     counters.shutDownAll();
-    if (!isDoneWithin(submits, 11 * SECOND_MS)) {
+    long limitMs = 11 * SECOND_MS;
+    if (!isDoneWithin(submits, limitMs)
+        && !(counters.cluster().servers().interruptKilled() && isDoneWithin(submits, limitMs))) {
       CheckFailedError.fatal("Submit didn't stop after shutdown");
     }
   }

@@ -242,7 +242,7 @@ public final class CounterCluster {
 
   /** Like crashing every server, but always calls kill(), so waiting submit() calls must return. */
   public void shutDownAll() {
-    cluster.servers().shutDownAll();
+    cluster.servers().killAll();
   }
 
   public void crashAll() {

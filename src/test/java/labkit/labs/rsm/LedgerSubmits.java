@@ -211,7 +211,8 @@ final class LedgerSubmits {
 
   void checkAllReturn(Duration deadline) throws InterruptedException {
     for (Waiting submit : waiting) {
-      if (!returns(submit, deadline)) {
+      if (!returns(submit, deadline)
+          && !(ledgers.servers().interruptKilled() && returns(submit, deadline))) {
         CheckFailedError.fatal(
             "submit(%d) to server %d still has not returned %d s after %s; %s",
             submit.number,

@@ -18,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import labkit.cluster.ServerFactory.Replica;
 import labrpc.ClientEnd;
 import org.junit.jupiter.api.AfterEach;
@@ -117,6 +118,40 @@ class CrashTest {
           });
       sleeping.await();
       cluster.servers().crash(0);
+      assertThat(interrupted.await(10, SECONDS)).isTrue();
+    });
+  }
+
+  @Test
+  void interruptsNoThreadWhileACallWaitsForTheCrashedServer() {
+    CountDownLatch called = new CountDownLatch(1);
+    CountDownLatch crashed = new CountDownLatch(1);
+    CompletableFuture<String> answer = new CompletableFuture<>();
+    CountDownLatch interrupted = new CountDownLatch(1);
+    Runnable helper =
+        () -> {
+          try {
+            crashed.await();
+            answer.complete("released");
+            Thread.sleep(Long.MAX_VALUE);
+          } catch (InterruptedException _) {
+            answer.complete("abandoned");
+            interrupted.countDown();
+          }
+        };
+    Supplier<String> call =
+        () -> {
+          called.countDown();
+          return answer.join();
+        };
+    Outcome.passes(() -> {
+      Cluster cluster = startOne(() -> Thread.ofVirtual().start(helper));
+      Future<Optional<String>> result = fork(() -> cluster.servers().ask(0, call));
+      called.await();
+      cluster.servers().crash(0);
+      crashed.countDown();
+      assertThat(result.get()).isEmpty();
+      assertThat(answer.get()).isEqualTo("released");
       assertThat(interrupted.await(10, SECONDS)).isTrue();
     });
   }

@@ -2,6 +2,10 @@ package labkit.cluster.internal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
@@ -16,6 +20,12 @@ import raft.Persister;
  * this process, which can only be asked to stop, or in its own process, which is killed.
  */
 public final class RealTimeInstance extends ServerInstance {
+
+  /** How long a call may take to return after kill(), as stated in lab4.md. */
+  private static final long RETURN_LIMIT_SECONDS = 5;
+
+  /** The test's calls into this instance. Each completes when its call has returned. */
+  private final Set<CompletableFuture<Boolean>> pendingCalls = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isCrashed;
 
@@ -45,9 +55,19 @@ public final class RealTimeInstance extends ServerInstance {
 
   @Override
   public <T> Optional<T> ask(Supplier<T> call) {
-    // askTheDead() also works on a live server: it returns empty only if the process has exited.
-    Optional<T> result = ServerGroup.askTheDead(() -> Ownership.callAs(this, call));
-    return isCrashed ? Optional.empty() : result;
+    CompletableFuture<Boolean> returned = new CompletableFuture<>();
+    pendingCalls.add(returned);
+    try {
+      if (isCrashed) { // it crashed just before the call was added
+        return Optional.empty();
+      }
+      // askTheDead() also works on a live server: it returns empty only if the process has exited.
+      Optional<T> result = ServerGroup.askTheDead(() -> Ownership.callAs(this, call));
+      return isCrashed ? Optional.empty() : result;
+    } finally {
+      pendingCalls.remove(returned);
+      returned.complete(true);
+    }
   }
 
   @Override
@@ -64,6 +84,21 @@ public final class RealTimeInstance extends ServerInstance {
 
   @Override
   public Optional<CheckFailedError> stop(StopMode mode) {
-    return stopThreads(() -> killFailure.or(this::callKill));
+    leaveCrashPoint();
+    Optional<CheckFailedError> failure = killFailure.or(this::callKill);
+    if (mode == StopMode.CRASH) {
+      interruptAfterPendingCalls();
+    } else if (mode == StopMode.TEST_OVER) {
+      interruptThreads();
+    }
+    return failure;
+  }
+
+  /** An earlier interrupt could end the very thread that is about to release one of the calls. */
+  private void interruptAfterPendingCalls() {
+    var _ =
+        CompletableFuture.allOf(pendingCalls.toArray(CompletableFuture[]::new))
+            .orTimeout(RETURN_LIMIT_SECONDS, TimeUnit.SECONDS)
+            .whenComplete((_, _) -> interruptThreads());
   }
 }

@@ -35,9 +35,9 @@ public abstract sealed class ServerInstance extends ThreadOwner
   public enum StopMode {
     /** Stops abruptly, as in a power failure, if the server is simulated or a separate process. */
     CRASH,
-    /** The student's code is asked to stop. */
+    /** Only calls kill(), because the test still expects something of the server's threads. */
     SHUT_DOWN,
-    /** Like SHUT_DOWN, at the end of the test. */
+    /** Calls kill(), and then interrupts the threads. */
     TEST_OVER
   }
 
@@ -218,12 +218,14 @@ public abstract sealed class ServerInstance extends ThreadOwner
   /** Stops the student's code, and returns a failure if kill() hung or threw. */
   public abstract Optional<CheckFailedError> stop(StopMode mode);
 
-  /** Asks the threads to stop, first with {@code invokeKill} and then with interrupts. */
-  final Optional<CheckFailedError> stopThreads(Supplier<Optional<CheckFailedError>> invokeKill) {
+  /** Interrupts the threads of a stopped instance, and returns whether any were still running. */
+  public final boolean interruptThreads() {
+    return ServerThreads.interrupt(this);
+  }
+
+  /** Call this before kill(), which may need a lock that the waiting thread holds. */
+  final void leaveCrashPoint() {
     run.crashPoints().onServerStopped(server);
-    Optional<CheckFailedError> killFailure = invokeKill.get();
-    ServerThreads.interrupt(this);
-    return killFailure;
   }
 
   final Optional<CheckFailedError> callKill() {

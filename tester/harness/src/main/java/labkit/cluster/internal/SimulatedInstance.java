@@ -79,7 +79,10 @@ public final class SimulatedInstance extends ServerInstance {
         pendingCalls.forEach(ServerCall::cancel);
         yield Optional.empty();
       }
-      case SHUT_DOWN -> stopThreads(this::callKill);
+      case SHUT_DOWN -> {
+        leaveCrashPoint();
+        yield callKill();
+      }
       case TEST_OVER -> callKill();
     };
   }

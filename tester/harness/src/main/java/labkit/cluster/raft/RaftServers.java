@@ -29,6 +29,7 @@ import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Network;
 import labrpc.Service;
+import org.apache.commons.lang3.ThreadUtils;
 import raft.Persister;
 import raft.RaftPeer;
 import raft.RaftState;
@@ -39,6 +40,9 @@ import raft.StartResult;
  * treats a server as not running if it is paused, or crashes during the call.
  */
 abstract class RaftServers {
+
+  /** How long a killed peer has to react to an interrupt. */
+  private static final Duration REACTION_TIME = Duration.ofMillis(2500);
 
   private final RaftPeer.Factory factory;
   private final SnapshotPlan snapshotPlan;
@@ -258,12 +262,21 @@ abstract class RaftServers {
       raft(server).kill();
       return server; // unused, but the call must return a value
     });
-    if (ServerGroup.askTheDead(() -> raft(server).start("too late"))
-        .filter(StartResult::isLeader)
-        .isPresent()) {
+    boolean accepts = acceptsAfterKill(server);
+    if (accepts && servers().interruptKilled()) {
+      ThreadUtils.sleepQuietly(REACTION_TIME);
+      accepts = acceptsAfterKill(server);
+    }
+    if (accepts) {
       throw CheckFailedError.fatal(
           "server %d was killed, but its start() still accepted a command as leader", server);
     }
+  }
+
+  private boolean acceptsAfterKill(int server) {
+    return ServerGroup.askTheDead(() -> raft(server).start("too late"))
+        .filter(StartResult::isLeader)
+        .isPresent();
   }
 
   /** Checks that a service cannot block on a killed peer's channel. */
@@ -271,12 +284,20 @@ abstract class RaftServers {
     if (run().settings().processes().which() != ProcessMode.Which.NONE) {
       return; // the peer's end of the channel went away with its process
     }
-    try {
-      run().fork("receiver", services.get(server).channel()::receive).get(5, TimeUnit.SECONDS);
-    } catch (TimeoutException _) {
+    if (!returnsFromReceive(server)
+        && !(servers().interruptKilled() && returnsFromReceive(server))) {
       throw CheckFailedError.fatal(
           "server %d was killed, but receive() on its ApplyChannel still blocks; kill() must close the channel",
           server);
+    }
+  }
+
+  private boolean returnsFromReceive(int server) throws InterruptedException {
+    try {
+      run().fork("receiver", services.get(server).channel()::receive).get(5, TimeUnit.SECONDS);
+      return true;
+    } catch (TimeoutException _) {
+      return false;
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
