@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.events.Event;
@@ -54,6 +55,46 @@ public final class HostSamples {
       host.adoptCurrentThread();
       code.run();
     });
+  }
+
+  /**
+   * A host crashes while one of its threads holds a shared lock and another is queued for it. A
+   * live thread asks for that lock before or after the crash.
+   */
+  public static List<String> crashInSharedLock(String kind, long askAfterMs)
+      throws InterruptedException {
+    Lock lock = new ReentrantLock();
+    List<String> log = new ArrayList<>();
+    Consumer<Code> locked =
+        code -> {
+          if (kind.equals("monitor")) {
+            synchronized (log) {
+              Threads.locked(new ReentrantLock(), code);
+            }
+          } else {
+            Threads.locked(lock, code);
+          }
+        };
+    SimulatedHost host = Simulation.newHost("m");
+    for (int i = 0; i < 2; i++) {
+      start(
+          host,
+          () -> {
+            locked.accept(() -> Threads.sleep(20));
+            Threads.sleep(1);
+            log.add("outlived the crash");
+          });
+    }
+    Thread live =
+        Threads.start(() -> {
+          Threads.sleep(askAfterMs);
+          locked.accept(() -> log.add("acquired"));
+        });
+    Threads.sleep(10);
+    host.crash();
+    live.join(1000);
+    Threads.sleep(100);
+    return log;
   }
 
   /** A thread writes a word every 10 ms, on a host that crashes after 35 ms. */

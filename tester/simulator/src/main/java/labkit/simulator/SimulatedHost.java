@@ -100,7 +100,7 @@ public final class SimulatedHost extends Chooser {
     return constructionSync;
   }
 
-  /** Stops all of the host's threads permanently, wherever they are. */
+  /** Stops all of the host's threads, wherever they are; but see {@link CrashedThreads}. */
   public void crash() {
     scheduler
         .threads
@@ -108,6 +108,7 @@ public final class SimulatedHost extends Chooser {
         .filter(thread -> thread.host == this)
         .forEach(thread -> RaceDetector.onThreadEnd(thread.raceState));
     crashed = true;
+    deferred.stream().filter(it -> !scheduler.crashed.tryFreeze(it)).forEach(scheduler.queue::add);
     deferred.clear();
   }
 
@@ -133,12 +134,15 @@ public final class SimulatedHost extends Chooser {
 
   /** Holds back a runnable thread if the host cannot run it, and returns whether it did. */
   boolean deferIfSuspended(SimulatedThread thread) {
+    if (crashed) {
+      return scheduler.crashed.tryFreeze(thread);
+    }
     boolean isSuspended = isPausedByFault || suspendCount > 0;
-    if (isSuspended && !crashed) {
+    if (isSuspended) {
       deferred.add(thread);
       scheduler.interferenceObserver.run();
     }
-    return isSuspended || crashed;
+    return isSuspended;
   }
 
   /** Suspends the calling thread's host, if it has one. Run the result once to resume it. */

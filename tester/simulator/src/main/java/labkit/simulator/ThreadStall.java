@@ -132,7 +132,7 @@ public final class ThreadStall {
       Simulation.scheduler().queue.add(thread);
       SimulatedThread script = Simulation.scheduler().runningOrNull();
       if (script != null && isExtraStallInLock(thread)) {
-        // If the script crashed the server now, a lock in a static field would never be released.
+        // Lets the thread leave its critical section before the script can crash its server.
         script.pause(TIME_TO_UNLOCK.toNanos());
       }
     }

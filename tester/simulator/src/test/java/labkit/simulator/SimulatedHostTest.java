@@ -14,6 +14,7 @@ import labkit.events.ThreadSentence;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import simulated.HostSamples;
 
@@ -32,6 +33,13 @@ class SimulatedHostTest {
   @Test
   void aCrashStopsAllThreadsWhereTheyAre() {
     assertThat(result(HostSamples::crash)).containsExactly("word", "word", "word", "both stopped");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"monitor, 5", "monitor, 50", "lock, 5", "lock, 50"})
+  void aCrashStrandsNoSharedLock(String kind, long askAfterMs) {
+    assertThat(result(() -> HostSamples.crashInSharedLock(kind, askAfterMs)))
+        .containsExactly("acquired");
   }
 
   @Test
