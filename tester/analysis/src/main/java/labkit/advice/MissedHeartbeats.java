@@ -81,6 +81,8 @@ final class MissedHeartbeats extends Monitor {
       case Event.StateObserved(int id, int term, boolean isLeader) when isLeader ->
           onLeading(leader, id, term);
       case Event.StateObserved state -> leader.mayHaveSteppedDown |= state.server() == leader.id;
+      case Event.PartitionChanged _ -> // a script disconnects a server as it kills it
+          leader.mayHaveSteppedDown |= facts.isCutOff(leader.id);
       case Event.Crashed(int id) -> leader.mayHaveSteppedDown |= id == leader.id;
       case Event.Lost(long _, Caller caller, Event.Loss _) ->
           leader.mayHaveSteppedDown |= caller.equals(Caller.server(leader.id));

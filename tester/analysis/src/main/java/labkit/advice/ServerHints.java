@@ -116,6 +116,7 @@ final class ServerHints {
     private void diagnoseReversedRange(ServerFacts server, String exception) {
       RaftExchange append = server.lastAppend();
       if (append != null
+          && !append.isRejected()
           && Math.min(append.leaderCommit, append.lastCoveredIndex()) < server.lastApplied()) {
         reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied())
             .because(

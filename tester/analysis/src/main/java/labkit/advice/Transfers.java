@@ -23,6 +23,10 @@ final class Transfers extends Monitor {
   private Event.@Nullable Sent timeoutNow;
 
   private long deliveredNanos;
+
+  /** What is wrong with that TimeoutNow. It matters only if the request arrives. */
+  private Optional<Evidence> flaw = Optional.empty();
+
   private Optional<Evidence> misstep = Optional.empty();
 
   Transfers(RaftProgress raft) {
@@ -45,8 +49,10 @@ final class Transfers extends Monitor {
           note(Evidence.of(ViolationKind.TRANSFER_WITH_PRE_VOTE, "S" + from).involving(from));
         }
       }
-      case Event.Delivered(long rpc, _) when timeoutNow != null && timeoutNow.rpc() == rpc ->
-          deliveredNanos = facts.nowNanos();
+      case Event.Delivered(long rpc, _) when timeoutNow != null && timeoutNow.rpc() == rpc -> {
+        deliveredNanos = facts.nowNanos();
+        flaw.ifPresent(this::note);
+      }
       default -> {}
     }
   }
@@ -57,16 +63,17 @@ final class Transfers extends Monitor {
     }
     timeoutNow = sent;
     deliveredNanos = 0;
-    raft.termLedBy(leader)
-        .filter(_ -> facts.canReadSuccess())
-        .ifPresent(term -> {
-          RaftProgress.Follower target = term.followers.get(sent.to());
-          if (target != null && target.matchIndex < term.lastIndex) {
-            note(
+    flaw =
+        raft.termLedBy(leader)
+            .filter(term -> facts.canReadSuccess() && isBehind(term, sent.to()))
+            .map(term ->
                 Evidence.of(ViolationKind.TRANSFER_TOO_EARLY, leader, sent.to(), term.lastIndex)
                     .involving(leader, sent.to()));
-          }
-        });
+  }
+
+  private static boolean isBehind(RaftProgress.Term term, int follower) {
+    RaftProgress.Follower target = term.followers.get(follower);
+    return target != null && target.matchIndex < term.lastIndex;
   }
 
   @Override

@@ -42,7 +42,7 @@ final class UnpausedRetries {
     }
   }
 
-  private record Burst(boolean isLock, int requests, long nanos, @Nullable CodePosition position) {}
+  private record Burst(String sender, int requests, long nanos, @Nullable CodePosition position) {}
 
   private final Map<Integer, Call> callsByClient = new HashMap<>();
   private @Nullable Burst longest;
@@ -83,9 +83,17 @@ final class UnpausedRetries {
     int repeats = call.sends.merge(attempt, 1, Integer::sum);
     if (repeats >= MIN_REPEATS && (longest == null || longest.requests < call.requests)) {
       long nanos = recorded.nanos() - call.sinceNanos;
-      boolean isLock = call.event.request() instanceof Request.Lock;
-      longest = new Burst(isLock, call.requests, nanos, recorded.position());
+      longest = new Burst(senderOf(call.event), call.requests, nanos, recorded.position());
     }
+  }
+
+  private static String senderOf(Event.Called call) {
+    return switch (call.request()) {
+      case Request.Lock _ -> "lock";
+      case Request.Configure _ -> "controller";
+      case Request.Simple.INIT_CONTROLLER -> "controller";
+      default -> "clerk";
+    };
   }
 
   Optional<Notice> notice() {
@@ -96,7 +104,7 @@ final class UnpausedRetries {
     return String.format(
         Locale.ROOT,
         "a %s retries without pausing%s: it sent %d requests in %.2f s during one call; sleep briefly before trying again",
-        burst.isLock ? "lock" : "clerk",
+        burst.sender,
         burst.position == null
             ? ""
             : " " + new CodePosition("", burst.position.frames()).describeMethods(),

@@ -239,7 +239,7 @@ final class WaitingCalls {
       int server = calledServer.get();
       return "S%d %s"
           .formatted(
-              server, servers.isLeader(server, nanos) ? "is currently leader" : "is not leader");
+              server, servers.isLeader(server, nanos) ? "is currently leader" : "is not known to be leader");
     }
     List<ClientExchange> sentDuringCall =
         lastRequests.getOrDefault(call.event.client(), Map.of()).values().stream()

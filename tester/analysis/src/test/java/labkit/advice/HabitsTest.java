@@ -21,6 +21,14 @@ class HabitsTest {
   private static final String LEADING = "S0 sends S1 t1 0+0: ok; S0 sends S2 t1 0+0: ok; ";
   private static final String ELECTION = "; S1 asks S2 t2 0";
 
+  @Test
+  void doesNotBlameALeaderThatTheTestHasCutOff() {
+    SyntheticRunParser run = new SyntheticRunParser();
+    run.step(LEADING + "partition S0 | S1 S2; wait 0.6" + ELECTION);
+
+    assertThat(texts(run.run().monitors())).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

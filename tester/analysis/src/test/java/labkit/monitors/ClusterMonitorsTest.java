@@ -3,9 +3,11 @@ package labkit.monitors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import labkit.Rules;
 import labkit.events.Event;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.monitors.clients.ShardMonitors;
 import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,20 @@ class ClusterMonitorsTest {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("group 2 begins; S200 asks S201 t1 0: granted; S202 asks S201 t1 0: granted");
     assertThat(run.run().monitors().violations().getFirst().servers()).containsExactly(201);
+  }
+
+  /** The violation is mistaken, but it aims faults, so an earlier plan's verdicts depend on it. */
+  @Test
+  void overlooksAnUnheardLeaderOnlyUnderEarlierRules() {
+    SyntheticRunParser run = new SyntheticRunParser();
+    run.step("S0 asks S1 t1 0: granted; S0 asks S2 t1 0: lost; S0 asks S1 t2 1");
+    ClusterMonitors earlier =
+        new ClusterMonitors(Rules.V1_4_0, new ShardMonitors(), _ -> List.of(), (_, _) -> {});
+
+    assertThat(run.run().monitors().violations()).isEmpty();
+    assertThat(run.run().replayTo(earlier).violations())
+        .extracting(Violation::kind)
+        .containsExactly(ViolationKind.CLAIMED_UNSENT_ENTRIES);
   }
 
   @Test

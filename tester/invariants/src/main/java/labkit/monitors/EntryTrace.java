@@ -75,6 +75,7 @@ record EntryTrace(ServerFacts server, int index) {
     Optional<Removal> removal =
         removalByRejection()
             .or(this::removalBySnapshot)
+            .or(this::removalByTruncation)
             .or(this::removalByRestart)
             .or(this::removalByShortAppend)
             .or(this::removalByOwnSnapshot);
@@ -111,6 +112,7 @@ record EntryTrace(ServerFacts server, int index) {
   Optional<Removal> removalBySnapshot() {
     RaftExchange rpc = server.lastInstallSnapshot();
     if (rpc == null
+        || (rpc.seemsUnstored() && !rpc.isAccepted())
         || rpc.lastIndex <= 0
         || !couldCutOff(rpc.lastIndex, rpc.deliveryEventNumber())) {
       return Optional.empty();
@@ -142,10 +144,20 @@ record EntryTrace(ServerFacts server, int index) {
         : Optional.empty();
   }
 
+  /** Like {@link #removalByShortAppend}, but the server's disk shows that it had this effect. */
+  Optional<Removal> removalByTruncation() {
+    return server
+        .truncatingShortAppend()
+        .flatMap(rpc -> truncationAt(rpc.lastCoveredIndex(), rpc.deliveryEventNumber()));
+  }
+
   /** A short append is an AppendEntries that ends before the receiver's log does. */
   Optional<Removal> removalByShortAppend() {
-    int end = server.shortAppendLastIndex();
-    return couldCutOff(end, server.shortAppendEventNumber())
+    return truncationAt(server.shortAppendLastIndex(), server.shortAppendEventNumber());
+  }
+
+  private Optional<Removal> truncationAt(int end, long eventNumber) {
+    return couldCutOff(end, eventNumber)
         ? Optional.of(
             new Removal(
                 ViolationKind.ENTRY_LOST_TO_TRUNCATION,
@@ -209,6 +221,7 @@ record EntryTrace(ServerFacts server, int index) {
 
   private Evidence blameCommit(RaftExchange rpc, String flaw) {
     return Evidence.of(ViolationKind.COMMITTED_UNCONFIRMED_ENTRY, server, index, flaw)
+        .inferred()
         .involving(server.id)
         .because(
             "S%d sent prevLogIndex %d and leaderCommit %d in term %d, but a follower may commit"

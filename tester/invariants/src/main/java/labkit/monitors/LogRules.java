@@ -264,7 +264,12 @@ final class LogRules {
           && acks + 2 >= facts.majority()) {
         evidence =
             evidenceAbout(
-                leader, ViolationKind.COMMITTED_WITH_STALE_REPLY, leaderTerm, staleAck.term, index);
+                    leader,
+                    ViolationKind.COMMITTED_WITH_STALE_REPLY,
+                    leaderTerm,
+                    staleAck.term,
+                    index)
+                .inferred();
       } else if (leader.countRecipientsOf(index) + 1 < facts.majority()) {
         evidence = evidenceAbout(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leaderTerm, index);
       }
@@ -353,7 +358,7 @@ final class LogRules {
               .anyMatch(voter -> voter.log.termAt(index) == facts.committed.termAt(index));
       ServerFacts committer = facts.committed.restartedCommitter(index);
       return committer != null && !isHeldByAVoter && voters.contains(committer.id)
-          ? evidenceAbout(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index)
+          ? evidenceAbout(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index).inferred()
           : evidenceAbout(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index);
     }
   }

@@ -111,7 +111,8 @@ final class VoteRules {
     private Evidence diagnose(ServerFacts leader, int term) {
       ServerFacts.LateVote late = leader.lastLateVote();
       if (late != null && late.arrivalTerm() == term) {
-        return evidenceAbout(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
+        return evidenceAbout(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term())
+            .inferred();
       }
       return leader.campaignTerms().stream()
           .filter(earlierTerm ->
@@ -314,7 +315,9 @@ final class VoteRules {
         Evidence evidence =
             new EntryTrace(receiver, lastIndex)
                 .blameDelivery()
-                .map(it -> it.because("it later votes for S%d, which lacks that entry", rpc.from))
+                .map(it ->
+                    it.inferred()
+                        .because("it later votes for S%d, which lacks that entry", rpc.from))
                 .orElseGet(() ->
                     diagnose(rpc, receiver, lastIndex)
                         .because(
@@ -369,6 +372,7 @@ final class VoteRules {
       return Stream.of(
               trace.removalByRejection(),
               trace.removalBySnapshot(),
+              trace.removalByTruncation(),
               trace.removalByRestart().filter(_ -> !voter.hasLogSurvivedRestart()),
               trace.removalByShortAppend().filter(it -> it.lastKeptIndex() > 0))
           .flatMap(Optional::stream)

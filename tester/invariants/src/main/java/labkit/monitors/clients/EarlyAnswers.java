@@ -7,6 +7,7 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 
 /**
@@ -88,7 +89,8 @@ public final class EarlyAnswers extends Monitor implements Monitor.SingleGroup {
         usedLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
     String circumstance =
         call.isAnswered ? "although it was sent only once" : "without receiving its reply";
-    reportViolation(kind, call.called.request().isPut() ? "Put" : "Get")
+    Evidence evidence = Evidence.of(kind, call.called.request().isPut() ? "Put" : "Get");
+    reportViolation(usedLateReply ? evidence.inferred() : evidence)
         .because(
             "%s by client %d returned %s %s",
             call.called.text(), client, returned.text(), circumstance)

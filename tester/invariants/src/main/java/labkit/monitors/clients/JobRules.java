@@ -106,7 +106,9 @@ public final class JobRules extends Monitor {
         String reporter = map.worker == worker.id ? "it" : "S" + map.worker;
         reportViolation(
                 worker, ViolationKind.COMPLETED_MAP_REASSIGNED, file, reporter, map.reportMethod)
-            .because("the coordinator acknowledged that report at %.1f s", reportNanos / 1e9);
+            .because(
+                "the coordinator answered that call, the first after the task, at %.1f s",
+                reportNanos / 1e9);
         break;
       }
     }

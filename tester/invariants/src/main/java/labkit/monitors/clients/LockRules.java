@@ -200,10 +200,7 @@ public final class LockRules extends Monitor {
     }
     if (last == null) {
       return Evidence.of(ViolationKind.LOCK_ACQUIRED_WITHOUT_PUT, clientId)
-          .because(
-              "client %d holds the lock, and the stored value does not distinguish the two"
-                  + " clients",
-              other);
+          .because("client %d holds the lock; does the stored value say who holds it?", other);
     }
     if (!last.isExecuted) {
       return acquiredAfterFailedPut(last, clientId, "; client %d holds the lock".formatted(other));

@@ -21,6 +21,9 @@ final class FactsFromMessages {
   private boolean hasSeenPrevLogIndex;
   private boolean hasSeenEntriesPersisted;
 
+  /** Whether any server has acknowledged new entries before they left a mark on its disk. */
+  private boolean hasSeenEarlyAck;
+
   FactsFromMessages(ClusterFacts facts, Rules rules) {
     this.rules = rules;
     this.facts = facts;
@@ -47,9 +50,16 @@ final class FactsFromMessages {
     sender.mayHaveUnseenTerm = false; // the request reveals its term
     if (rpc.isRequestVote()) {
       sender.campaignTerms.add(rpc.term);
+      if (rpc.term > sender.termBeforeRestart) {
+        sender.onLogShown(rpc.lastIndex);
+      }
       // A RequestVote reveals the log's length, unless the log may have grown since it was built.
+      // A winner may append before it sends anything. Earlier rules ignore that, to aim the same
+      // faults as they always have.
       boolean describesCurrentLog =
-          rpc.term > sender.logLengthBoundTerm && sender.leadership.term < rpc.term;
+          rpc.term > sender.logLengthBoundTerm
+              && rpc.term > sender.leadership.term
+              && (rpc.term > sender.lastWonTerm || !rules.isAtLeast(Rules.V1_5_0));
       if (rpc.lastIndex >= 0 && describesCurrentLog) {
         sender.logLengthBound = rpc.lastIndex;
         sender.isLogLengthBounded = true;
@@ -208,19 +218,23 @@ final class FactsFromMessages {
   /** Notes what a request did to the disk. Runs before the monitors see the reply. */
   void recordEffect(RaftExchange rpc, ServerFacts receiver) {
     int growthBytes = receiver.savedState.stateBytes() - rpc.receiverStateBytes;
-    if (rpc.isRejectedForLogMismatch()
-        && growthBytes < -SavedState.TERM_AND_VOTE_BYTES
-        && receiver.unansweredLeaderRpcs.isEmpty()
-        && receiver.isLatestLeaderRpc(rpc)
-        && receiver.latestSnapshot().stream()
-            .allMatch(it -> it.eventNumber() < rpc.deliveryEventNumber)) {
+    boolean hasTruncated =
+        growthBytes < -SavedState.TERM_AND_VOTE_BYTES
+            && receiver.unansweredLeaderRpcs.isEmpty()
+            && receiver.isLatestLeaderRpc(rpc)
+            && receiver.latestSnapshot().stream()
+                .allMatch(it -> it.eventNumber() < rpc.deliveryEventNumber);
+    if (hasTruncated && rpc.isRejectedForLogMismatch()) {
       receiver.truncatingRejection = rpc;
+    } else if (hasTruncated && rpc.endsBeforeReceiverLog && rpc.isAccepted()) {
+      receiver.truncatingShortAppend = rpc;
     }
     if (!rpc.hasKnownEntries() || !rpc.isAccepted()) {
       rpc.seemsUnstored = rpc.isSnapshot() && growthBytes == 0;
       return;
     }
     boolean hasSaved = receiver.saveCount > rpc.receiverSaveCountAtDelivery;
+    hasSeenEarlyAck |= rpc.hasNewEntries && growthBytes == 0;
     // A request from a new term may be saved only for the sake of that term.
     hasSeenEntriesPersisted |=
         rpc.hasNewEntries && growthBytes > 0 && rpc.term == rpc.receiverMaxRepliedTerm;
@@ -250,7 +264,9 @@ final class FactsFromMessages {
       receiver.logLengthBound = rpc.receiverLogLengthBound;
     }
     if (rpc.isAppend() && rpc.isAccepted()) {
-      if (rpc.entryCount() > 0 && rpc.receiverSaveCountAtDelivery == receiver.saveCount) {
+      // If this solution replies first, a save since the delivery may have been for something else.
+      if (rpc.entryCount() > 0
+          && (hasSeenEarlyAck || rpc.receiverSaveCountAtDelivery == receiver.saveCount)) {
         receiver.saveCountAtUnpersistedAck = receiver.saveCount;
       }
       if (rpc.hasStaleTerm()) {
@@ -287,6 +303,7 @@ final class FactsFromMessages {
       sender.votes.computeIfAbsent(rpc.term, _ -> new HashSet<>()).add(rpc.to);
       if (sender.voters(rpc.term).size() >= facts.majority() || !facts.assumes(FIXED_MEMBERSHIP)) {
         sender.isLogLengthBounded = false; // it may be leader now and append commands
+        sender.lastWonTerm = Math.max(sender.lastWonTerm, rpc.term);
       }
       if (rpc.term < sender.maxTermSent) {
         sender.lateVote = new ServerFacts.LateVote(rpc.term, sender.maxTermSent);

@@ -34,7 +34,9 @@ abstract class MutableServerFacts {
   long startEventNumber = -1;
   long crashEventNumber = -1;
   long startedNanos;
-  boolean hasAcceptedAppendSinceStart;
+
+  /** The highest index that its messages since its start have shown its log to reach. */
+  int maxIndexShownSinceStart;
 
   // ---- Terms
 
@@ -51,6 +53,9 @@ abstract class MutableServerFacts {
   /** The first RequestVote received from each candidate in each term. Survives restarts. */
   final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
 
+  /** The last term in which it got enough votes to lead, even if it then sent nothing. */
+  int lastWonTerm;
+
   ServerFacts.@Nullable LateVote lateVote; // the last vote to arrive after its term had ended
 
   // ---- Persistent state
@@ -64,7 +69,7 @@ abstract class MutableServerFacts {
   /** Whether the server may have restarted with a term that it had persisted but not yet sent. */
   boolean mayHaveUnseenTerm;
 
-  /** The save count when the server last acknowledged entries without persisting them first. */
+  /** The save count when the server last acknowledged entries that it may not have persisted. */
   int saveCountAtUnpersistedAck = -1;
 
   /** Whether the last crash may have lost entries that the server had acknowledged. */
@@ -104,7 +109,10 @@ abstract class MutableServerFacts {
   // A short append is an accepted AppendEntries that ends before the server's log does.
   long shortAppendEventNumber = -1;
   int shortAppendLastIndex;
+
+  // The last requests during which its persisted log became shorter.
   @Nullable RaftExchange truncatingRejection;
+  @Nullable RaftExchange truncatingShortAppend;
 
   // ---- Committed and applied entries
 
@@ -152,7 +160,7 @@ abstract class MutableServerFacts {
     lastApplied = 0;
     serviceIndex = snapshot.index();
     snapshot.onStarted();
-    hasAcceptedAppendSinceStart = false;
+    maxIndexShownSinceStart = 0;
     leadership = new Leadership(-1);
     maxIndexSentTo.clear();
   }
@@ -229,8 +237,12 @@ abstract class MutableServerFacts {
     }
   }
 
+  void onLogShown(int index) {
+    maxIndexShownSinceStart = Math.max(maxIndexShownSinceStart, index);
+  }
+
   void onAppendAccepted(RaftExchange append) {
-    hasAcceptedAppendSinceStart = true;
+    onLogShown(append.lastCoveredIndex() < 0 ? Integer.MAX_VALUE : append.lastCoveredIndex());
     legalCommitIndex = Math.max(legalCommitIndex, announcedCommits.accept(append));
   }
 

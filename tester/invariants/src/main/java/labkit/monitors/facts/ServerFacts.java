@@ -136,6 +136,11 @@ public final class ServerFacts extends MutableServerFacts {
     return Optional.ofNullable(truncatingRejection);
   }
 
+  /** The last short append that the server accepted while its persisted log became shorter. */
+  public Optional<RaftExchange> truncatingShortAppend() {
+    return Optional.ofNullable(truncatingShortAppend);
+  }
+
   public int shortAppendLastIndex() {
     return shortAppendLastIndex;
   }
@@ -165,10 +170,10 @@ public final class ServerFacts extends MutableServerFacts {
     return leadership;
   }
 
-  /** Whether it had this entry before it last crashed, and has accepted no AppendEntries since. */
+  /** Whether it had this entry before it last crashed, and no message has shown it since. */
   public boolean mayHaveLostInRestart(int index) {
     return hasRestarted()
-        && !hasAcceptedAppendSinceStart
+        && maxIndexShownSinceStart < index
         && log.hadEntryBefore(index, crashEventNumber);
   }
 
