@@ -239,7 +239,10 @@ final class WaitingCalls {
       int server = calledServer.get();
       return "S%d %s"
           .formatted(
-              server, servers.isLeader(server, nanos) ? "is currently leader" : "is not known to be leader");
+              server,
+              servers.isLeader(server, nanos)
+                  ? "is currently leader"
+                  : "is not known to be leader");
     }
     List<ClientExchange> sentDuringCall =
         lastRequests.getOrDefault(call.event.client(), Map.of()).values().stream()
@@ -328,6 +331,13 @@ final class WaitingCalls {
         groupRequests.stream().map(it -> describeReply(call, it)).distinct().toList();
     if (groupRequests.size() > 1 && replies.size() == 1) {
       int number = groupRequests.getFirst().group();
+      if (number > 0 && shards.hasRenamedServers()) {
+        return "it calls server-%d-*, each of which %s%s"
+            .formatted(
+                number,
+                replies.getFirst(),
+                shards.describeReplacement(number).map("; "::concat).orElse(""));
+      }
       return "every server%s %s"
           .formatted(number > 0 ? " in group " + number : " it contacts", replies.getFirst());
     }

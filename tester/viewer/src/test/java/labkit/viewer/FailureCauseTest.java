@@ -48,6 +48,8 @@ class FailureCauseTest {
   void identifiesTheShardOfAViolationAndOfEachMigrationRequest() {
     run.start(1).add(new Event.GroupAdded(1, 1)).add(new Event.Started(100));
     Caller client = Caller.client(0);
+    run.send(client, 100, "ShardServer.freezeShard", "{'shard':5,'num':2}");
+    run.answer(100, "{'outcome':'OK'}");
     run.send(client, 100, "ShardServer.deleteShard", "{'shard':5,'num':2}");
     run.answer(100, "{'outcome':'OK'}");
     run.send(client, 100, "ShardServer.handOver", "{'shard':7}");
@@ -55,7 +57,7 @@ class FailureCauseTest {
 
     PageData page = build();
 
-    assertThat(page.messages().shard()).containsExactly(5, 7, -1);
+    assertThat(page.messages().shard()).containsExactly(5, 5, 7, -1);
     assertThat(errors(page))
         .extracting(PageData.Mark::server, PageData.Mark::shard)
         .containsExactly(tuple(100, 5));

@@ -48,8 +48,8 @@ final class ControllerRules {
     }
 
     @Override
-    public void onClientRequestSent(ClientExchange request) {
-      ShardStep step = request.shardStep;
+    public void onClientReplySent(ClientExchange request) {
+      ShardStep step = request.confirmedStep();
       if (step != null
           && step.kind() != ShardStep.Kind.DELETE
           && step.configNum() > newestConfigNum) {
@@ -67,8 +67,7 @@ final class ControllerRules {
       if (!configs.hasAnyKeyReached(move.configNum) && !customRequests.hasAny()) {
         unstoredMove = null;
         reportSuspicion(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum)
-            .because(
-                "that controller has stopped, and without the stored configuration no other can finish the change")
+            .because("without the stored configuration, a new controller cannot finish the change")
             .involving(move.server)
             .since(move.nanos)
             .lastsWhile(() -> !configs.hasAnyKeyReached(move.configNum));
@@ -86,8 +85,8 @@ final class ControllerRules {
     }
 
     @Override
-    public void onClientRequestSent(ClientExchange request) {
-      ShardStep step = request.shardStep;
+    public void onClientReplySent(ClientExchange request) {
+      ShardStep step = request.confirmedStep();
       if (step == null || step.kind() != ShardStep.Kind.INSTALL) {
         return;
       }

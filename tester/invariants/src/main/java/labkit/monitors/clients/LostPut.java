@@ -36,12 +36,7 @@ record LostPut(
   Evidence diagnose(Optional<Moment> restart, CustomShardRequests customRequests) {
     int group = request.group();
     String key = latestPut.put().key();
-    if (!customRequests.hasAny()
-        && shard.freezeBefore(group, request.deliveryEventNumber()).isPresent()) {
-      return answeredAt.evidence(ViolationKind.FROZEN_SHARD_READ, group, shard.number);
-    }
-    Optional<StepRecord> install =
-        shard.installThatDelivered(key, value, version, latestPut.eventNumber());
+    Optional<StepRecord> install = shard.installThatDelivered(latestPut, group, value, version);
     Optional<Evidence> installBug = install.flatMap(this::diagnoseInstall);
     if (installBug.isPresent()) {
       return installBug.get();
@@ -49,8 +44,10 @@ record LostPut(
     Optional<String> duplicatedRpc =
         customRequests.methodOfRequestSpanning(group, latestPut.eventNumber(), key);
     if (duplicatedRpc.isPresent()) {
-      return answeredAt.evidence(
-          ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shard.number, duplicatedRpc.get());
+      return answeredAt
+          .evidence(
+              ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shard.number, duplicatedRpc.get())
+          .inferred();
     }
     if (latestPut.group() != group && customRequests.hasAny() && install.isEmpty()) {
       return answeredAt.evidence(
@@ -66,7 +63,7 @@ record LostPut(
           isSameValue
               ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART
               : ViolationKind.SHARD_REVERTED_BY_RESTART;
-      return restart.get().evidence(kind, group, shard.number);
+      return restart.get().evidence(kind, group, shard.number).inferred();
     }
     ViolationKind kind =
         isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED;

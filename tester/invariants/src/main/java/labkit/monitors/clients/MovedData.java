@@ -2,6 +2,7 @@ package labkit.monitors.clients;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
@@ -38,6 +39,7 @@ final class MovedData extends Monitor {
   private final StoredConfigs configs;
   private final CustomShardRequests customRequests;
   private final Map<GroupShard, FrozenShard> frozenShards = new HashMap<>();
+  private final Map<GroupShard, Integer> deletedNums = new HashMap<>();
   private final Map<Integer, Integer> snapshotBytesByServer = new HashMap<>();
   private final Map<Integer, Integer> lastApplied = new HashMap<>();
 
@@ -62,6 +64,9 @@ final class MovedData extends Monitor {
     }
     switch (event) {
       case Event.Applied(int server, int index, Object _) -> lastApplied.put(server, index);
+      case Event.GroupAdded(int group, int _) -> // it may reuse an earlier group's number
+          Stream.of(snapshotBytesByServer, lastApplied, expectedSnapshots)
+              .forEach(it -> it.keySet().removeIf(server -> ServerId.groupOf(server) == group));
       case Event.Saved saved when saved.hasNewSnapshot() -> checkSnapshot(saved);
       default -> {}
     }
@@ -88,11 +93,14 @@ final class MovedData extends Monitor {
 
   @Override
   public void onClientReplySent(ClientExchange request) {
-    ShardStep step = request.shardStep;
-    if (step == null || !ShardStep.isConfirmed(request.replyFields())) {
+    ShardStep step = request.confirmedStep();
+    if (step == null) {
       return;
     }
     GroupShard place = new GroupShard(step.group(), step.shard());
+    if (step.configNum() <= deletedNums.getOrDefault(place, -1)) {
+      return; // it repeats a move that is over
+    }
     switch (step.kind()) {
       case FREEZE ->
           frozenShards.merge(
@@ -111,6 +119,7 @@ final class MovedData extends Monitor {
         });
       }
       case DELETE -> {
+        deletedNums.put(place, step.configNum());
         FrozenShard frozen = frozenShards.remove(place);
         int index = lastApplied.getOrDefault(request.server, 0);
         if (frozen != null) {

@@ -10,7 +10,6 @@ import labkit.events.KvOperation;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.Response.Code;
-import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.messages.StandardRequests;
 import labkit.monitors.facts.ClientExchange;
@@ -23,7 +22,7 @@ import labkit.monitors.facts.Monitor;
  */
 final class ShardAnswers extends Monitor {
 
-  private record Execution(int server, RecordedEvent reply) {}
+  private record Execution(ClientExchange request, RecordedEvent reply) {}
 
   private final Map<Integer, Event.Called> callByOperation = new HashMap<>();
   private final Map<Request, Execution> executionByPut = new HashMap<>();
@@ -58,7 +57,7 @@ final class ShardAnswers extends Monitor {
   public void onClientReplySent(ClientExchange request) {
     KvOperation operation = request.operation;
     if (request.group() > 0 && operation != null && operation.isPut() && request.isOk()) {
-      executionByPut.put(operation, new Execution(request.server, facts.event()));
+      executionByPut.put(operation, new Execution(request, facts.event()));
     }
   }
 
@@ -75,12 +74,15 @@ final class ShardAnswers extends Monitor {
     Execution execution = executionByPut.get(call.request());
     boolean claimsNotExecuted = returned.answer() == Event.Answer.REFUSED;
     if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.request())) {
-      int group = ServerId.groupOf(execution.server);
+      int group = execution.request.group();
       reportViolation(ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text())
           .because(
-              "the reply to %s from group %d was lost, so the clerk must return ErrMaybe when its retry is rejected",
-              call.request(), group)
-          .involving(execution.server)
+              execution.request.loss().isPresent()
+                  ? "the reply to %s from group %d was lost, so the clerk must return ErrMaybe when its retry is rejected"
+                  : "the reply to %s from group %d was OK",
+              call.request(),
+              group)
+          .involving(execution.request.server)
           .blaming(execution.reply);
     } else if (returned.response().equals(Code.ERR_NO_KEY)
         && !clientsToldNoKey.contains(call.client())) {

@@ -1,11 +1,13 @@
 package labkit.monitors.clients;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.KvOperation;
@@ -55,8 +57,8 @@ final class ShardFacts {
   /** By group, the newest configuration for which it was sent a step. */
   final Map<Integer, Integer> newestRequestedNums = new HashMap<>();
 
-  /** By controller and group, the newest configuration for which a freeze was requested. */
-  private final Map<Integer, Map<Integer, Integer>> newestFreezes = new TreeMap<>();
+  /** The RPC numbers of the steps that a group has rejected as stale. */
+  final Set<Long> rejectedRpcs = new HashSet<>();
 
   final Map<String, ConfirmedPut> latestPuts = new HashMap<>(); // by key
 
@@ -72,43 +74,15 @@ final class ShardFacts {
 
   int refusingGroup; // the last group to refuse a key
 
-  /** Whether the last server to refuse a key had applied nothing since its start. */
+  /** Whether the last server to refuse a key had applied nothing since a restart. */
   boolean isRefusedBeforeFirstApply;
 
   ShardFacts(int number) {
     this.number = number;
   }
 
-  void onStepRequested(ShardStep step, int controller) {
+  void onStepRequested(ShardStep step) {
     newestRequestedNums.merge(step.group(), step.configNum(), Math::max);
-    if (step.kind() == ShardStep.Kind.FREEZE) {
-      newestFreezes
-          .computeIfAbsent(controller, _ -> new TreeMap<>())
-          .merge(step.group(), step.configNum(), Math::max);
-    }
-  }
-
-  /**
-   * A group that a controller asked to freeze the shard after {@code lastMove}, although the shard
-   * belongs to that move's group.
-   */
-  Optional<Integer> wronglyPresumedOwner(ShardStep lastMove) {
-    return newestFreezes.values().stream()
-        .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.configNum())
-        .flatMap(freezes -> freezes.entrySet().stream())
-        .filter(freeze -> freeze.getValue() > lastMove.configNum())
-        .filter(
-            freeze -> !receivedInstall(freeze.getKey(), lastMove.configNum(), freeze.getValue()))
-        .map(Map.Entry::getKey)
-        .findFirst();
-  }
-
-  /** Whether the group received an install for a configuration strictly between these two. */
-  private boolean receivedInstall(int group, int afterNum, int beforeNum) {
-    return deliveredInstalls.stream()
-        .map(StepRecord::step)
-        .anyMatch(step ->
-            step.group() == group && step.configNum() > afterNum && step.configNum() < beforeNum);
   }
 
   /** The confirmed steps of this kind, in the order of their confirmation. */
@@ -168,8 +142,8 @@ final class ShardFacts {
   }
 
   /**
-   * A step for an older configuration that the group confirmed after installing the shard. Empty
-   * unless the group has owned the shard since before this event.
+   * A step for an older configuration that the group confirmed after it installed the shard, and
+   * after it last served it. Empty unless the group has owned the shard since before this event.
    */
   Optional<StepRecord> staleStepSinceInstall(int group, long eventNumber) {
     return lastMove()
@@ -179,8 +153,10 @@ final class ShardFacts {
         .flatMap(install ->
             confirmedBy(group)
                 .filter(it -> it.at.eventNumber > install.at.eventNumber)
+                .filter(it -> it.at.eventNumber > lastServedRequestEventNumber)
                 .filter(it -> it.step.configNum() < install.step.configNum())
-                .findFirst());
+                // An install is the least likely step to take a shard away.
+                .min(Comparator.comparing(it -> it.step.kind() == ShardStep.Kind.INSTALL)));
   }
 
   /** Repeating a step changes nothing, so only its first confirmation matters. */
@@ -198,14 +174,19 @@ final class ShardFacts {
         .anyMatch(it -> it.at.eventNumber < install.at.eventNumber);
   }
 
-  /** A repeated freeze for this install that returned less data than the first one did. */
+  /** The repeated freeze that gave this install less data than an earlier install had. */
   Optional<StepRecord> refreezeWithLessData(StepRecord install) {
     List<StepRecord> freezes =
         freezesFor(install).filter(it -> it.at.eventNumber < install.at.eventNumber).toList();
-    return freezes.stream().filter(it -> it.replyBytes < freezes.getFirst().replyBytes).findFirst();
+    boolean hasLessData =
+        install.request.request().size() < firstConfirmation(install).request.request().size();
+    return freezes.stream()
+        .filter(it -> hasLessData && it.replyBytes < freezes.getFirst().replyBytes)
+        .findFirst();
   }
 
-  private Stream<StepRecord> freezesFor(StepRecord install) {
+  /** The confirmed freezes for the same configuration, one of which supplied the data. */
+  Stream<StepRecord> freezesFor(StepRecord install) {
     int num = install.step.configNum();
     return confirmed(ShardStep.Kind.FREEZE).filter(it -> it.step.configNum() == num);
   }
@@ -222,13 +203,27 @@ final class ShardFacts {
         .anyMatch(it -> it.step.group() == put.group && it.at.eventNumber < put.eventNumber);
   }
 
-  /** The install after the given event that delivered this value and version of the key. */
+  /**
+   * The install that replaced a Put with the value and version that {@code reader}, a group, later
+   * found. An install without a reply may still have been executed, but a confirmed one is
+   * likelier.
+   */
   Optional<StepRecord> installThatDelivered(
-      String key, Optional<String> value, long version, long sinceEventNumber) {
+      ConfirmedPut lost, int reader, Optional<String> value, long version) {
     return deliveredInstalls.stream()
-        .filter(install -> install.at.eventNumber > sinceEventNumber)
-        .filter(install -> ShardStep.containsKeyVersion(install.request, key, value, version))
-        .findFirst();
+        .filter(it -> it.at.eventNumber > lost.eventNumber)
+        .filter(it -> !rejectedRpcs.contains(it.request.rpc()))
+        // A late install at a third group cannot have touched the Put.
+        .filter(it ->
+            it.step.group() == reader
+                || it.step.group() == lost.group
+                || !(isStale(it) || isRepeated(it)))
+        .filter(it -> ShardStep.containsKeyVersion(it.request, lost.put.key(), value, version))
+        .min(Comparator.comparing(it -> !isConfirmed(it)));
+  }
+
+  private boolean isConfirmed(StepRecord delivered) {
+    return confirmedSteps.stream().anyMatch(it -> it.request.rpc() == delivered.request.rpc());
   }
 
   /** Whether the group had confirmed the same step before. */

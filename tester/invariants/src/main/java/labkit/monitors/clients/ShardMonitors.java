@@ -12,12 +12,12 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
 /** The monitors (invariant checks) that see the requests to all of Lab 5's groups. */
 public final class ShardMonitors {
 
+  private final StoredConfigs configs = new StoredConfigs();
   private final ShardMoves moves;
   private final MoveEvents migrationEvents = new MoveEvents();
   private final FactsUpdater updater;
 
   public ShardMonitors() {
-    StoredConfigs configs = new StoredConfigs();
     CustomShardRequests customRequests = new CustomShardRequests();
     moves = new ShardMoves(configs, customRequests);
     // The first two must be up to date by the time the other monitors consult them.
@@ -57,5 +57,15 @@ public final class ShardMonitors {
   /** The group that owns the key's shard, as far as the moves so far show. */
   public int groupOf(String key) {
     return moves.groupOf(key);
+  }
+
+  /** Whether a group's ID may differ from the number in its servers' names, which the kit uses. */
+  public boolean hasRenamedServers() {
+    return configs.hasRenamedServers();
+  }
+
+  /** Says which group the servers with this number last were, if it has since had others. */
+  public Optional<String> describeReplacement(int number) {
+    return configs.describeReplacement(number);
   }
 }

@@ -1,5 +1,6 @@
 package labkit.monitors.clients;
 
+import java.util.List;
 import java.util.Optional;
 import labkit.events.ViolationKind;
 import labkit.messages.ShardStep;
@@ -15,51 +16,61 @@ final class ShardMoveChecks {
 
   private ShardMoveChecks() {}
 
-  /** A configuration gives a shard to one group, and the data must come from its last owner. */
+  /**
+   * A configuration gives a shard to one group, and the data must come from its last owner. A
+   * repeated or stale install is confirmed without being executed, so it is not checked.
+   */
   static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
-    ShardStep step = install.step();
-    Moment at = install.at();
-    Optional<Evidence> wrongSource =
-        shard.lastMoveBefore(step.configNum()).flatMap(last -> checkSourceGroup(shard, last));
-    if (wrongSource.isPresent()) {
-      return Optional.of(
-          wrongSource
-              .get()
-              .involving(at.server())
-              .since(at.nanos())
-              .because("group %d therefore receives stale data", step.group()));
-    }
-    int num = step.configNum();
-    for (StepRecord earlier : shard.deliveredInstalls) {
-      int rival = earlier.step().group();
-      if (earlier.step().configNum() == num && rival != step.group()) {
-        return Optional.of(
-            at.evidence(ViolationKind.SHARD_ASSIGNED_TWICE, num, shard.number, rival, step.group())
-                .because(
-                    "two controllers started different changes with the same configuration number"));
-      }
-    }
-    return Optional.empty();
+    return shard.isRepeated(install) || shard.isStale(install)
+        ? Optional.empty()
+        : checkSourceGroup(shard, install).or(() -> checkOneDestination(shard, install));
   }
 
-  /** If the last move was an install, a controller must fetch the shard from that group. */
-  static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep lastMove) {
-    if (lastMove.kind() != ShardStep.Kind.INSTALL) {
-      return Optional.empty();
-    }
+  private static Optional<Evidence> checkSourceGroup(ShardFacts shard, StepRecord install) {
+    List<Integer> sources = shard.freezesFor(install).map(it -> it.step().group()).toList();
     return shard
-        .wronglyPresumedOwner(lastMove)
-        .map(presumed ->
-            Evidence.of(
-                ViolationKind.MOVED_FROM_WRONG_GROUP, shard.number, presumed, lastMove.group()));
+        .lastMoveBefore(install.step().configNum())
+        .filter(last -> last.kind() == ShardStep.Kind.INSTALL)
+        .map(ShardStep::group)
+        .filter(owner -> !sources.isEmpty() && !sources.contains(owner))
+        .map(owner ->
+            install
+                .at()
+                .evidence(
+                    ViolationKind.MOVED_FROM_WRONG_GROUP, shard.number, sources.getLast(), owner)
+                .because("group %d has installed that copy", install.step().group()));
   }
 
-  /** A group deletes a shard only after another group has it. */
+  private static Optional<Evidence> checkOneDestination(ShardFacts shard, StepRecord install) {
+    ShardStep step = install.step();
+    int num = step.configNum();
+    return shard
+        .confirmed(ShardStep.Kind.INSTALL)
+        .map(StepRecord::step)
+        .filter(earlier -> earlier.configNum() == num && earlier.group() != step.group())
+        .findFirst()
+        .map(rival ->
+            install
+                .at()
+                .evidence(
+                    ViolationKind.SHARD_ASSIGNED_TWICE,
+                    num,
+                    shard.number,
+                    rival.group(),
+                    step.group())
+                .because("both have installed it; did two controllers start different changes?"));
+  }
+
+  /** A group deletes a shard only after another group has it. It may ignore one that it serves. */
   static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord delete) {
     ShardStep step = delete.step();
     if (shard
-        .confirmed(ShardStep.Kind.INSTALL)
-        .anyMatch(it -> it.step().configNum() >= step.configNum())) {
+            .lastStep(step.group())
+            .filter(it -> it.is(ShardStep.Kind.FREEZE, step.group()))
+            .isEmpty()
+        || shard
+            .confirmed(ShardStep.Kind.INSTALL)
+            .anyMatch(it -> it.step().configNum() >= step.configNum())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -104,6 +115,7 @@ final class ShardMoveChecks {
               };
           return stale
               .evidence(kind)
+              .inferred()
               .because(
                   "it owns the shard in a later configuration, but now gives clients ErrWrongGroup");
         });

@@ -30,6 +30,8 @@ import shardkv.ShardConfig;
 final class ShardMoves extends Monitor {
 
   private static final String WRONG_GROUP = "ErrWrongGroup";
+  private static final String NUMBERING =
+      "\nhere, group N means the servers named server-N-*, whatever their ID in the configuration";
 
   /** No course test leaves a move unfinished for this long, so a longer outage is reported. */
   private static final long REPORT_OUTAGE_NANOS = 10_000_000_000L;
@@ -40,9 +42,15 @@ final class ShardMoves extends Monitor {
   private final Map<Integer, ShardFacts> shards = new HashMap<>();
 
   private final Map<Integer, Moment> lastStartByGroup = new HashMap<>();
+
+  /** By group, when it was last added. A new group may reuse the number of one that has left. */
+  private final Map<Integer, Long> addedEventNumbers = new HashMap<>();
+
   private final Set<Integer> reportedShards = new HashSet<>();
 
-  /** The servers that have applied nothing since they started. */
+  private final Set<Integer> startedServers = new HashSet<>();
+
+  /** The servers that have applied nothing since they restarted. */
   private final Set<Integer> serversYetToApply = new HashSet<>();
 
   /** By server, when its service last received a snapshot from Raft. */
@@ -59,9 +67,16 @@ final class ShardMoves extends Monitor {
   @Override
   public void onEvent(Event event) {
     switch (event) {
+      case Event.GroupAdded(int group, int _) -> {
+        addedEventNumbers.put(group, facts.eventNumber());
+        startedServers.removeIf(server -> ServerId.groupOf(server) == group);
+        serversYetToApply.retainAll(startedServers);
+      }
       case Event.Started(int server) -> {
         lastStartByGroup.put(ServerId.groupOf(server), now(server));
-        serversYetToApply.add(server);
+        if (!startedServers.add(server)) {
+          serversYetToApply.add(server);
+        }
       }
       case Event.SnapshotApplied(int server, int _) ->
           lastRestoreEventNumbers.put(server, facts.eventNumber());
@@ -113,7 +128,7 @@ final class ShardMoves extends Monitor {
       return; // group 0 only stores configurations
     }
     if (request.shardStep != null) {
-      shard(request.shardStep.shard()).onStepRequested(request.shardStep, request.client);
+      shard(request.shardStep.shard()).onStepRequested(request.shardStep);
     } else if (request.operation != null && !customRequests.hasAny()) {
       ShardFacts shard = shardOf(request.operation.key());
       if (shard.isOwnedByOtherThan(request.group())) {
@@ -126,10 +141,7 @@ final class ShardMoves extends Monitor {
   public void onClientRequestDelivered(ClientExchange request) {
     ShardStep step = request.shardStep;
     if (request.group() > 0 && step != null && step.kind() == ShardStep.Kind.INSTALL) {
-      ShardFacts shard = shard(step.shard());
-      StepRecord install = toStepRecord(request, step);
-      reportStepViolation(shard, ShardMoveChecks.checkInstall(shard, install));
-      shard.deliveredInstalls.add(install);
+      shard(step.shard()).deliveredInstalls.add(toStepRecord(request, step));
     }
   }
 
@@ -146,7 +158,9 @@ final class ShardMoves extends Monitor {
   /** Reports only a shard's first violation, because later ones are consequences. */
   private void report(ShardFacts shard, Evidence evidence) {
     if (reportedShards.add(shard.number)) {
-      reportViolation(evidence).inShard(shard.number);
+      reportViolation(evidence)
+          .inShard(shard.number)
+          .because("%s%s", evidence.details(), configs.hasRenamedServers() ? NUMBERING : "");
     }
   }
 
@@ -157,6 +171,8 @@ final class ShardMoves extends Monitor {
       case "OK" -> {
         if (stepRecord.step().kind() == ShardStep.Kind.DELETE) {
           reportStepViolation(shard, ShardMoveChecks.checkDelete(shard, stepRecord));
+        } else if (stepRecord.step().kind() == ShardStep.Kind.INSTALL) {
+          reportStepViolation(shard, ShardMoveChecks.checkInstall(shard, stepRecord));
         }
         shard.confirmedSteps.add(stepRecord);
       }
@@ -164,7 +180,10 @@ final class ShardMoves extends Monitor {
           reportStepViolation(
               shard,
               ShardMoveChecks.checkMovedReply(shard, stepRecord, lastStart(request.group())));
-      case "Old" -> checkOldReply(shard, stepRecord); // the group has seen a newer configuration
+      case "Old" -> { // the group has seen a newer configuration
+        shard.rejectedRpcs.add(request.sent.rpc());
+        checkOldReply(shard, stepRecord);
+      }
       default -> {}
     }
   }
@@ -251,6 +270,14 @@ final class ShardMoves extends Monitor {
     if (freeze.isEmpty() || customRequests.hasAny()) {
       return;
     }
+    if (freeze.get().at().eventNumber() < addedEventNumbers.getOrDefault(request.group(), 0L)) {
+      report(
+          shard,
+          now(request.server)
+              .evidence(ViolationKind.SHARD_SERVED_BY_NEW_GROUP, request.group(), shard.number)
+              .because("S%d served %s", request.server, operation));
+      return;
+    }
     ViolationKind kind = ViolationKind.FROZEN_SHARD_READ;
     if (operation.isPut()) {
       kind = ViolationKind.FROZEN_SHARD_WRITTEN;
@@ -319,6 +346,7 @@ final class ShardMoves extends Monitor {
     Evidence cause =
         new LostPut(shard, newest, request, now(request.server), foundValue, foundVersion)
             .diagnose(restart, customRequests);
+    checkFrozen(request, shard, operation); // the better explanation, so it goes first
     cause.because(
         "%s at group %d found version %d, but group %d had already created version %d with %s%s",
         operation,

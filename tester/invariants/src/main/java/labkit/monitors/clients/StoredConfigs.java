@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import labkit.events.KvOperation;
 import labkit.events.OperationText;
@@ -36,8 +38,13 @@ final class StoredConfigs extends Monitor {
   private static final Pattern GROUP =
       Pattern.compile("\\[(\\d{1,9}),\\[\\\\*\"server-(\\d{1,9})-");
 
-  /** A configuration. It gives each shard's group as the number in that group's server names. */
-  record Config(int num, List<Integer> groups) {
+  /**
+   * A configuration.
+   *
+   * @param groups each shard's group, as the number in that group's server names
+   * @param numbersById that number for each group ID. The two differ if a test reuses servers.
+   */
+  record Config(int num, List<Integer> groups, Map<Integer, Integer> numbersById) {
 
     static final int UNKNOWN = -1;
 
@@ -93,9 +100,35 @@ final class StoredConfigs extends Monitor {
   }
 
   Optional<Config> newestIfPublished() {
+    return newest(_ -> true).filter(config -> isPublished(config.num));
+  }
+
+  /** Whether any group's ID has differed from the number in its servers' names. */
+  boolean hasRenamedServers() {
     return stored.stream()
-        .max(Comparator.comparingInt(Config::num))
-        .filter(config -> isPublished(config.num));
+        .flatMap(config -> config.numbersById.entrySet().stream())
+        .anyMatch(group -> !group.getKey().equals(group.getValue()));
+  }
+
+  /** Says which group the servers with this number last were, if it has since had others. */
+  Optional<String> describeReplacement(int number) {
+    Config former = newest(config -> config.numbersById.containsValue(number)).orElse(null);
+    if (former == null) {
+      return Optional.empty();
+    }
+    return former.numbersById.entrySet().stream()
+        .filter(group -> group.getValue() == number)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .flatMap(id ->
+            newest(config -> config.num > former.num && config.numbersById.containsKey(id))
+                .map(later ->
+                    "they were group %d in configuration %d, but in configuration %d, group %1$d is server-%d-*"
+                        .formatted(id, former.num, later.num, later.numbersById.get(id))));
+  }
+
+  private Optional<Config> newest(Predicate<Config> filter) {
+    return stored.stream().filter(filter).max(Comparator.comparingInt(Config::num));
   }
 
   /** Competing controllers may store several configurations with the same number. */
@@ -166,19 +199,23 @@ final class StoredConfigs extends Monitor {
     return CONFIG
         .matcher(value)
         .results()
-        .map(found ->
-            new Config(
-                Integer.parseInt(found.group(1)), groupNumbers(found.group(2), value, found.end())))
+        .map(found -> parse(found, numbersById(value, found.end())))
         .filter(config -> config.num > 0)
         .sorted(Comparator.comparingInt(Config::num))
         .toList();
   }
 
-  /**
-   * Converts comma-separated group IDs to the numbers in their servers' names, which the value
-   * lists after {@code start}.
-   */
-  private static List<Integer> groupNumbers(String groupIds, String value, int start) {
+  private static Config parse(MatchResult found, Map<Integer, Integer> numbersById) {
+    List<Integer> groups =
+        Arrays.stream(found.group(2).split(","))
+            .map(Integer::valueOf)
+            .map(id -> numbersById.getOrDefault(id, id))
+            .toList();
+    return new Config(Integer.parseInt(found.group(1)), groups, numbersById);
+  }
+
+  /** Reads the groups' servers, which the value lists after {@code start}. */
+  private static Map<Integer, Integer> numbersById(String value, int start) {
     int end = value.indexOf('}', start);
     Map<Integer, Integer> numberByGroupId = new HashMap<>();
     GROUP
@@ -187,9 +224,6 @@ final class StoredConfigs extends Monitor {
         .results()
         .forEach(group ->
             numberByGroupId.put(Integer.valueOf(group.group(1)), Integer.valueOf(group.group(2))));
-    return Arrays.stream(groupIds.split(","))
-        .map(Integer::valueOf)
-        .map(group -> numberByGroupId.getOrDefault(group, group))
-        .toList();
+    return numberByGroupId;
   }
 }

@@ -30,7 +30,7 @@ final class UnservedShard {
         cause.kind != groupFault.kind && cause.kind != ViolationKind.INSTALL_NEVER_REQUESTED;
     return cause
         .because(
-            "%srequests for the shard have gone unanswered for 10 s",
+            "%sno request for the shard has been served for 10 s",
             addsGroupFault ? groupFault.headline + "; " : "")
         .involving(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
@@ -39,7 +39,7 @@ final class UnservedShard {
   static Evidence describeLongOutage(int shardNumber, int server) {
     return Evidence.of(ViolationKind.SHARD_UNSERVED, shardNumber)
         .because(
-            "requests for the shard have gone unanswered for 10 s; the last"
+            "no request for the shard has been served for 10 s; the last"
                 + " ErrWrongGroup came from group %d",
             ServerId.groupOf(server))
         .involving(server);
@@ -47,9 +47,9 @@ final class UnservedShard {
 
   private static Optional<Evidence> blameController(ShardFacts shard, StoredConfigs configs) {
     Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
-    return lastStep
-        .flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move))
-        .or(() -> shard.firstFreeze().flatMap(freeze -> whyStillFrozen(freeze, shard, configs)))
+    return shard
+        .firstFreeze()
+        .flatMap(freeze -> whyStillFrozen(freeze, shard, configs))
         .or(() ->
             lastStep
                 .filter(move -> configs.isChangeUnfinished(move.configNum()))

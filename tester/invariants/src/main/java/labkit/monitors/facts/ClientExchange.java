@@ -93,6 +93,11 @@ public final class ClientExchange {
     return replyCode().equals(Code.OK.name());
   }
 
+  /** The request's step of a shard move, if the group has replied OK to it. */
+  public @Nullable ShardStep confirmedStep() {
+    return shardStep != null && ShardStep.isConfirmed(replyFields) ? shardStep : null;
+  }
+
   public boolean isWrongLeader() {
     return replyCode().equals(WRONG_LEADER);
   }
