@@ -259,12 +259,12 @@ class RsmTest {
         "submit() calls in the minority returned after %d ms, although server %d is still the leader"
             .formatted(durationMs, leader);
     if (durationMs < MIN_TIMEOUT_MS) {
-      CheckFailedError.fatal("%s; they must keep waiting, and need no timeout", observed);
+      CheckFailedError.fatal("%s; they must keep waiting", observed);
     }
     counters
         .cluster()
         .run()
-        .note(observed + "; this only costs a retry, but submit needs no timeout");
+        .note(observed + "; this only costs a retry, but they can keep waiting");
   }
 
   private static boolean isDoneWithin(Future<?> all, long limitMs)

@@ -3,6 +3,7 @@ package labkit.labs.rsm;
 import java.time.Duration;
 import java.util.Locale;
 import labkit.cluster.CheckFailedError;
+import labkit.labs.rsm.Ledger.LedgerAdd;
 
 /**
  * A submit() call that returned WrongLeader, although its server led the same term throughout. That
@@ -20,10 +21,22 @@ record Refusal(int number, int server, int term, Duration duration) {
     return duration.compareTo(SHORTEST_TIMEOUT) >= 0;
   }
 
-  String note() {
-    return ("submit(%d) to server %d returned WrongLeader after %s, although that server still led"
-            + " term %d; this only costs a retry, but submit can keep waiting and needs no timeout")
-        .formatted(number, server, seconds(duration), term);
+  /** The operation, which the log shows in the same way. */
+  LedgerAdd request() {
+    return new LedgerAdd(number);
+  }
+
+  String describe() {
+    return ("submit(%s) to S%d returned WrongLeader after %s, although that server still led term"
+            + " %d; this only costs a retry, but submit can keep waiting")
+        .formatted(request(), server, seconds(duration), term);
+  }
+
+  /** For a call that returned after its server had executed the operation. */
+  String describeAsLost() {
+    return ("submit(%s) to S%d lost its result: it returned WrongLeader, although that server had"
+            + " executed the operation and still led term %d")
+        .formatted(request(), server, term);
   }
 
   /** Fails the test. The server executed the operation this long before the call returned. */

@@ -31,6 +31,7 @@ final class RefusalChecks {
 
   private final LedgerCluster ledgers;
   private final AtomicBoolean hasNote = new AtomicBoolean();
+  private final AtomicBoolean hasLossNote = new AtomicBoolean();
 
   /** Whether an executed operation was refused too soon to tell if its result was lost. */
   private final AtomicBoolean hasDoubt = new AtomicBoolean();
@@ -56,8 +57,10 @@ final class RefusalChecks {
         throw refusal.failAsLost(executed);
       }
       hasDoubt.set(true);
+      noteLoss(refusal);
+    } else {
+      note(refusal);
     }
-    note(refusal);
   }
 
   /**
@@ -113,7 +116,15 @@ final class RefusalChecks {
 
   private void note(Refusal refusal) {
     if (!hasNote.getAndSet(true)) {
-      ledgers.cluster().run().note(refusal.note());
+      ledgers.cluster().run().note(refusal.describe());
+    }
+  }
+
+  private void noteLoss(Refusal refusal) {
+    if (!hasLossNote.getAndSet(true)) {
+      Optional<String> reuse =
+          ledgers.servers().describeIndexReuse(refusal.server(), refusal.request());
+      ledgers.cluster().run().note(refusal.describeAsLost() + reuse.map("; "::concat).orElse(""));
     }
   }
 }

@@ -28,7 +28,7 @@ class NeedlessRefusalTest {
   @Test
   void notesATimeoutWithItsDuration() {
     assertThat(Outcome.passes(() -> checkPatience(timingOutAfter(300))))
-        .containsPattern("note: .* after 0\\.3\\d+ s.* needs no timeout");
+        .containsPattern("note: .* after 0\\.3\\d+ s.* can keep waiting");
   }
 
   @Test
@@ -44,7 +44,7 @@ class NeedlessRefusalTest {
           ledgers.endInAgreement();
         });
 
-    assertThat(output).containsPattern("note: .* after 2\\.0\\d+ s.* needs no timeout");
+    assertThat(output).containsPattern("note: .* after 2\\.0\\d+ s.* can keep waiting");
   }
 
   @Test
@@ -62,7 +62,8 @@ class NeedlessRefusalTest {
   @Test
   void notesARefusalAtTheMomentOfExecutionIfTheRetrySucceeds() {
     assertThat(Outcome.passes(() -> submitOnce(droppingFirstResult(0))))
-        .containsPattern("note: .* only costs a retry");
+        .contains("note: submit(LedgerAdd[number=1]) to S", "lost its result")
+        .doesNotContain("timeout", "only costs");
   }
 
   @Test

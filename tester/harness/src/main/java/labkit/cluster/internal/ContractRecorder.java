@@ -33,6 +33,8 @@ final class ContractRecorder {
   /** How far a service may lag behind Raft. Lab 3's service never calls doOp() at all. */
   private static final int MAX_UNEXECUTED = 1000;
 
+  private static final int MAX_STARTS = 100;
+
   /**
    * A call in progress.
    *
@@ -46,8 +48,12 @@ final class ContractRecorder {
     }
   }
 
+  /** An index that start() returned for a submit() call's request. */
+  private record Start(@Nullable Object request, int index, int term) {}
+
   private final int server;
   private final EventLog events;
+  private final Deque<Start> recentStarts = new ArrayDeque<>();
   private final List<Call> calls = new ArrayList<>();
   private final Deque<Entry> unexecuted = new ArrayDeque<>();
   private @Nullable Entry lastExecuted;
@@ -182,8 +188,12 @@ final class ContractRecorder {
       snapshotExecutedIndex = call.number;
     } else if (submitCount > 0 && result instanceof StartResult started) {
       int index = started.isLeader() ? started.index() : NONE;
-      events.add(
-          new ContractEvent.StartReturned(server, submitOf(call.argument), index, started.term()));
+      Optional<Call> submit = submitOf(call.argument);
+      int number = submit.map(Call::number).orElse(NONE);
+      events.add(new ContractEvent.StartReturned(server, number, index, started.term()));
+      submit
+          .filter(_ -> started.isLeader())
+          .ifPresent(it -> remember(new Start(it.argument, index, started.term())));
     } else if (method == ContractMethod.SUBMIT && result != null) {
       events.add(
           result instanceof SubmitResult.Done done
@@ -203,14 +213,36 @@ final class ContractRecorder {
     return null;
   }
 
-  /** The number of the submit() call whose request is in the command, if there is exactly one. */
-  private int submitOf(@Nullable Object command) {
+  private void remember(Start start) {
+    recentStarts.add(start);
+    if (recentStarts.size() > MAX_STARTS) {
+      recentStarts.removeFirst();
+    }
+  }
+
+  /** Names an older submit() call that start() gave the same index as this request's. */
+  Optional<String> describeIndexReuse(Object request) {
+    String text = CommandReader.describe(request);
+    return recentStarts.reversed().stream()
+        .filter(own -> CommandReader.describe(own.request).equals(text))
+        .findFirst()
+        .flatMap(own ->
+            recentStarts.reversed().stream()
+                .filter(older -> older.index == own.index && older.term < own.term)
+                .findFirst())
+        .map(older ->
+            "an older submit(%s) had the same index, %d, in term %d"
+                .formatted(CommandReader.describe(older.request), older.index, older.term));
+  }
+
+  /** The submit() call whose request is in the command, if there is exactly one. */
+  private Optional<Call> submitOf(@Nullable Object command) {
     Predicate<@Nullable Object> isPart = CommandReader.partsOf(command);
     List<Call> submits =
         calls.stream()
             .filter(it -> it.method == ContractMethod.SUBMIT && isPart.test(it.argument))
             .toList();
-    return submits.size() == 1 ? submits.getFirst().number : NONE;
+    return submits.size() == 1 ? Optional.of(submits.getFirst()) : Optional.empty();
   }
 
   /** Returns the index of the entry that holds the request. An entry may hold a whole batch. */

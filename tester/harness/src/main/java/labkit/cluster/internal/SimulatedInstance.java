@@ -35,6 +35,11 @@ public final class SimulatedInstance extends ServerInstance {
     contracts = new ContractRecorder(server, run.events());
   }
 
+  /** See {@link ContractRecorder#describeIndexReuse}. */
+  public Optional<String> describeIndexReuse(Object request) {
+    return contracts.describeIndexReuse(request);
+  }
+
   public void setPaused(boolean shouldPause) {
     if (shouldPause != isPaused) {
       isPaused = shouldPause;
