@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
 import labkit.course.GradeCommand;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.ChildProcess;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestResult;
 

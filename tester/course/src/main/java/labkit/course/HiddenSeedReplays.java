@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.ProjectLayout;
 import labkit.command.ShellWord;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SeedKey;

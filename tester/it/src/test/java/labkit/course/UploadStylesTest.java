@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.course.GradeCommand.Output;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
 import labkit.grader.grades.SubmissionResult;
 import mutants.SolutionSources;

@@ -126,7 +126,7 @@ public record ServiceHistory(
         return new ServiceHistory(log, 0, attempts, restores, List.of(), names);
       }
       int knownThrough = logs.getFirst().replay();
-      List<Finding> findings = new Findings(timeline, log, attempts, restores).all();
+      List<Finding> findings = new Blame(timeline, log, attempts, restores).all();
       return new ServiceHistory(log, knownThrough, attempts, restores, findings, names);
     }
   }

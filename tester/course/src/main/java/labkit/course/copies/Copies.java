@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;

@@ -19,7 +19,7 @@ import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.OutputFiles.Output;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.reports.ClassReport;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.events.Plurals;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;

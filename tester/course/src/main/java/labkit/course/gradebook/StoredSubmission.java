@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.course.intake.LmsUpload;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.RosterFile;

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import labkit.course.copies.Copies;
+import labkit.course.results.AuditGaps;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.course.copies.Copies;
 import labkit.course.reports.FailureCause.Occurrence;
+import labkit.course.results.AuditGaps;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SkippedRuns;

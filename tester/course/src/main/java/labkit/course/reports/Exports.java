@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ReplaysFile;

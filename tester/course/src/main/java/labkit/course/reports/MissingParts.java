@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import labkit.course.results.ClassResults;
 import labkit.events.Plurals;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;

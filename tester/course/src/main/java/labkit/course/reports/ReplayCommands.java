@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.course.reports.FailureCause.Occurrence;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.NotedRuns;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;

@@ -2,6 +2,7 @@ package labkit.course.reports;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.SubmissionResult;
 
 /** A link from the class report to a feedback page. The href is empty if there is no page. */

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;

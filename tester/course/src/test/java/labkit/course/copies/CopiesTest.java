@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
 import labkit.course.reports.ClassReport;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.course.uploads.SubmissionReader;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;

@@ -26,6 +26,7 @@ import javax.xml.XMLConstants;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import labkit.FileTree;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ReplaysFile;

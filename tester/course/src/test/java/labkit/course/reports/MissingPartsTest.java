@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.course.results.ClassResults;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.Samples;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import labkit.course.GradeCommand;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.SampleClass;

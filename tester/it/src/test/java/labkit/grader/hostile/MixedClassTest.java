@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.course.GradeCommand;
 import labkit.course.GradeCommand.Output;
-import labkit.course.reports.ClassResults;
+import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;

@@ -24,7 +24,7 @@ import labkit.timeline.Timeline;
  * Attaches the monitors' violations to the operations whose results they blame, and to the log
  * entries involved. It judges nothing itself, so a story always agrees with the failure report.
  */
-record Findings(
+record Blame(
     Timeline timeline, List<LoggedRequest> log, List<Attempt> attempts, List<Restore> restores) {
 
   private static final Set<ViolationKind> BLAMING_A_SNAPSHOT =
@@ -80,7 +80,7 @@ record Findings(
     List<String> sentences = new ArrayList<>();
     sentences.add(violation.isSure() ? violation.headline() : violation.title());
     sentences.addAll(violation.evidence().lines().toList());
-    missed.map(Findings::describeMissedWrite).ifPresent(sentences::add);
+    missed.map(Blame::describeMissedWrite).ifPresent(sentences::add);
     if (wrong.isEmpty() && call.hasAnswer(Event.Answer.REFUSED)) {
       own.stream()
           .filter(it -> it.hasResult(Code.OK))
@@ -91,7 +91,7 @@ record Findings(
     return new Finding(
         call.position,
         wrong.map(it -> it.server).orElse(-1),
-        wrong.map(it -> it.result).map(Findings::abbreviate).orElse("wrong reply"),
+        wrong.map(it -> it.result).map(Blame::abbreviate).orElse("wrong reply"),
         sentences.stream().map(it -> OneLine.of(it, MAX_SENTENCE_LENGTH)).toList(),
         Stream.concat(violation.subjects().indexes().stream(), entryIndexes).distinct().toList(),
         wrong

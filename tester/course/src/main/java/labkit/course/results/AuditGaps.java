@@ -1,4 +1,4 @@
-package labkit.course.reports;
+package labkit.course.results;
 
 import java.io.IOException;
 import java.util.ArrayList;

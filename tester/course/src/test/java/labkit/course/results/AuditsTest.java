@@ -1,4 +1,4 @@
-package labkit.course.reports;
+package labkit.course.results;
 
 import static labkit.grader.grades.RunOutcomes.part;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.course.reports.AuditGaps.Cause;
+import labkit.course.results.AuditGaps.Cause;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.AuditCheck;
 import labkit.grader.grades.AuditFile.Finding;

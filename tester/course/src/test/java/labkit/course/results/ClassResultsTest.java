@@ -1,4 +1,4 @@
-package labkit.course.reports;
+package labkit.course.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
