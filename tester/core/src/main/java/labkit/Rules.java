@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 /**
  * The version of the kit whose verdicts a run must give. A grading plan names one, so that a later
  * and stricter kit lowers no grade under it. Fixes for unfair failures apply under every version.
- * Each task carries its rules, so one worker can serve several versions. What each version adds is
- * listed in docs/instructors/upgrading.md.
+ * Each task carries its rules, so one worker can serve several versions. {@link RuleChange} lists
+ * what each version adds to the tester.
  */
 public enum Rules {
   /** What a plan that names no version gets. */
@@ -28,6 +28,10 @@ public enum Rules {
    */
   public String makeVariable() {
     return this == LATEST ? "" : "RULES=" + this + " ";
+  }
+
+  public boolean has(RuleChange change) {
+    return isAtLeast(change.since());
   }
 
   public boolean isAtLeast(Rules version) {

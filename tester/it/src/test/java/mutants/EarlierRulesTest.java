@@ -14,6 +14,8 @@ import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.script.ScriptFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Solutions that tell the versions of the {@link Rules} apart. The frozen hashes cannot, where a
@@ -107,6 +109,21 @@ class EarlierRulesTest {
     try (SimulationWorker worker = new SimulationWorker(classes, "raft.RaftTest")) {
       assertThat(worker.under(Rules.V1_4_0).run(test, 1).kind()).isEqualTo(Kind.PASSED);
       assertThat(worker.under(Rules.V1_5_0).run(test, 1).kind()).isEqualTo(Kind.FAILED);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"killed-by-its-own-thread", "killed-by-an-interrupt"})
+  @Tag("soak")
+  void aShutdownPassesWithOrWithoutAnInterruptUnderEarlierRules(String variant) {
+    Path classes = PatchedSolution.named(variant, Catalog.variants()).compile();
+
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.RaftTest")) {
+      for (Rules rules : Rules.values()) {
+        assertThat(worker.under(rules).run("TestContractKill3A", 1).kind())
+            .as("under %s", rules)
+            .isEqualTo(Kind.PASSED);
+      }
     }
   }
 

@@ -14,6 +14,7 @@ public final class RunDetails {
   private final List<Notice> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
   private volatile @Nullable String skipReason;
+  private volatile boolean wasInterruptedAtKill;
   private volatile String script = "";
   private volatile int scriptLine;
   private volatile int failedScriptLine;
@@ -48,6 +49,15 @@ public final class RunDetails {
 
   public Optional<String> skipReason() {
     return Optional.ofNullable(skipReason);
+  }
+
+  /** Records that the test interrupted killed servers at once, only because its rules say so. */
+  public void markInterruptedAtKill() {
+    wasInterruptedAtKill = true;
+  }
+
+  public boolean wasInterruptedAtKill() {
+    return wasInterruptedAtKill;
   }
 
   /** Records the run's scenario script, whose comments become captions in the timeline. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import labkit.RuleChange;
 import labkit.Rules;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.AuditFile;
@@ -129,7 +130,7 @@ public final class SubmissionAudit {
 
   /** Whether these classes may get fewer attempts, because they have a mutable static field. */
   static boolean isSuspect(Path classes, Rules rules) throws IOException {
-    return rules != Rules.V1_2_0 && !SharedStatics.find(classes).isEmpty();
+    return rules.has(RuleChange.STATIC_FIELDS_AUDITED) && !SharedStatics.find(classes).isEmpty();
   }
 
   private Path folder() {

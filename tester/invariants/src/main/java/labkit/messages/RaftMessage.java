@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.RuleChange;
 import labkit.Rules;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
@@ -126,7 +127,7 @@ public class RaftMessage {
     leaderCommit = fields.number("leadercommit");
     String prefix = isSnapshot() || isSnapshotChunk() ? "lastincluded" : "lastlog";
     Position last = Position.read(fields, prefix);
-    if (isSnapshot() && last.index < 0 && rules.isAtLeast(Rules.V1_4_0)) {
+    if (isSnapshot() && last.index < 0 && rules.has(RuleChange.NESTED_SNAPSHOT_POSITION)) {
       last = Position.findNested(fields, MAX_NESTING).orElse(last);
     }
     lastIndex = last.index;

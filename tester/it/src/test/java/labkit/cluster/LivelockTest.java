@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Future;
+import labkit.Rules;
 import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.cluster.ServerFactory.Replica;
+import labkit.events.TraceLevel;
 import labrpc.ClientEnd;
 import labrpc.Service;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +49,16 @@ class LivelockTest {
     assertThat(outcome.message())
         .startsWith("livelock: client 0 has sent 101 requests")
         .contains("Get(\"k\")", "S0 replied {\"err\":\"ErrNoKey\"}");
+  }
+
+  @Test
+  void sparesTheClientUnderEarlierRules() {
+    RunSettings settings =
+        new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.NONE, Duration.ofSeconds(1));
+
+    Outcome outcome = Outcome.of(settings.with(Rules.V1_2_0), () -> startClient(new Store()).get());
+
+    assertThat(outcome.message()).startsWith("test took longer");
   }
 
   @Test

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import labkit.cluster.CheckFailedError;
-import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.ProcessControl;
 import labrpc.ClientEnd;
@@ -61,8 +60,7 @@ public final class RealTimeInstance extends ServerInstance {
       if (isCrashed) { // it crashed just before the call was added
         return Optional.empty();
       }
-      // askTheDead() also works on a live server: it returns empty only if the process has exited.
-      Optional<T> result = ServerGroup.askTheDead(() -> Ownership.callAs(this, call));
+      Optional<T> result = unlessProcessIsGone(() -> Ownership.callAs(this, call));
       return isCrashed ? Optional.empty() : result;
     } finally {
       pendingCalls.remove(returned);

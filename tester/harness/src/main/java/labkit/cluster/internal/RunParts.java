@@ -1,6 +1,6 @@
 package labkit.cluster.internal;
 
-import labkit.Rules;
+import labkit.RuleChange;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.RunSettings;
 import labkit.cluster.ThreadOwner;
@@ -42,8 +42,7 @@ public record RunParts(
     TestVerdict verdict = new TestVerdict(owner, events, mode, control, threads);
     LivelockDetector livelocks =
         new LivelockDetector(
-            // Under earlier rules, a livelocked run goes on until its time limit.
-            mode.isSimulated && settings.rules() != Rules.V1_2_0,
+            mode.isSimulated && settings.rules().has(RuleChange.LIVELOCKS_FAIL_AT_ONCE),
             events,
             callers ->
                 threads.areAllWaitingExcept(

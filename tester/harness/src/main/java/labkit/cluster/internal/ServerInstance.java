@@ -218,6 +218,15 @@ public abstract sealed class ServerInstance extends ThreadOwner
   /** Stops the student's code, and returns a failure if kill() hung or threw. */
   public abstract Optional<CheckFailedError> stop(StopMode mode);
 
+  /** The call's result; empty if its server ran in a process of its own, which has exited. */
+  public static <T> Optional<T> unlessProcessIsGone(Supplier<T> call) {
+    try {
+      return Optional.of(call.get());
+    } catch (ProcessGoneException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Interrupts the threads of a stopped instance, and returns whether any were still running. */
   public final boolean interruptThreads() {
     return ServerThreads.interrupt(this);

@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.Collection;
 import java.util.Optional;
-import labkit.Rules;
+import labkit.RuleChange;
 import labkit.TestName;
 import labkit.cluster.Cluster;
 import labkit.cluster.ServerGroup;
@@ -39,7 +39,7 @@ public final class Guarantees {
   public static Optional<Guarantees> watch(Cluster cluster) {
     TestRun run = cluster.run();
     boolean applies =
-        run.settings().rules() != Rules.V1_2_0
+        run.settings().rules().has(RuleChange.GUARANTEES)
             && Simulation.isRunning()
             && (run.settings().script().isPresent() || TestName.of(run.name()).isTorture());
     if (applies) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import labkit.RuleChange;
 import labkit.Rules;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
@@ -69,7 +70,7 @@ public final class ClientRequests {
 
   /** Whether a request stands in for the lab's RPC with this name, which is in lower case. */
   synchronized boolean standsFor(String name, Request request) {
-    if (rules == Rules.V1_2_0) {
+    if (!rules.has(RuleChange.PARTLY_RENAMED_RPCS)) {
       return isStoreMethod(name) && usesOnlyOwnNames();
     }
     String method = MessageKinds.methodOf(request);

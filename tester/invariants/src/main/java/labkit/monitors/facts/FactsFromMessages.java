@@ -3,6 +3,7 @@ package labkit.monitors.facts;
 import static labkit.events.Assumption.FIXED_MEMBERSHIP;
 
 import java.util.HashSet;
+import labkit.RuleChange;
 import labkit.Rules;
 import labkit.events.Plurals;
 import labkit.monitors.facts.Monitor.ServerTerm;
@@ -54,12 +55,12 @@ final class FactsFromMessages {
         sender.onLogShown(rpc.lastIndex);
       }
       // A RequestVote reveals the log's length, unless the log may have grown since it was built.
-      // A winner may append before it sends anything. Earlier rules ignore that, to aim the same
-      // faults as they always have.
+      // A winner may append before it sends anything.
       boolean describesCurrentLog =
           rpc.term > sender.logLengthBoundTerm
               && rpc.term > sender.leadership.term
-              && (rpc.term > sender.lastWonTerm || !rules.isAtLeast(Rules.V1_5_0));
+              && (rpc.term > sender.lastWonTerm
+                  || !rules.has(RuleChange.UNHEARD_LEADER_MAY_APPEND));
       if (rpc.lastIndex >= 0 && describesCurrentLog) {
         sender.logLengthBound = rpc.lastIndex;
         sender.isLogLengthBounded = true;
@@ -200,7 +201,7 @@ final class FactsFromMessages {
     rpc.hasNewEntries = rpc.lastIndex > receiver.legalCommitIndex;
     receiver.maxSnapshotReceived =
         rpc.lastIndex < 0 ? ANY_INDEX : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
-    if (rpc.lastIndex < 0 && rules.isAtLeast(Rules.V1_4_0)) {
+    if (rpc.lastIndex < 0 && rules.has(RuleChange.UNREADABLE_SNAPSHOT_EXCUSES)) {
       receiver.log.forgetFrom(1); // the snapshot may replace any of it
     }
     if (rpc.lastIndex >= 0 && receiver.log.termAt(rpc.lastIndex) != rpc.lastTerm) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import labkit.RuleChange;
 import labkit.Rules;
 import labkit.TestName;
 import labkit.events.Plurals;
@@ -163,10 +164,10 @@ final class Exploration {
   }
 
   private List<StallPoint> worthTrying(Scenario scenario, List<StallPoint> points) {
-    if (rules == Rules.V1_2_0) {
+    if (!rules.has(RuleChange.EXTRA_STALLS)) {
       return points.stream().filter(point -> point.kind() != StallPoint.Kind.EXTRA).toList();
     }
-    boolean triesAllThreads = rules.isAtLeast(Rules.V1_4_0);
+    boolean triesAllThreads = rules.has(RuleChange.STALLS_ON_EVERY_SERVER);
     // The same place can fare differently on a leader and on a follower.
     String servers = triesAllThreads ? scenario.stalledServers() + " " : "";
     points.stream()
@@ -281,7 +282,9 @@ final class Exploration {
   private TaskResult result() {
     int reached = scenarios.size() - unreachableScenarios;
     boolean isConclusive =
-        rules == Rules.V1_2_0 ? passed > 0 : reached >= MIN_REACHED_SHARE * scenarios.size();
+        rules.has(RuleChange.QUARTER_OF_SCENARIOS)
+            ? reached >= MIN_REACHED_SHARE * scenarios.size()
+            : passed > 0;
     TaskResult.Kind kind =
         failed > 0
             ? TaskResult.Kind.FAILED

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import labkit.RuleChange;
 import labkit.Rules;
 import labkit.TestName;
 import labkit.cluster.RunSettings;
@@ -67,7 +69,7 @@ final class Judge {
     uncaught.compareAndSet(null, thrown);
   }
 
-  /** True while retrying with other seeds. Only the first attempt's output is printed. */
+  /** True while a failed run is being retried. Only the first attempt's output is printed. */
   boolean isRetrying() {
     return isRetrying;
   }
@@ -126,15 +128,12 @@ final class Judge {
     String part = script.get().part();
     return part != null
         && TestName.requiresPersistence(part)
-        && task.rules().isAtLeast(Rules.V1_5_0);
+        && task.rules().has(RuleChange.SCRIPTS_REQUIRE_PERSISTENCE);
   }
 
-  /**
-   * Under the old rules, an attacked scenario gets only the stall points that the attack reached.
-   */
   static ThreadStall.Summary stallsToExplore(
       Rules rules, ThreadStall.Summary ofRun, ThreadStall.@Nullable Summary ofRerun) {
-    return rules == Rules.V1_2_0 && ofRerun != null ? ofRerun : ofRun;
+    return ofRerun == null || rules.has(RuleChange.STALLS_OF_FIRST_RUN) ? ofRun : ofRerun;
   }
 
   /** Exempts a user's script, which is not graded, and may well end before the first RPC. */
@@ -152,7 +151,10 @@ final class Judge {
     RunSettings settings = setup.settings(task, setup.tracesForVerdict(task));
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && isRetryable(task.test())) {
-      outcome = retryWithOtherSeeds(task.test(), settings, outcome);
+      outcome = retry(task.test(), withOtherSeeds(settings), outcome);
+    } else if (mayHaveFailedForInterrupt(outcome)) {
+      Rules lenient = RuleChange.NO_INTERRUPT_AFTER_KILL.since();
+      outcome = retry(task.test(), List.of(settings.with(lenient)), outcome);
     }
     outcome =
         outcome.skippedIf(
@@ -185,19 +187,30 @@ final class Judge {
         && executor.playsStrictScript(test);
   }
 
+  private static List<RunSettings> withOtherSeeds(RunSettings settings) {
+    return IntStream.range(1, MAX_SCRIPT_ATTEMPTS)
+        .mapToObj(i -> settings.with(settings.seed() + i * RETRY_SEED_STRIDE))
+        .toList();
+  }
+
+  private boolean mayHaveFailedForInterrupt(TestOutcome outcome) {
+    return (outcome.failure() != null || uncaught.get() != null)
+        && outcome.log().filter(log -> log.details().wasInterruptedAtKill()).isPresent();
+  }
+
   /** The first passing run. If none passes, the original one. */
-  private TestOutcome retryWithOtherSeeds(String test, RunSettings settings, TestOutcome original) {
+  private TestOutcome retry(String test, List<RunSettings> attempts, TestOutcome original) {
+    Throwable originalUncaught = uncaught.get();
     isRetrying = true;
     try {
-      for (int i = 1; i < MAX_SCRIPT_ATTEMPTS; i++) {
+      for (RunSettings settings : attempts) {
         uncaught.set(null);
-        TestOutcome other =
-            executor.execute(test, settings.with(settings.seed() + i * RETRY_SEED_STRIDE));
+        TestOutcome other = executor.execute(test, settings);
         if (other.failure() == null && uncaught.get() == null) {
           return other;
         }
       }
-      uncaught.set(null);
+      uncaught.set(originalUncaught);
       return original;
     } finally {
       isRetrying = false;

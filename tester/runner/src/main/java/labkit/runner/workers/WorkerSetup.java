@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import labkit.Lab;
-import labkit.Rules;
+import labkit.RuleChange;
 import labkit.TestName;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
@@ -177,7 +177,7 @@ public record WorkerSetup(
     }
     TestName test = task.name();
     boolean attacks =
-        task.rules().isAtLeast(Rules.V1_5_0)
+        task.rules().has(RuleChange.ATTACKS_BY_TEST_NAME)
             ? test.isTorture()
                 || test.isScript()
                 || test.isExploration()
