@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.Sampled;
 import labkit.runner.ChildProcess;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,11 +122,15 @@ class LabProgramTest {
       // The exact error depends on whether the next round had been prepared by then.
       awaitText(out, "Compilation failed. Waiting for the next save.");
       handout.withReference();
+      Path contract = Path.of("src/main/java/raft/ApplyMsg.java");
+      Files.writeString(
+          handout.folder().resolve(contract), Files.readString(contract) + "class Mine {}");
       Files.move(away, tests);
       awaitText(out, "PASS: 1 tests passed");
+      assertThat(StringUtils.substringAfterLast(Files.readString(out), "Compilation failed"))
+          .contains("note: " + contract);
       Files.writeString(handout.folder().resolve("src/main/java/rsm/Mine.java"), "no Java");
       awaitText(out, "Mine.java:1: error:");
-
     } finally {
       process.destroy();
       process.waitFor();

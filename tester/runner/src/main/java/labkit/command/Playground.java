@@ -70,7 +70,7 @@ final class Playground {
     try {
       SolutionBuild build = labRun.newBuild().inNewFolder();
       ScriptPlayer player = new ScriptPlayer(labRun.simulatedFlags(build), project.target());
-      String buildErrors = Watch.compileAndCollectErrors(build);
+      String buildErrors = Watch.compileAndCollectErrors(build, System.err::print);
       if (buildErrors.isEmpty()) {
         player.open();
         solution.replacePlayer(player);

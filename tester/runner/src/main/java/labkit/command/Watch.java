@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import labkit.runner.Flags;
 import labkit.runner.UsageException;
 import labkit.runner.WatchRound;
@@ -71,7 +72,7 @@ final class Watch {
     if (prepared == null) {
       prepared = prepare(labRun.newBuild());
     }
-    String errors = compileAndCollectErrors(prepared.build);
+    String errors = compileAndCollectErrors(prepared.build, screen::showNotes);
     if (!errors.isEmpty()) {
       screen.showCompileErrors(errors);
       return;
@@ -94,20 +95,21 @@ final class Watch {
     return new PreparedRound(build, new WatchRound(flags, seeds, failedSeedByTest, screen));
   }
 
-  /** Returns the error messages instead of printing them; empty on success. */
-  static String compileAndCollectErrors(SolutionBuild build) {
+  /** Returns the error messages instead of printing them. On success, returns an empty string. */
+  static String compileAndCollectErrors(SolutionBuild build, Consumer<String> notes) {
     PrintStream err = System.err;
     ByteArrayOutputStream diagnostics = new ByteArrayOutputStream();
     System.setErr(new PrintStream(diagnostics, true, StandardCharsets.UTF_8));
     try {
       // Picks up the current sources, but keeps the output folder that the worker already uses.
       build.inSameFolder().compile();
-      return "";
     } catch (SolutionRejectedException | IOException | UncheckedIOException e) {
       return diagnostics + describe(e);
     } finally {
       System.setErr(err);
     }
+    notes.accept(diagnostics.toString(StandardCharsets.UTF_8));
+    return "";
   }
 
   /**

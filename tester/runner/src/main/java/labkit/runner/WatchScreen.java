@@ -33,6 +33,7 @@ public final class WatchScreen {
   private final boolean isTerminal;
   private final PrintStream out;
   private final List<String> failedTests = new ArrayList<>();
+  private int noteLines;
   private long startNanos;
   private int finishedRuns;
   private int totalRuns;
@@ -58,11 +59,18 @@ public final class WatchScreen {
     failedTests.clear();
     startNanos = System.nanoTime();
     finishedRuns = 0;
+    noteLines = notes.size();
     String now = LocalTime.now().format(DateTimeFormatter.ofPattern("HH:mm:ss"));
     print((isTerminal ? CLEAR_SCREEN : "\n") + "watching " + lab + ", " + now + "\n");
     if (isTerminal) {
       notes.forEach(note -> print(note + "\n"));
     }
+  }
+
+  /** Shows what the compiler has to say about code that did compile. */
+  public void showNotes(String text) {
+    noteLines += (int) text.lines().count();
+    print(text);
   }
 
   public void showCompileErrors(String problems) {
@@ -87,7 +95,7 @@ public final class WatchScreen {
 
   /** If the lines do not fit on the screen, ends with an ellipsis line and the replay command. */
   private void show(List<String> lines, Optional<String> replayLine) {
-    int maxLines = Math.max(1, height() - RESERVED_LINES - notes.size());
+    int maxLines = Math.max(1, height() - RESERVED_LINES - noteLines);
     if (!isTerminal || lines.size() <= maxLines) {
       lines.forEach(line -> print(line + "\n"));
       return;
