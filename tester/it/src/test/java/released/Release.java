@@ -3,9 +3,11 @@ package released;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -64,7 +66,7 @@ public record Release(Path folder) {
   private static Release unpacked(Path zip, Path parent) {
     Path folder = parent.resolve(zip.getFileName().toString().replace(ZIP, ""));
     try {
-      FileTree.createOnce(
+      createOnce(
           folder,
           fresh -> {
             try (FileSystem files = FileSystems.newFileSystem(zip)) {
@@ -112,7 +114,7 @@ public record Release(Path folder) {
             ? unpacked(lab6Archive(toString()), UNPACKED.resolve("lab6")).file("java")
             : file("java");
     Path classes = sources.resolveSibling("classes-" + KitVersion.number());
-    FileTree.createOnce(classes, fresh -> SolutionSources.compile(sources, fresh));
+    createOnce(classes, fresh -> SolutionSources.compile(sources, fresh));
     return classes.resolve("classes");
   }
 
@@ -136,5 +138,26 @@ public record Release(Path folder) {
   @Override
   public String toString() {
     return folder.getFileName().toString();
+  }
+
+  /** Fills a folder atomically, unless it exists, because several test JVMs may race to do so. */
+  private static void createOnce(Path folder, FileTree.Contents<IOException> contents)
+      throws IOException {
+    if (Files.isDirectory(folder)) {
+      return;
+    }
+    Path staging =
+        Files.createTempDirectory(
+            FileTree.withParents(folder.toAbsolutePath()).getParent(), "new-");
+    try {
+      contents.writeInto(staging);
+      Files.move(staging, folder, StandardCopyOption.ATOMIC_MOVE);
+    } catch (FileSystemException e) {
+      if (!Files.isDirectory(folder)) {
+        throw e;
+      }
+    } finally {
+      FileTree.delete(staging);
+    }
   }
 }

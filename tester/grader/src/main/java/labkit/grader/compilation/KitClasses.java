@@ -85,7 +85,7 @@ public final class KitClasses {
     String hash = KitHash.of(project).compute(reference.hash());
     Path folder = project.graderTarget().resolve("tests-" + hash);
     KitClasses kit = new KitClasses(project, hash, reference, folder);
-    FileTree.createOnce(folder, kit::compileInto);
+    CacheFolder.ensureFilled(folder, kit::compileInto);
     return kit;
   }
 

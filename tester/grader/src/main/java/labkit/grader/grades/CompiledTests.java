@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import labkit.CacheFolder;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -78,7 +79,7 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
       files.forEach((file, text) -> hash.add(file.toString()).add(text));
     }
     Path folder = project.graderTarget().resolve("test-list-" + hash);
-    FileTree.createOnce(folder, into -> compile(labs, reference, tests, into));
+    CacheFolder.ensureFilled(folder, into -> compile(labs, reference, tests, into));
     return folder;
   }
 
