@@ -10,6 +10,9 @@ import labkit.events.ServerId;
 /** Builds the messages and commands for the steps that {@link SyntheticRunParser} reads. */
 final class SyntheticMessages {
 
+  /** The operation of Lab 4A's counter. */
+  record Inc() {}
+
   private SyntheticMessages() {}
 
   static String requestVote(int from, int term, String[] words) {
@@ -65,13 +68,14 @@ final class SyntheticMessages {
             !words[0].equals("refused"));
   }
 
-  /** Converts Gets and Puts to the lab's records. */
+  /** Converts Gets, Puts and Incs to the lab's records. */
   static Object command(String text) {
     String[] words = text.split(" ", -1);
     if (text.contains(", ")) {
       return Arrays.stream(text.split(", ", -1)).map(SyntheticMessages::command).toList();
     }
     return switch (words[0]) {
+      case "Inc[]" -> new Inc();
       case "get" -> new GetArgs(words[1]);
       case "put" -> new PutArgs(words[1], words[2], Long.parseLong(words[3]));
       default -> text;

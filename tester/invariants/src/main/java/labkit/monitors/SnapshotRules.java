@@ -119,7 +119,7 @@ final class SnapshotRules {
           areIndexesObserved ? "" : "; the index is inferred, so check what Rsm gave snapshot()";
       if (rpc.lastIndex > newest) {
         reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.lastIndex, newest)
-            .because("S%d will never receive the entries in between%s", rpc.to, basis)
+            .because("S%d would miss the entries in between%s", rpc.to, basis)
             .harms(Harm.DATA);
       }
       if (!indexes.contains(rpc.lastIndex) && indexes.contains(rpc.lastIndex + 1)) {

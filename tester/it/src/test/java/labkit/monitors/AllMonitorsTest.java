@@ -33,7 +33,6 @@ class AllMonitorsTest {
         .containsExactlyInAnyOrder(
             "OwnRules", // see GuardedMonitorsTest
             "OneLeader", // see the mutant each-vote-is-granted-in-other-words
-            "CounterAnswers", // see the mutant reply-by-index
             "ModelResults", // see ClusterMonitorsTest
             "AppliedOperations"); // reports nothing itself
   }
