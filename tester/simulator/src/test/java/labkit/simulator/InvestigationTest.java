@@ -132,14 +132,15 @@ class InvestigationTest {
   @Test
   void namesWhatTheWriterRanBeforeItUnlocked() {
     assertThat(answer(STUCK, HangSamples.SkippedNotify::new))
-        .endsWith("before it unlocked, the writer also ran SkippedNotify.notifyIfFull");
+        .endsWith(
+            "before it unlocked, the thread that made that change also ran SkippedNotify.notifyIfFull");
   }
 
   @Test
   void namesASignalThatWentElsewhere() {
     assertThat(answer(STUCK, HangSamples.WrongMonitor::new))
         .endsWith(
-            "the writer then called notifyAll() in WrongMonitor.offer, but that did not wake this thread");
+            "the thread that made that change then called notifyAll() in WrongMonitor.offer, but that did not wake the waiting thread");
   }
 
   @Test
@@ -183,7 +184,7 @@ class InvestigationTest {
   void claimsNoLostWakeupIfWakingTheThreadDoesNotHelp() {
     assertThat(answer(STUCK, HangSamples.WrongCondition::new))
         .containsExactly(
-            "offered, tested in WrongCondition.work, became 1 at T in WrongCondition.offer");
+            "WrongCondition.work tests offered, which became 1 at T in WrongCondition.offer");
     assertThat(answer(SLOW, HangSamples.WrongCondition::new)).isEmpty();
   }
 
@@ -193,7 +194,7 @@ class InvestigationTest {
         .singleElement()
         .asString()
         .startsWith(
-            "busy[0], tested in StuckFlag.work, became true at T in StuckFlag.offer; it was last cleared");
+            "StuckFlag.work tests busy[0], which became true at T in StuckFlag.offer; it was last cleared");
   }
 
   @Test
@@ -201,7 +202,7 @@ class InvestigationTest {
     assertThat(answer(STUCK, HangSamples.EarlyReturn::new))
         .startsWith(
             "a thread of S0 returned from EarlyReturn.work at T, and none has entered that method since",
-            "hasWork, tested in EarlyReturn.work, became true at T in EarlyReturn.offer");
+            "EarlyReturn.work tests hasWork, which became true at T in EarlyReturn.offer");
   }
 
   @Test

@@ -232,6 +232,6 @@ public final class PathRecorder implements PathHooks.Listener {
     String location = UserCode.describeMethod(condition.place);
     return variables.stream()
         .filter(it -> !it.isConstant())
-        .map(it -> "%s, tested in %s, %s".formatted(it.name(), location, it.describeValue()));
+        .map(it -> "%s tests %s, which %s".formatted(location, it.name(), it.describeValue()));
   }
 }

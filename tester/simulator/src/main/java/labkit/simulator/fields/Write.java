@@ -45,7 +45,7 @@ record Write(FieldChange change, List<StackFrame> stack, ThreadPath thread, Trai
     Optional<CodeSites.Site> signal = trail.signalAfter(step);
     if (signal.isPresent()) {
       return signal.map(it ->
-          "the writer then called %s() in %s, but that did not wake this thread"
+          "the thread that made that change then called %s() in %s, but that did not wake the waiting thread"
               .formatted(it.name(), UserCode.describeMethod(it.place())));
     }
     List<String> named = frames().stream().map(UserCode::methodName).toList();
@@ -53,8 +53,8 @@ record Write(FieldChange change, List<StackFrame> stack, ThreadPath thread, Trai
         .filter(methods -> !methods.isEmpty())
         .map(
             (trail.hasEndedAtUnlock
-                    ? "before it unlocked, the writer also ran "
-                    : "the writer went on to run ")
+                    ? "before it unlocked, the thread that made that change also ran "
+                    : "the thread that made that change went on to run ")
                 ::concat);
   }
 
