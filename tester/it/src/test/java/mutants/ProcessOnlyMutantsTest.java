@@ -109,7 +109,7 @@ class ProcessOnlyMutantsTest {
         .anySatisfy(line ->
             assertThat(line)
                 .matches(
-                    "(?:Fatal|warning): kill\\(\\) of server-0-\\d failed: .* were still blocked .*"));
+                    "(?:Fatal|note): kill\\(\\) of server-0-\\d failed: .* were still blocked .*"));
   }
 
   private static List<String> run(Path classes, String lab, String test, String... flags) {

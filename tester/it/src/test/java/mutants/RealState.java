@@ -129,7 +129,7 @@ final class RealState {
                 it.group(),
                 it.group(1).equals("was") == writtenValues.contains(it.group(2))));
     each(
-        "(?:first wrong|suspicious): ([\\d.]+) s .*?(S\\d+)(.*)",
+        "(?:first wrong|possible problem): ([\\d.]+) s .*?(S\\d+)(.*)",
         report,
         it -> verifyBlamedEvent(it.group(1), it.group(2), it.group(3)));
   }

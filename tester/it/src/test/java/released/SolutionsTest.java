@@ -171,7 +171,8 @@ class SolutionsTest {
     assertThat(output.text())
         .contains("\nok  \t")
         .doesNotContain("FAIL")
-        .doesNotContain("warning:");
+        .doesNotContain(
+            "warning:", "after kill()", "note: kill()", "note: busy loop", "note: deadlock");
     assertThat(output.status()).isZero();
   }
 

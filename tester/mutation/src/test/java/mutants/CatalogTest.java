@@ -124,7 +124,7 @@ class CatalogTest {
   }
 
   private static String suspicion(ViolationKind kind) {
-    return "suspicious: " + kind.headline("S2");
+    return "observed: possible problem: " + kind.headline("S2");
   }
 
   private List<PatchedSolution> read(String lines) throws IOException {

@@ -131,7 +131,7 @@ final class StageTimes {
         .max(
             Comparator.comparingLong(ExpiredWait::lengthNanos)
                 .thenComparing(it -> it.thread().place()))
-        .ifPresent(it -> holdup.plus("that stage usually ends just after " + it.describe()));
+        .ifPresent(it -> holdup.plus("that step usually ends just after " + it.describe()));
     if (stage == Stage.ARRIVED && 2 * requestCount > 3 * count) {
       holdup.plus(
           String.format(

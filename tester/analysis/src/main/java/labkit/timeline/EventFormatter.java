@@ -137,7 +137,7 @@ public final class EventFormatter {
       case Event.Conflict(int index, int first, int second) ->
           "S%d applied a different command at index %d than %s"
               .formatted(second, index, first == second ? "before" : "S" + first);
-      case Event.Warned warned -> "warning: " + OneLine.of(warned.summary().text());
+      case Event.Warned warned -> "note: " + OneLine.of(warned.summary().text());
       case Event.Failed(String why) -> "FAILED: " + OneLine.of(why.strip());
       case Event.NotLinearizable result -> describeNotLinearizable(result);
     };

@@ -105,7 +105,7 @@ class TextLogTest {
     script.start(1).add(SyntheticRun.deadlock());
     assertThat(written(PASSED))
         .endsWith(
-            "  0.001000s test                warning: deadlock: raft of server-0-0 waits for itself, in the end",
+            "  0.001000s test                note: deadlock: raft of server-0-0 waits for itself, in the end",
             "                                  raft of server-0-0 waits for the reply of handler of server-0-1",
             "                                  handler of server-0-1 waits for a lock");
   }

@@ -1,19 +1,14 @@
 package labkit.events;
 
-import java.util.Locale;
-
 /** Something to tell the user about a run, which does not affect its verdict. */
 public record Notice(Level level, String text, Subject subject) {
 
+  /** Decides which notices are shown first. All of them are printed as notes. */
   public enum Level {
     /** Probably a bug. */
     WARNING,
     /** Possibly harmless, but it may explain a failure. */
-    NOTE;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    NOTE
   }
 
   public enum Subject {
@@ -42,6 +37,6 @@ public record Notice(Level level, String text, Subject subject) {
   }
 
   public String line() {
-    return level.label() + ": " + text;
+    return "note: " + text;
   }
 }

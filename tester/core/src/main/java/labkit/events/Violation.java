@@ -2,7 +2,6 @@ package labkit.events;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A certain or suspected violation of an invariant.
@@ -53,8 +52,8 @@ public record Violation(
   public enum Certainty {
     /** No correct run does this. */
     SURE("first wrong: ", "First violation"),
-    /** A correct run hardly ever does this. */
-    SUSPECTED("suspicious: ", "Suspected cause"),
+    /** A correct run hardly ever does this. It is only a guess, and its line says so. */
+    SUSPECTED("observed: possible problem: ", "Suspected cause"),
     /**
      * Where work had stopped, or spent its time, when the test failed. It is measured, not judged.
      */
@@ -69,11 +68,6 @@ public record Violation(
     Certainty(String prefix, String heading) {
       this.prefix = prefix;
       this.heading = heading;
-    }
-
-    /** The certainty of a stored {@link Violation#title}. The earliest ones have no prefix. */
-    public static Certainty ofTitle(String title) {
-      return Stream.of(values()).filter(it -> title.startsWith(it.prefix)).findFirst().orElse(SURE);
     }
 
     /** The harm to assume unless the monitor specifies one. */

@@ -11,6 +11,7 @@ import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.RunNote;
+import labkit.grader.grades.StoredViolation;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
@@ -65,7 +66,7 @@ public record RunResultConverter(
         outcome,
         failureKind,
         sanitize(reason),
-        result.failure() == null ? "" : sanitize(result.failure().firstViolation()),
+        result.failure() == null ? "" : sanitize(StoredViolation.of(result.failure()).encode()),
         violation == null ? null : violation.name(),
         result.hash() == null ? "" : sanitize(result.hash()),
         result.time().toMillis(),

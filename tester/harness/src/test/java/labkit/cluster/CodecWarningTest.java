@@ -22,7 +22,7 @@ class CodecWarningTest {
   void warnsOnceInEachTestWithoutFailingIt() {
     for (int test = 0; test < 2; test++) {
       assertThat(Outcome.passes(() -> Clusters.startOne(CodecWarningTest::saveTwice)))
-          .containsOnlyOnce("warning: Snapshot.values loses its comparator");
+          .containsOnlyOnce("note: Snapshot.values loses its comparator");
     }
   }
 }

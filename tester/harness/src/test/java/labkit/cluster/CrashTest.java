@@ -177,7 +177,7 @@ class CrashTest {
           other.called.await();
         });
     other.released.set(true);
-    String warning = "warning: .*kill\\(\\): ";
+    String warning = "note: .*kill\\(\\): ";
     assertThat(output)
         .containsPattern(warning + "server-0-0: ticker in Stubborn.*Stubborn.java:\\d+")
         .containsPattern(warning + "server-0-1: sender in Stubborn.*Stubborn.java:\\d+");
@@ -243,7 +243,7 @@ class CrashTest {
   void killThatThrowsAtTheEndOfATestIsAWarning() {
     Runnable kill = () -> raise(new IllegalStateException("cannot die"));
     assertThat(Outcome.passes(() -> startWithKill(kill)))
-        .containsPattern("warning: kill\\(\\) of server-0-0 .*java.lang.IllegalStateException")
+        .containsPattern("note: kill\\(\\) of server-0-0 .*java.lang.IllegalStateException")
         .contains("cannot die");
   }
 

@@ -55,7 +55,7 @@ public final class GuardedMonitors implements EventListener {
             shards,
             group -> explained(() -> explainer.observersOf(group), List.of()),
             (monitor, thrown) ->
-                noteSink.accept(formatNote("its monitor " + monitor.id().name(), thrown)));
+                noteSink.accept(formatNote("its check " + monitor.id().name(), thrown)));
   }
 
   private static String formatNote(String disabledMonitors, Throwable thrown) {
@@ -180,7 +180,7 @@ public final class GuardedMonitors implements EventListener {
   private void disableAll(Throwable thrown) {
     if (!areAllDisabled) {
       areAllDisabled = true;
-      noteSink.accept(formatNote("its monitors", thrown));
+      noteSink.accept(formatNote("its invariant checks", thrown));
     }
   }
 }

@@ -78,7 +78,7 @@ class GuardedMonitorsTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith(GuardedMonitors.NOTE_PREFIX + "its monitor Fragile")
+        .startsWith(GuardedMonitors.NOTE_PREFIX + "its check Fragile")
         .contains("IllegalStateException");
   }
 
@@ -89,7 +89,7 @@ class GuardedMonitorsTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith(GuardedMonitors.NOTE_PREFIX + "its monitors");
+        .startsWith(GuardedMonitors.NOTE_PREFIX + "its invariant checks");
   }
 
   @Test
@@ -99,7 +99,7 @@ class GuardedMonitorsTest {
     assertThat(notes)
         .hasSize(2)
         .anyMatch(note -> note.startsWith(GuardedMonitors.NOTE_PREFIX + "its explanations"))
-        .anyMatch(note -> note.startsWith(GuardedMonitors.NOTE_PREFIX + "its monitor Fragile"));
+        .anyMatch(note -> note.startsWith(GuardedMonitors.NOTE_PREFIX + "its check Fragile"));
   }
 
   /** A query that is not passed on would silently get its default, empty answer. */

@@ -94,7 +94,7 @@ class CheckHistoryCommandTest {
     put.returned(new Stored());
 
     assertThat(check(writeHistory())).isZero();
-    assertThat(err).asString().startsWith("warning: ").contains("client 1");
+    assertThat(err).asString().startsWith("note: ").contains("client 1");
     assertThat(out).asString().startsWith("history is linearizable");
   }
 

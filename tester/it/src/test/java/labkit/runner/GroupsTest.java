@@ -41,7 +41,7 @@ class GroupsTest {
     assertThat(child.outOf("TestGroupsComeAndGo"))
         .contains(" #peers 3 ")
         .contains("--- PASS: TestGroupsComeAndGo")
-        .doesNotContain("warning:", "note:");
+        .doesNotContain("note:");
   }
 
   @Test

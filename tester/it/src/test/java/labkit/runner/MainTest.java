@@ -92,7 +92,7 @@ class MainTest {
                 Verdicts.java:52
                 Verdicts.java:32
                 replay: make SEED=# RUN="-run '^TestEndsFatally$'" kvraft1
-                hunt: make SEEDS=1-200 RUN="-failfast -run '^TestEndsFatally$'" kvraft1
+                to search for a failing seed: make SEEDS=1-200 RUN="-failfast -run '^TestEndsFatally$'" kvraft1
             --- FAIL: TestEndsFatally (#s)
             """);
   }
@@ -197,7 +197,7 @@ class MainTest {
         before the failure
             Verdicts.java:22: expected 0 instead of 1
             replay: labkit.runner.Main fixtures.Verdicts -seed # -run '^TestFails$'
-            hunt: labkit.runner.Main fixtures.Verdicts -seeds 1-200 -failfast -run '^TestFails$'
+            to search for a failing seed: labkit.runner.Main fixtures.Verdicts -seeds 1-200 -failfast -run '^TestFails$'
         --- FAIL: TestFails (#s)
         """;
 
@@ -245,7 +245,7 @@ class MainTest {
     assertThat(HUGE_OUTPUT.get().outOf("TestPrintsManyLinesAndFails"))
         .hasSizeBetween(1 << 20, (1 << 20) + 1000)
         .containsPattern("\nnote: .*1 MB")
-        .contains("\nwarning: what the harness says is not cut\n")
+        .contains("\nnote: what the harness says is not cut\n")
         .contains("Extremes.java:29: after the flood")
         .endsWith("FAIL\tfixtures\t#s\n");
   }

@@ -53,14 +53,14 @@ class PerRunReportTest {
     progress = new PerRunReport(flags, new Console(out, "raft", Console.Format.TEXT));
     fail("TestFails3A", "the reason");
 
-    assertThat(printed()).contains("replay: ").doesNotContain("hunt: ");
+    assertThat(printed()).contains("replay: ").doesNotContain("to search for a failing seed: ");
   }
 
   @Test
   void aCpuBoundFailureGetsANoteAndStillAHunt() {
     end("TestFails3A", failed("Operations completed too slowly", true));
 
-    assertThat(printed()).contains("replay: ", "hunt: ", "note: ");
+    assertThat(printed()).contains("replay: ", "to search for a failing seed: ", "note: ");
   }
 
   @Test

@@ -93,7 +93,7 @@ class ProcessesTest {
         .assertPasses()
         .contains("--- PASS: TestServers")
         .doesNotContain("still here")
-        .doesNotContain("warning:");
+        .doesNotContain("kill()");
   }
 
   /** A suspended server cannot respond to a shutdown request, so the runner must kill it. */
@@ -181,7 +181,7 @@ class ProcessesTest {
     if (isKilled) {
       child.kill();
     } else {
-      assertThat(child.out()).contains("--- PASS").doesNotContain("warning:");
+      assertThat(child.out()).contains("--- PASS").doesNotContain("kill()");
     }
 
     awaitExit(processes);

@@ -139,7 +139,7 @@ class RunEndTest {
         .contains("\n  thread main [WAITING]\n")
         .contains("fixtures.Threads.waitForever(Threads.java:")
         .contains("signal: interrupt\n", "--- STOPPED: TestHangs")
-        .doesNotContain("--- FAIL", "hunt:");
+        .doesNotContain("--- FAIL", "failing seed:");
   }
 
   @Test

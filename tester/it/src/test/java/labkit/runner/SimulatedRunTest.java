@@ -75,7 +75,8 @@ class SimulatedRunTest {
             "--- FAIL: TestFailsInSomeSeeds (0.00s)\n")
         .contains("    seed 7: Seeded.java:31: expected 0 instead of 1\n")
         .contains("--- PASS: TestHangsInSomeSeeds (0.00s)\n")
-        .doesNotContain("hunt:"); // only a real-time failure suggests a search for a failing seed
+        .doesNotContain(
+            "failing seed:"); // only a real-time failure suggests a search for a failing seed
     assertThat(child.status()).isEqualTo(1);
   }
 

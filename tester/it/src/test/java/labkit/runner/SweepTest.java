@@ -67,7 +67,7 @@ class SweepTest {
             "TestExitsInSomeSeeds" + failsInSeed3 + "System.exit\\(3\\).*Seeded.java:37")
         .containsPattern("TestKillsTheProcessInSomeSeeds" + failsInSeed3 + ".*exit status 7\n")
         .containsPattern("TestHangsInSomeSeeds" + failsInSeed3 + ".*TestHangsInSomeSeeds.* 3 s")
-        .contains("    warning for 6 seeds, starting with seed 1: seed 1 is strange\n");
+        .contains("    note for 6 seeds, starting with seed 1: seed 1 is strange\n");
   }
 
   @Tag("long")

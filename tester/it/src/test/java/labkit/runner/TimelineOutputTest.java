@@ -48,7 +48,7 @@ class TimelineOutputTest {
             "crashed\n",
             "FAILED\n",
             "replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'\n",
-            "hunt: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
+            "to search for a failing seed: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
             "info: wrote history visualization to " + timeline(),
             "--- FAIL: TestFailsWithServers (#s)\nFAIL\n")
         .hasLineCount(21);

@@ -41,7 +41,7 @@ final class Coverage {
     } else if (arguments.stream().anyMatch(it -> it.matches(JACOCO) || it.matches(OTHER_AGENTS))
         && !HAS_WARNED.getAndSet(true)) {
       System.out.println(
-          "warning: coverage leaves out simulated tests; they need JaCoCo with output=file and"
+          "note: coverage leaves out simulated tests; they need JaCoCo with output=file and"
               + " append=true");
     }
   }

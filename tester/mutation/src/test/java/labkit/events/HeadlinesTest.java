@@ -15,7 +15,7 @@ class HeadlinesTest {
     String headline = kind.headline(1, 2, 3, 4, 5, 6);
 
     assertThat(Headlines.kindIn("first wrong: " + headline)).contains(kind.current());
-    assertThat(Headlines.kindIn("suspicious: 1.5 s " + headline + ": evidence"))
+    assertThat(Headlines.kindIn("observed: possible problem: 1.5 s " + headline + ": evidence"))
         .contains(kind.current());
   }
 

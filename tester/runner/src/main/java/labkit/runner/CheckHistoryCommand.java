@@ -61,7 +61,7 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
     if (history.isEmpty()) {
       return reportCannotCheck("the history is empty, so there is nothing to check");
     }
-    OverlappingCalls.warning(history).ifPresent(warning -> err.println("warning: " + warning));
+    OverlappingCalls.warning(history).ifPresent(warning -> err.println("note: " + warning));
     if (history.stream().allMatch(Operation::isPending)) {
       return reportCannotCheck(
           "no operation ever returned (operations: %d), so there is nothing to check"
@@ -88,7 +88,7 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
       out.println(
           "info: wrote history visualization to " + ProofPicture.write(file, history, illegal));
     } catch (IOException | RuntimeException e) {
-      err.println("warning: could not write the history visualization: " + e);
+      err.println("note: could not write the history visualization: " + e);
     }
   }
 

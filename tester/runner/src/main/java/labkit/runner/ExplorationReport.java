@@ -88,7 +88,7 @@ final class ExplorationReport extends PerTestReport {
             .anyMatch(notice -> notice.level() == Notice.Level.WARNING);
     if (hasWarnings) {
       return Optional.of(
-          "No run failed, but see the warnings above: each may point to a bug, or to a gap in the search.");
+          "No run failed, but see the notes above: each may point to a bug, or to a gap in the search.");
     }
     return Optional.of(
             "No bug was found in the combinations of scripts/%s/choices.txt. That is not a proof."

@@ -27,7 +27,7 @@ final class PerRunReport extends Reporter {
   static final String REPLAY_PREFIX = "    replay: ";
 
   /** Precedes a command that simulates many seeds to reproduce a real-time failure. */
-  static final String HUNT_PREFIX = "    hunt: ";
+  static final String HUNT_PREFIX = "    to search for a failing seed: ";
 
   private static final String OVERLOAD_NOTE =
       "    note: the machine was overloaded, which can make correct code fail this check; replay"

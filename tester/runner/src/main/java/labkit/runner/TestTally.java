@@ -142,8 +142,7 @@ final class TestTally {
   private static void addDistinct(Stream<Notice> notices, long seed, Map<String, Group> groups) {
     Map<String, Notice> byKind = new LinkedHashMap<>();
     notices.forEach(it -> byKind.putIfAbsent(Failure.groupingKey(it.line()), it));
-    byKind.forEach(
-        (kind, it) -> Group.add(groups, kind, seed, it.level().label(), List.of(it.text())));
+    byKind.forEach((kind, it) -> Group.add(groups, kind, seed, "note", List.of(it.text())));
   }
 
   long finishedSeeds() {
@@ -239,7 +238,7 @@ final class TestTally {
         .limit(MAX_MESSAGES_SHOWN)
         .forEach(group -> lines.add(group.summaryLine()));
     if (warnings.size() > MAX_MESSAGES_SHOWN) {
-      lines.add("    and other warnings");
+      lines.add("    and other notes");
     }
     return lines;
   }

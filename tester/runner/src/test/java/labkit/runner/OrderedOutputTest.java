@@ -47,12 +47,14 @@ class OrderedOutputTest {
   void anInconclusiveFailureFailsButBlamesTheMachine() {
     Failure failure =
         Failure.of(Failure.Kind.FATAL, "no leader")
-            .withLines(List.of("Fatal: no leader", "    suspicious: S1 sends no heartbeats"));
+            .withLines(
+                List.of(
+                    "Fatal: no leader", "    observed: possible problem: S1 sends no heartbeats"));
     output.ended(a, TaskResult.of(0, TaskResult.Kind.FAILED, null, failure, 0), true);
 
     assertThat(String.join("\n", lines()))
         .containsSubsequence("Fatal: no leader", "note: ", "overloaded", "replay: ", "--- FAIL")
-        .doesNotContain("suspicious");
+        .doesNotContain("observed");
     assertThat(reporter.hasFailed()).isTrue();
   }
 

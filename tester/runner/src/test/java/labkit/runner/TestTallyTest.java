@@ -66,8 +66,8 @@ class TestTallyTest {
     Violation suspicion =
         new Violation(1, 1, Certainty.SUSPECTED, "SilentLeader", "S0 is silent", "", List.of(0));
     assertThat(
-            Failure.of(Failure.Kind.FATAL, "none").explainedBy(List.of(suspicion)).firstViolation())
-        .isEqualTo("suspicious: S0 is silent");
+            Failure.of(Failure.Kind.FATAL, "none").explainedBy(List.of(suspicion)).violationTitle())
+        .isEqualTo("observed: possible problem: S0 is silent");
   }
 
   @Test

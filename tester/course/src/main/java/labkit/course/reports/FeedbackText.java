@@ -13,6 +13,7 @@ import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SkippedRuns;
+import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
@@ -161,18 +162,18 @@ final class FeedbackText {
     String headline =
         failure.firstWrong().isBlank()
             ? failure.kind()
-            : (Certainty.ofTitle(failure.firstWrong()) == Certainty.SURE
-                    ? Certainty.SURE.prefix
-                    : "")
-                + firstViolation(failure, maxLength);
+            : PlainText.sanitizeLine(
+                StoredViolation.decode(failure.firstWrong()).title(), maxLength);
     String reason = PlainText.sanitizeLine(failure.reason(), maxLength);
     return "%s: %s\n  %s".formatted(pluralize(failure.count(), "run"), headline, reason);
   }
 
-  /** The first invariant violation without its {@code first wrong:} prefix; empty if none. */
+  /** The first invariant violation, with a label unless it is certain; empty if there is none. */
   static String firstViolation(FailureGroup failure, int maxLength) {
+    StoredViolation violation = StoredViolation.decode(failure.firstWrong());
     return PlainText.sanitizeLine(
-        Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.prefix), maxLength);
+        violation.certainty() == Certainty.SURE ? violation.headline() : violation.title(),
+        maxLength);
   }
 
   /** The first violation, or the failure message if no violation was detected. */

@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import labkit.course.reports.FailureCause.Occurrence;
-import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
-import org.apache.commons.lang3.Strings;
 
 /**
  * The contents of one student's feedback page, for {@code feedback.ftlh}. It must reveal nothing
@@ -208,11 +207,11 @@ public final class FeedbackView {
   private static Bug bug(FailureCause cause) {
     Occurrence example = cause.exampleForStudent();
     FailureGroup failure = example.failure();
-    String violation = FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH);
+    StoredViolation violation = StoredViolation.decode(failure.firstWrong());
     return new Bug(
         sanitizeName(earliestPart(cause)),
-        Strings.CS.removeStart(violation, Certainty.ofTitle(violation).prefix),
-        Certainty.ofTitle(violation).heading,
+        PlainText.sanitizeLine(violation.headline(), MAX_MESSAGE_LENGTH),
+        violation.certainty().heading,
         FeedbackText.describeKind(failure.kind()),
         PlainText.sanitize(failure.reason().strip(), MAX_MESSAGE_LENGTH),
         cause.tests(),
@@ -225,13 +224,12 @@ public final class FeedbackView {
    *
    * @param replay the command that reproduces it; empty if it is known only for a secret seed
    */
-  public record Remark(String label, String text, List<String> tests, int runs, String replay) {}
+  public record Remark(String text, List<String> tests, int runs, String replay) {}
 
   public List<Remark> remarks() {
     return NoteGroup.shownFor(result).stream()
         .map(group ->
             new Remark(
-                group.note().label(),
                 PlainText.sanitizeLine(group.note().text(), MAX_MESSAGE_LENGTH),
                 group.tests().stream().map(FeedbackText::sanitizeName).toList(),
                 group.runs(),

@@ -105,7 +105,7 @@
 <p class="faint">These cost no points, but each may point to a bug.</p>
 <#items as remark>
 <article class="card bug">
-<p><span class="badge warning">${remark.label}</span> <bdi>${remark.text}</bdi></p>
+<p><span class="badge warning">note</span> <bdi>${remark.text}</bdi></p>
 <@page.seenIn remark/>
 <#if remark.replay?has_content>
 <p class="label">Reproduce it on your machine:</p>

@@ -56,7 +56,7 @@ class RunNotesTest {
     assertThat(NoteGroup.shownFor(result))
         .map(NoteGroup::line)
         .containsExactly(
-            "warning in 3 runs of TestTortureCommits and 1 other test: S3 has lost entry 7",
+            "note in 3 runs of TestTortureCommits and 1 other test: S3 has lost entry 7",
             "note in 4 runs of TestTortureVotes and 1 other test: " + HABIT.text());
   }
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of failure, such as {@code PANIC}; empty if the run passed
  * @param reason the failure message, in one line
- * @param firstWrong the first invariant violation; empty if unknown
+ * @param firstWrong the first invariant violation, as an encoded {@link StoredViolation}; empty if
+ *     unknown
  * @param violationKind the name of its {@code ViolationKind}; null if none was recorded
  * @param hash a hash of the run's events; empty if the run never reached its end
  * @param virtualMs the simulated time that the run took

@@ -49,12 +49,11 @@ public record NoteGroup(NotedRuns example, List<String> tests, int runs) {
     return example.note();
   }
 
-  /** Such as {@code warning in 5 runs of TestA and 1 other test: ...}. */
+  /** Such as {@code note in 5 runs of TestA and 1 other test: ...}. */
   public String line() {
     int others = tests.size() - 1;
-    return "%s in %s of %s%s: %s"
+    return "note in %s of %s%s: %s"
         .formatted(
-            note().label(),
             Plurals.of(runs, "run", "runs"),
             example.test(),
             others == 0 ? "" : " and " + Plurals.of(others, "other test", "other tests"),

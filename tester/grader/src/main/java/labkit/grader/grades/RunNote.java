@@ -48,12 +48,4 @@ public record RunNote(Severity severity, String text) {
   public String groupingKey() {
     return ShortHash.of(Failure.groupingKey(text));
   }
-
-  /** {@code warning} or {@code note}. */
-  public String label() {
-    return switch (severity) {
-      case VIOLATION, WARNING -> Notice.Level.WARNING.label();
-      case NOTE, GAP -> Notice.Level.NOTE.label();
-    };
-  }
 }

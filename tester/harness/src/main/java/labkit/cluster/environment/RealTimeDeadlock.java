@@ -71,8 +71,8 @@ public record RealTimeDeadlock(
   }
 
   public List<String> lines() {
-    String first = (kind == Kind.CYCLE ? "warning: " : "note: ") + summary;
-    return Stream.concat(Stream.of(first), details.stream().map(detail -> "    " + detail))
+    return Stream.concat(
+            Stream.of("note: " + summary), details.stream().map(detail -> "    " + detail))
         .toList();
   }
 

@@ -85,7 +85,7 @@ class DeadlockWatchTest {
     assertThat(outcome.message()).startsWith("deadlock: ");
     assertThat(outcome.failure()).containsInstanceOf(DeadlockError.class);
     assertThat(outcome.output())
-        .contains("warning: deadlock: ")
+        .contains("note: deadlock: ")
         .contains("one of server-0-0 in StandingStill.")
         .containsPattern("lock.*other of server-0-0");
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(60));

@@ -17,7 +17,7 @@ class PrintedLinesTest {
   void stampsAndRecordsAServersLineButNotTheTests() {
     Outcome.passes(() -> {
       startOne(() -> assertThat(PrintedLines.record("hello")).matches(" +\\d+\\.\\d{6}s S0 hello"));
-      assertThat(PrintedLines.record("warning: by the test")).isEqualTo("warning: by the test");
+      assertThat(PrintedLines.record("note: by the test")).isEqualTo("note: by the test");
     });
 
     assertThat(logged()).containsExactly(new Event.Logged(0, "", "hello"));

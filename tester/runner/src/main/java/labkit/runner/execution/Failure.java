@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param location the place in the user's code; empty if there is none
  * @param lines the full report, at most one screenful
  * @param briefLines only the message, plus the top stack frame of an exception
- * @param firstViolation the first invariant violation, in a few words; empty if none is known
+ * @param firstViolation the first invariant violation's headline; empty if none is known
  * @param violationKind that violation's kind
  * @param certainty that violation's certainty
  * @param cause whether the test was too slow, ran out of time, or failed for another reason
@@ -132,7 +132,7 @@ public record Failure(
         .skip(1)
         .filter(it -> it.isAboutRestart() && it.kind() != first.kind())
         .limit(1)
-        .forEach(restart -> violationLines.add(INDENT + "also: " + restart.text()));
+        .forEach(restart -> violationLines.add(INDENT + asObservation(restart)));
     violations.stream()
         .skip(1)
         .filter(it -> it.certainty() == Certainty.OBSERVED && !first.isSure())
@@ -144,7 +144,7 @@ public record Failure(
         location,
         newLines,
         briefLines,
-        first.title(),
+        first.headline(),
         first.kind(),
         first.certainty(),
         cause,
@@ -164,11 +164,23 @@ public record Failure(
     return withLines(newLines);
   }
 
+  /** Only one violation can be the first, so a later one is shown as an observation. */
+  private static String asObservation(Violation later) {
+    return (later.isSure() ? Certainty.OBSERVED : later.certainty()).prefix + later.text();
+  }
+
   private static List<String> linesOf(Violation violation) {
     return Stream.concat(
             Stream.of(violation.line()), violation.moreEvidence().stream().map("  "::concat))
         .map(INDENT::concat)
         .toList();
+  }
+
+  /** The first violation's {@linkplain Violation#title title}; empty if none is known. */
+  public String violationTitle() {
+    return certainty == null || firstViolation.isEmpty()
+        ? firstViolation
+        : certainty.prefix + firstViolation;
   }
 
   /** A one-line summary, which includes the source location where that helps. */
@@ -190,7 +202,7 @@ public record Failure(
   /** The short form for a multi-seed report: the first violation, if known, and the summary. */
   public List<String> headlines() {
     String message = summary(MAX_HEADLINE_LENGTH); // advice tends to come last
-    return firstViolation.isEmpty() ? List.of(message) : List.of(firstViolation, message);
+    return firstViolation.isEmpty() ? List.of(message) : List.of(violationTitle(), message);
   }
 
   /**
@@ -200,7 +212,7 @@ public record Failure(
   public String groupingKey() {
     return kind == Kind.RACE
         ? summary()
-        : groupingKey(firstViolation.isEmpty() ? summary() : firstViolation);
+        : groupingKey(firstViolation.isEmpty() ? summary() : violationTitle());
   }
 
   /** Masks a line's numbers, and everything between its first and last quotation marks. */

@@ -53,7 +53,8 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
     return log()
         .filter(_ -> violations.stream().limit(1).noneMatch(RunEvidence::explainsDivergence))
         .flatMap(log -> log.diagnosis().describeDivergence())
-        .map(it -> failure.withLinesBelow(violations.stream().findFirst(), List.of("also: " + it)))
+        .map(it -> List.of(Violation.Certainty.OBSERVED.prefix + it))
+        .map(lines -> failure.withLinesBelow(violations.stream().findFirst(), lines))
         .orElse(failure);
   }
 

@@ -266,7 +266,7 @@ final class Exploration {
     Failure failure = trial.result().requireFailure();
     List<String> lines = new ArrayList<>(List.of(failure.lines().getFirst().strip()));
     if (!failure.firstViolation().isEmpty()) {
-      lines.add(INDENT + failure.firstViolation());
+      lines.add(INDENT + failure.violationTitle());
     }
     String sentences = sentencesOf(run, trial);
     if (!sentences.isEmpty()) {

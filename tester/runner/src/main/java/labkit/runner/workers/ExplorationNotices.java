@@ -28,8 +28,7 @@ final class ExplorationNotices {
     }
 
     String line() {
-      return "%s in %s: %s"
-          .formatted(first.level().label(), Plurals.of(runs, "run", "runs"), first.text());
+      return "note in %s: %s".formatted(Plurals.of(runs, "run", "runs"), first.text());
     }
   }
 

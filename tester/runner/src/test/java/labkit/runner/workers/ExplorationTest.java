@@ -184,7 +184,7 @@ class ExplorationTest {
     assertThat(result.warnings()).extracting(Notice::level).containsExactly(Notice.Level.WARNING);
     assertThat(result.details().notes())
         .endsWith(
-            "warning in 1 run: S0 goes back a term, but this violation did not fail the run",
+            "note in 1 run: S0 goes back a term, but this violation did not fail the run",
             "    replay: make SCRIPT=sample-2 SEED=2 rsm1");
   }
 
@@ -193,7 +193,7 @@ class ExplorationTest {
     TaskResult result = explore(30, name -> name.equals("sample-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.details().notes())
         .endsWith(
-            "warning in 1 run: unreachable: could not elect S1",
+            "note in 1 run: unreachable: could not elect S1",
             "    replay: make SCRIPT=sample-2 SEED=2 rsm1");
   }
 

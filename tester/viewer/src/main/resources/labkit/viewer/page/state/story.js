@@ -28,7 +28,7 @@ export function follow(operation) {
 /** Opens a story at the user's request. */
 export function openStory(operation) {
   follow(operation);
-  announce('Story of ' + operationTitle(operation));
+  announce('Attempts of ' + operationTitle(operation));
 }
 
 /** The time up to which stories are told. A script that passes is a lesson, so it keeps its ending. */

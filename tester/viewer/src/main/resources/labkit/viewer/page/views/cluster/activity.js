@@ -113,7 +113,7 @@ export function drawCalls(calls) {
   element('activity').classList.toggle('shared', isAtProblem() || !hasLogs());
   element('calls-note').textContent = calls.some(({ isBlamed }) => isBlamed)
     ? '! = involved in the failure'
-    : 'click a call for its story';
+    : 'click a call for details';
   fillList(element('calls'), rows);
 }
 
