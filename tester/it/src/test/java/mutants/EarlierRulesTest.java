@@ -161,6 +161,34 @@ class EarlierRulesTest {
     }
   }
 
+  @Test
+  @Tag("soak")
+  void aStreamOfCommandsIsDuplicatedOnlyUnderEarlierRules() {
+    String handler = "public AppendEntriesReply appendEntries(AppendEntriesArgs args) {";
+    Patch refusesCopies =
+        new Patch(
+            "raft/Raft.java",
+            handler,
+            """
+            private final java.util.Set<Integer> seen = java.util.concurrent.ConcurrentHashMap.newKeySet();
+            %s
+              if (args.prevLogIndex() / 1000 == 1 && !args.entries().isEmpty()
+                  && args.leaderCommit() < 2000 && !seen.add(args.hashCode())) {
+                throw new IllegalStateException("a copy");
+              }
+            """
+                .formatted(handler));
+    Path classes = PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies)).compile();
+    int seedWithDuplicates = 4;
+
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
+      assertThat(worker.under(Rules.V1_4_0).run("TestTortureLag3B", seedWithDuplicates).kind())
+          .isEqualTo(Kind.FAILED);
+      assertThat(worker.under(Rules.V1_5_0).run("TestTortureLag3B", seedWithDuplicates).kind())
+          .isEqualTo(Kind.PASSED);
+    }
+  }
+
   private static TaskResult run(Path classes, String testClass, String test, Rules rules) {
     try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), testClass, rules)) {
       return worker.run(test, 1);
