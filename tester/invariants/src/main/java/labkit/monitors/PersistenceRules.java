@@ -45,9 +45,9 @@ final class PersistenceRules {
     private final List<Suspect> suspects = new ArrayList<>();
 
     /** Reports a violation that puts data at risk in a crash, and that ends with the next save. */
-    private Evidence reportUnpersisted(
-        ServerFacts server, ViolationKind kind, Object... headlineArgs) {
-      return reportUnpersisted(server, evidenceAbout(server, kind, headlineArgs));
+    private Evidence reportUnpersisted(ServerFacts server, ViolationKind kind, int term) {
+      return reportUnpersisted(
+          server, evidenceAbout(server, kind, term).risksForgetting(server, term));
     }
 
     private Evidence reportUnpersisted(ServerFacts server, Evidence evidence) {
@@ -187,7 +187,7 @@ final class PersistenceRules {
     private void reportUnpersistedTerm(ServerFacts server, ViolationKind kind, int term) {
       reportViolation(server, kind, term)
           .because("the last term it persisted is %d", server.savedState().term())
-          .harms(Harm.DATA_IN_CRASH)
+          .risksForgetting(server, term)
           .lastsWhile(() -> server.savedState().term() < term);
     }
 
@@ -204,7 +204,7 @@ final class PersistenceRules {
             .because(
                 "it had persisted a vote for S%d, and votedFor must not change until the term does",
                 before.vote())
-            .harms(Harm.DATA_IN_CRASH)
+            .risksForgetting(server, now.term())
             .lastsWhile(
                 () -> server.savedState().term() == now.term() && server.savedState().vote() < 0);
       }
@@ -227,7 +227,7 @@ final class PersistenceRules {
         String savedVote = saved.vote() < 0 ? "no vote" : "a vote for S" + saved.vote();
         reportViolation(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because("it votes for S%d, but its persisted state has %s", rpc.from, savedVote)
-            .harms(Harm.DATA_IN_CRASH)
+            .risksForgetting(receiver, rpc.term)
             .lastsWhile(() ->
                 receiver.savedState().term() == rpc.term
                     && receiver.savedState().vote() != rpc.from);

@@ -58,7 +58,9 @@ record LostPut(
       return diagnoseMove(install);
     }
     // The Put may only be temporarily missing, as when a restarted leader replays its log.
-    if (restart.isPresent()) {
+    // A restart cannot have damaged a shard that arrived after it.
+    long arrival = install.map(step -> step.at().eventNumber()).orElse(0L);
+    if (restart.isPresent() && restart.get().eventNumber() > arrival) {
       ViolationKind kind =
           isSameValue
               ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART

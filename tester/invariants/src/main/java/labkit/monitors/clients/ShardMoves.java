@@ -41,7 +41,7 @@ final class ShardMoves extends Monitor {
 
   private final Map<Integer, ShardFacts> shards = new HashMap<>();
 
-  private final Map<Integer, Moment> lastStartByGroup = new HashMap<>();
+  private final Map<Integer, Moment> lastRestartByGroup = new HashMap<>();
 
   /** By group, when it was last added. A new group may reuse the number of one that has left. */
   private final Map<Integer, Long> addedEventNumbers = new HashMap<>();
@@ -69,12 +69,13 @@ final class ShardMoves extends Monitor {
     switch (event) {
       case Event.GroupAdded(int group, int _) -> {
         addedEventNumbers.put(group, facts.eventNumber());
+        lastRestartByGroup.remove(group);
         startedServers.removeIf(server -> ServerId.groupOf(server) == group);
         serversYetToApply.retainAll(startedServers);
       }
       case Event.Started(int server) -> {
-        lastStartByGroup.put(ServerId.groupOf(server), now(server));
         if (!startedServers.add(server)) {
+          lastRestartByGroup.put(ServerId.groupOf(server), now(server));
           serversYetToApply.add(server);
         }
       }
@@ -110,8 +111,8 @@ final class ShardMoves extends Monitor {
     return shards.computeIfAbsent(number, ShardFacts::new);
   }
 
-  private Optional<Moment> lastStart(int group) {
-    return Optional.ofNullable(lastStartByGroup.get(group));
+  private Optional<Moment> lastRestart(int group) {
+    return Optional.ofNullable(lastRestartByGroup.get(group));
   }
 
   private Moment now(int server) {
@@ -179,7 +180,7 @@ final class ShardMoves extends Monitor {
       case "Moved" -> // the group no longer has the shard
           reportStepViolation(
               shard,
-              ShardMoveChecks.checkMovedReply(shard, stepRecord, lastStart(request.group())));
+              ShardMoveChecks.checkMovedReply(shard, stepRecord, lastRestart(request.group())));
       case "Old" -> { // the group has seen a newer configuration
         shard.rejectedRpcs.add(request.sent.rpc());
         checkOldReply(shard, stepRecord);
@@ -342,7 +343,7 @@ final class ShardMoves extends Monitor {
     }
     int group = request.group();
     Optional<Moment> restart =
-        lastStart(group).filter(at -> at.eventNumber() > newest.eventNumber());
+        lastRestart(group).filter(at -> at.eventNumber() > newest.eventNumber());
     Evidence cause =
         new LostPut(shard, newest, request, now(request.server), foundValue, foundVersion)
             .diagnose(restart, customRequests);

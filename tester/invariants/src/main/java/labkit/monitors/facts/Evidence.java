@@ -42,6 +42,9 @@ public final class Evidence {
 
   BooleanSupplier isWithdrawn = () -> false;
 
+  /** Whether it made a difference that a restart lost the state at risk. */
+  BooleanSupplier hasLossMattered = () -> true;
+
   private Evidence(ViolationKind kind, String headline, Violation.Subjects subjects) {
     this.subjects = subjects;
     this.kind = kind;
@@ -64,6 +67,7 @@ public final class Evidence {
     copy.harm = harm;
     copy.condition = condition;
     copy.isWithdrawn = isWithdrawn;
+    copy.hasLossMattered = hasLossMattered;
     return copy;
   }
 
@@ -144,6 +148,16 @@ public final class Evidence {
   public Evidence harms(Harm damage) {
     harm = damage;
     return this;
+  }
+
+  /**
+   * Says that a crash would make the server forget its term or its vote in that term. That can
+   * explain a failure only if the server goes back to the term afterward.
+   */
+  public Evidence risksForgetting(ServerFacts server, int term) {
+    int incarnation = server.incarnation();
+    hasLossMattered = () -> server.hasRevisited(term, incarnation);
+    return harms(Harm.DATA_IN_CRASH);
   }
 
   /**

@@ -8,6 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.ServerId;
 import labkit.messages.SavedSnapshot;
@@ -42,6 +44,10 @@ abstract class MutableServerFacts {
 
   int maxTermSent;
   int termBeforeRestart;
+
+  /** By incarnation, the lowest term in which the server acted as if it had yet to vote. */
+  final SortedMap<Integer, Integer> lowestOpenTerms = new TreeMap<>();
+
   int maxReplyTerm; // in the replies that this incarnation has sent
 
   /** The terms in which the server has been a candidate since it last started. */

@@ -60,6 +60,14 @@ public final class ServerFacts extends MutableServerFacts {
     return termBeforeRestart;
   }
 
+  /**
+   * Whether an incarnation after the given one has voted or campaigned in this term or an earlier
+   * one, or has replied from an earlier one.
+   */
+  boolean hasRevisited(int term, int incarnation) {
+    return lowestOpenTerms.tailMap(incarnation + 1).values().stream().anyMatch(it -> it <= term);
+  }
+
   public @Nullable LateVote lastLateVote() {
     return lateVote;
   }

@@ -95,6 +95,9 @@ final class ViolationLog {
     private Violation toViolation() {
       long since = evidence.sinceNanos < 0 ? nanos : evidence.sinceNanos;
       Harm harm = evidence.harm == null ? certainty.defaultHarm() : evidence.harm;
+      if (harm == Harm.DATA_OVER_RESTART && !evidence.hasLossMattered.getAsBoolean()) {
+        harm = Harm.DATA_IN_CRASH;
+      }
       // A lack of progress is noticed at whichever event comes next.
       boolean isCausedByItsEvent =
           evidence.sinceNanos < 0 && (certainty == Certainty.SURE || harm == Harm.DATA);

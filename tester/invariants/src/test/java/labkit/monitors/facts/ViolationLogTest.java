@@ -83,6 +83,20 @@ class ViolationLogTest {
     assertThat(facts.violations().getLast().harm()).isEqualTo(Harm.DATA_IN_CRASH);
   }
 
+  @Test
+  void aForgottenVoteIsHarmfulOnlyIfTheServerReturnsToItsTerm() {
+    ServerFacts server = facts.server(1);
+    server.lowestOpenTerms.put(server.incarnation(), 6);
+    rule.reportViolation(about(1).risksForgetting(server, 6).lastsWhile(() -> true));
+    crashAndStart(1);
+    server.lowestOpenTerms.put(server.incarnation(), 7);
+    assertThat(only().harm()).isEqualTo(Harm.DATA_IN_CRASH);
+
+    crashAndStart(1);
+    server.lowestOpenTerms.put(server.incarnation(), 6);
+    assertThat(only().harm()).isEqualTo(Harm.DATA_OVER_RESTART);
+  }
+
   private void crashAndStart(int server) {
     facts.onServerStopped(server);
     facts.onServerStarted(server);
