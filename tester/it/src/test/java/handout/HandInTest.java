@@ -46,6 +46,7 @@ class HandInTest {
     assertThat(packed.out())
         .anyMatch(line -> line.contains("rsm/Rsm.java"))
         .anyMatch(line -> line.startsWith("note: ") && line.contains("kvraft/Clerk.java:1"))
+        .noneMatch(line -> line.startsWith("note: ignored") && line.contains("kvraft/"))
         .anyMatch(
             line -> line.startsWith("warning: ") && line.contains("rsm is still the starter"));
     assertThat(Archive.read(zip, _ -> true).keySet())

@@ -91,8 +91,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
    * lab.
    */
   Collection<Path> filesWithout(Collection<String> packages) {
-    Map<String, List<Path>> all =
-        files.keySet().stream().collect(groupingBy(file -> file.getName(0).toString()));
+    Map<String, List<Path>> all = byTopLevelPackage();
     Set<String> wanted = new HashSet<>(all.keySet());
     wanted.removeAll(packages);
     Map<String, List<Path>> eligible = new HashMap<>(all);
@@ -105,6 +104,18 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     Set<String> omitted = new HashSet<>(packages);
     omitted.removeAll(reachable(alsoUsed, all));
     return outside(omitted);
+  }
+
+  /** The files of these packages and of those that they mention, directly or transitively. */
+  Collection<Path> filesUsedBy(Set<String> packages) {
+    Map<String, List<Path>> all = byTopLevelPackage();
+    Set<String> unused = new HashSet<>(all.keySet());
+    unused.removeAll(reachable(packages, all));
+    return outside(unused);
+  }
+
+  private Map<String, List<Path>> byTopLevelPackage() {
+    return files.keySet().stream().collect(groupingBy(file -> file.getName(0).toString()));
   }
 
   private Set<String> reachable(Set<String> roots, Map<String, List<Path>> packages) {

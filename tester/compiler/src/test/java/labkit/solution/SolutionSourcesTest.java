@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
@@ -183,6 +184,18 @@ class SolutionSourcesTest {
   void acceptsASymlinkedSolutionFolder(@TempDir Path elsewhere) throws Exception {
     Path link = Files.createSymbolicLink(elsewhere.resolve("solution"), folder);
     assertThat(sources(link).files()).hasSize(1);
+  }
+
+  @Test
+  void tellsTheFilesThatALabUsesFromScratchWork() throws Exception {
+    write("raft/Raft.java", "package raft; class Raft { wal.Wal wal; }");
+    write("wal/Wal.java", "package wal; public class Wal {}");
+    write("scratch/Try.java", "package scratch; class Try { int x }");
+    BuildRequest request =
+        new BuildRequest(ProjectLayout.CURRENT, folder, Optional.empty(), List.of(), List.of());
+
+    assertThat(SolutionSources.of(request).filesUsedBy(Set.of("raft")))
+        .containsExactly(folder.resolve("raft/Raft.java"), folder.resolve("wal/Wal.java"));
   }
 
   @Test

@@ -95,6 +95,8 @@ final class HandIn {
         GradingFolder.open(request.project(), request.project().graderTarget())) {
       kit = folder.kit();
     }
+    Submission packed = wholeLab.isRefused() ? submission : wholeLab;
+    packed.notes().forEach(note -> System.out.println("note: " + note));
     if (!isAccepted(kit, submission, graded, needed)) {
       return refuse();
     }
@@ -102,7 +104,7 @@ final class HandIn {
       System.out.println("A file changed during the check; run the same command again.");
       return refuse();
     }
-    SortedMap<String, byte[]> files = (wholeLab.isRefused() ? submission : wholeLab).files();
+    SortedMap<String, byte[]> files = packed.files();
     write(files);
     describe(files.keySet());
     conclude(
@@ -130,7 +132,7 @@ final class HandIn {
     return DefaultPlan.of(course.testList(), List.of(labOrPart)).labs(course.testList());
   }
 
-  /** Prints the grader's notes, and its objections if it has any. */
+  /** Prints the notes from compiling, and the grader's objections if it has any. */
   private boolean isAccepted(
       KitClasses kit, Submission submission, List<Lab> graded, List<Lab> needed)
       throws IOException, MachineException {
@@ -142,7 +144,9 @@ final class HandIn {
           new SubmissionPreparation(kit, sandbox, rafts)
               .build(submission, folder, List.of(), graded);
       IntakeFile intake = prepared.intake();
-      prepared.about().notes().forEach(note -> System.out.println("note: " + note));
+      prepared.about().notes().stream()
+          .filter(note -> !submission.notes().contains(note))
+          .forEach(note -> System.out.println("note: " + note));
       if (!intake.isRunnable()) {
         System.out.println(
             submission.isRefused()

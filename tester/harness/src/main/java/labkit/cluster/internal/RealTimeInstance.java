@@ -2,9 +2,8 @@ package labkit.cluster.internal;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import labkit.cluster.CheckFailedError;
@@ -24,7 +23,7 @@ public final class RealTimeInstance extends ServerInstance {
   private static final long RETURN_LIMIT_SECONDS = 5;
 
   /** The test's calls into this instance. Each completes when its call has returned. */
-  private final Set<CompletableFuture<Boolean>> pendingCalls = ConcurrentHashMap.newKeySet();
+  private final List<CompletableFuture<Boolean>> pendingCalls = new CopyOnWriteArrayList<>();
 
   private volatile boolean isCrashed;
 
