@@ -51,7 +51,7 @@ final class FactsFromMessages {
     sender.mayHaveUnseenTerm = false; // the request reveals its term
     if (rpc.isRequestVote()) {
       sender.campaignTerms.add(rpc.term);
-      sender.lowestOpenTerms.merge(sender.incarnation, rpc.term, Math::min);
+      sender.onOpenTerm(rpc.term);
       if (rpc.term > sender.termBeforeRestart) {
         sender.onLogShown(rpc.lastIndex);
       }
@@ -260,9 +260,9 @@ final class FactsFromMessages {
     receiver.mayHaveUnseenTerm = false;
     if (rpc.isVoteGranted()) {
       receiver.maxTermSent = Math.max(receiver.maxTermSent, rpc.term);
-      receiver.lowestOpenTerms.merge(receiver.incarnation, rpc.term, Math::min);
+      receiver.onOpenTerm(rpc.term);
     } else if (term >= 0) {
-      receiver.lowestOpenTerms.merge(receiver.incarnation, term + 1, Math::min);
+      receiver.onOpenTerm(term + 1);
     }
     // A rejected request added no entries. Restore the bound, unless another has arrived since.
     if (rpc.isRejectedAsStale() && receiver.isLatestLeaderRpc(rpc)) {

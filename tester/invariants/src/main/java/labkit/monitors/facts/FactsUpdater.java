@@ -100,6 +100,8 @@ public final class FactsUpdater {
           onApplied(server, index, command);
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           facts.onNetworkModeChanged(mode, isOn);
+      case Event.StateObserved(int server, int term, boolean _) when server >= 0 ->
+          facts.server(server).onOpenTerm(term + 1);
       case Event.PartitionChanged partition -> facts.sides = partition.sides();
       default -> {}
     }

@@ -264,4 +264,8 @@ abstract class MutableServerFacts {
         unansweredLeaderRpcs.stream().filter(rpc -> rpc.isAppend() && !rpc.hasStaleTerm()).toList();
     return Math.max(max, announcedCommits.commitIndexWith(appends));
   }
+
+  void onOpenTerm(int term) {
+    lowestOpenTerms.merge(incarnation, term, Math::min);
+  }
 }

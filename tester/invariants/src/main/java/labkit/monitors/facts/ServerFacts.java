@@ -62,7 +62,7 @@ public final class ServerFacts extends MutableServerFacts {
 
   /**
    * Whether an incarnation after the given one has voted or campaigned in this term or an earlier
-   * one, or has replied from an earlier one.
+   * one, or has shown an earlier one as its own.
    */
   boolean hasRevisited(int term, int incarnation) {
     return lowestOpenTerms.tailMap(incarnation + 1).values().stream().anyMatch(it -> it <= term);

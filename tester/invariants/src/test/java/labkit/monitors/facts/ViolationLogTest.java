@@ -86,14 +86,14 @@ class ViolationLogTest {
   @Test
   void aForgottenVoteIsHarmfulOnlyIfTheServerReturnsToItsTerm() {
     ServerFacts server = facts.server(1);
-    server.lowestOpenTerms.put(server.incarnation(), 6);
+    server.onOpenTerm(6);
     rule.reportViolation(about(1).risksForgetting(server, 6).lastsWhile(() -> true));
     crashAndStart(1);
-    server.lowestOpenTerms.put(server.incarnation(), 7);
+    server.onOpenTerm(7);
     assertThat(only().harm()).isEqualTo(Harm.DATA_IN_CRASH);
 
     crashAndStart(1);
-    server.lowestOpenTerms.put(server.incarnation(), 6);
+    server.onOpenTerm(6);
     assertThat(only().harm()).isEqualTo(Harm.DATA_OVER_RESTART);
   }
 
