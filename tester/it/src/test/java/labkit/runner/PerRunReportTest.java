@@ -17,7 +17,6 @@ import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import org.apache.commons.lang3.ArrayUtils;
-import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,9 +30,9 @@ class PerRunReportTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "a failure suggests the replay first,    FATAL,      -v,              replay hunt",
+    "a failure suggests the replay first,    FATAL,      -v,              replay search",
     "a signal is no reason for a sweep,      STOPPED,    -v,              replay",
-    "a hang suggests a sweep first,          STANDSTILL, -v,              hunt replay",
+    "a hang suggests a sweep first,          STANDSTILL, -v,              search replay",
     "a simulated failure needs no sweep,     STANDSTILL, -sim,            replay",
   })
   void suggestsCommands(String why, Failure.Kind kind, String flag, String commands) {
@@ -41,8 +40,8 @@ class PerRunReportTest {
     end("TestFails3A", TaskResult.workerExited(1, Failure.of(kind, "the reason")));
 
     assertThat(printed().lines())
-        .filteredOn(line -> line.matches(" +(replay|hunt): .*TestFails3A.*"))
-        .map(line -> StringUtils.substringBefore(line.strip(), ":"))
+        .filteredOn(line -> line.matches(" +(replay|to search for a failing seed): .*TestFails3A.*"))
+        .map(line -> line.startsWith(PerRunReport.HUNT_PREFIX) ? "search" : "replay")
         .containsExactly(commands.split(" "));
   }
 
