@@ -273,10 +273,10 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
-  void theSkeletonsPassRateBecomesTheFloor() throws Exception {
+  void calibratingNeverLowersAFloor() throws Exception {
     String plan = writePlan(LAB_3.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
     assertThatTheSkeletonPassesNothing(Path.of(plan));
-    assertThat(Path.of(plan)).content().doesNotContain("0.5");
+    assertThat(Path.of(plan)).content().contains("\"floor\": 0.5");
   }
 
   /** So nobody has to calibrate the default plan. */
