@@ -52,6 +52,7 @@ public final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
+  @SuppressWarnings("UndefinedEquals") // each call removes the very future that it added
   public <T> Optional<T> ask(Supplier<T> call) {
     CompletableFuture<Boolean> returned = new CompletableFuture<>();
     pendingCalls.add(returned);
