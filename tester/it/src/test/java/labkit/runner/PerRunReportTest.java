@@ -40,7 +40,8 @@ class PerRunReportTest {
     end("TestFails3A", TaskResult.workerExited(1, Failure.of(kind, "the reason")));
 
     assertThat(printed().lines())
-        .filteredOn(line -> line.matches(" +(replay|to search for a failing seed): .*TestFails3A.*"))
+        .filteredOn(
+            line -> line.matches(" +(replay|to search for a failing seed): .*TestFails3A.*"))
         .map(line -> line.startsWith(PerRunReport.HUNT_PREFIX) ? "search" : "replay")
         .containsExactly(commands.split(" "));
   }
