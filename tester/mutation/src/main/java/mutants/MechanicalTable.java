@@ -17,6 +17,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
+import mutants.Detector.Symptom;
 import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalSearch.Result;
 import mutants.Survivors.Category;
@@ -44,6 +45,9 @@ final class MechanicalTable {
 
   /** A survivor gets one seed of every test that triggers it, which can take a minute. */
   private static final int WEEKS_TO_RECHECK_SURVIVORS = 26;
+
+  /** Each report needs a compilation and a JVM of its own. */
+  private static final int WEEKS_TO_SCORE_REPORTS = 13;
 
   private final TableOptions options;
   private final Survivors survivors = Survivors.read();
@@ -78,6 +82,7 @@ final class MechanicalTable {
           postponed.size());
     }
     List<Result> results = byLab.stream().flatMap(List::stream).toList();
+    System.out.println(Citations.summarize(scoreReports(results)));
     offer(knownFailures.updatedBy(results, all));
     if (results.stream().map(this::status).noneMatch(Set.of(UNEXPLAINED, MISLABELED)::contains)) {
       return 0;
@@ -85,6 +90,27 @@ final class MechanicalTable {
     System.out.printf(
         "%nSome results disagree with %s. Improve a test, or update that file.%n", Survivors.FILE);
     return 1;
+  }
+
+  /** Replays the caught mutants whose turn it is, as a student would. */
+  private List<Citations> scoreReports(List<Result> results) throws Exception {
+    List<Result> caught = results.stream().filter(it -> it.caughtBy().isPresent()).toList();
+    TestList testList = TestList.read(ProjectLayout.CURRENT);
+    List<MutantSearch> replays =
+        options.printRows(
+            isSpecific(options) ? caught : Week.current().shareOf(caught, WEEKS_TO_SCORE_REPORTS),
+            result -> replay(result.mutant(), result.caughtBy().orElseThrow(), testList),
+            replay -> options.showOutput ? MutantTable.reportOf(replay) : "");
+    return replays.stream().flatMap(replay -> replay.citations().stream()).toList();
+  }
+
+  private MutantSearch replay(MechanicalMutant mutant, TestSeed run, TestList testList)
+      throws IOException {
+    MutatedLab lab =
+        labs.stream().filter(it -> it.mutants().contains(mutant)).findFirst().orElseThrow();
+    Detector detector =
+        new Detector(Symptom.FAILURE, testList.lab(run.test()), run.test(), run.seed(), List.of());
+    return MutantSearch.runFromKnownSeed(lab.plantAlone(mutant, detector));
   }
 
   private static void printRow(MutatedLab lab, List<String> statuses) {
@@ -106,10 +132,7 @@ final class MechanicalTable {
   /** The listed survivors whose turn it is not. None waits if the user has asked for specifics. */
   static List<MechanicalMutant> postponed(
       List<MechanicalMutant> selected, Survivors survivors, TableOptions options, Week week) {
-    if (!options.titles.isEmpty()
-        || options.tests.isPresent()
-        || options.lastSeed.isPresent()
-        || options.sampleSize < Integer.MAX_VALUE) {
+    if (isSpecific(options)) {
       return List.of();
     }
     // In this order, a week's share is mostly of one lab, and needs only that lab's reference runs.
@@ -120,6 +143,13 @@ final class MechanicalTable {
             .toList();
     List<MechanicalMutant> due = week.shareOf(listed, WEEKS_TO_RECHECK_SURVIVORS);
     return listed.stream().filter(mutant -> !due.contains(mutant)).toList();
+  }
+
+  private static boolean isSpecific(TableOptions options) {
+    return !options.titles.isEmpty()
+        || options.tests.isPresent()
+        || options.lastSeed.isPresent()
+        || options.sampleSize < Integer.MAX_VALUE;
   }
 
   /** Samples by hash, so that a larger sample includes a smaller one and reuses its runs. */

@@ -92,10 +92,8 @@ record MutantSearch(
     String testClass = detector.lab().testClassOf(detector.test());
     Path classes =
         detector.symptom() == Symptom.RACE ? mutant.compile() : mutant.compileAndVerifyItsLab();
-    // Like make explore, this does not trace an exploration's many runs.
     Optional<Minimization> effort =
-        plan.reportEffort.filter(_ ->
-            detector.failsWithoutRaceDetection() && !TestName.of(detector.test()).isExploration());
+        plan.reportEffort.filter(_ -> detector.failsWithoutRaceDetection());
     try (SimulationWorker process =
         effort.isPresent()
             ? SimulationWorker.forReports(classes, testClass, effort.get())
@@ -132,7 +130,10 @@ record MutantSearch(
       for (String test : tests) {
         ReplayLine replay =
             new ReplayLine(lab.name(), lab.testClass(), List.of("SIM=1"), "-run '^" + test + "$'");
-        TaskResult result = process.run(test, seed, replay);
+        TaskResult result =
+            plan.reportEffort.isPresent() && TestName.of(test).isExploration()
+                ? process.exploreUntilFailure(test, replay)
+                : process.run(test, seed, replay);
         skips.add(test, result.kind());
         Optional<String> line = firstLine(result, detector);
         if (line.isPresent()) {
@@ -188,6 +189,10 @@ record MutantSearch(
 
   Optional<StudentReport> report() {
     return detection.flatMap(Detection::report);
+  }
+
+  Optional<Citations> citations() {
+    return report().map(report -> Citations.of(mutant, report.lines()));
   }
 
   static String seconds(Duration duration) {

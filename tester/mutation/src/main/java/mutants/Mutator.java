@@ -21,7 +21,6 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,12 +28,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.lang.model.element.Modifier;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 import labkit.mutation.MutantSwitch;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -69,31 +66,32 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
 
   private record Edit(int start, int end, String replacement) {}
 
+  private final String source;
   private final CompilationUnitTree unit;
   private final SourcePositions positions;
   private final List<MechanicalMutant> mutants;
   private final List<Edit> edits = new ArrayList<>();
+
+  /** By mutant, the edit that plants it alone, without a switch. */
+  private final Map<Integer, Edit> plainEdits = new HashMap<>();
+
   private final Map<String, Integer> occurrences = new HashMap<>();
 
   /** The trees around the current one, innermost first, not counting parentheses. */
   private final Deque<Tree> ancestors = new ArrayDeque<>();
 
   private Mutator(String source, List<MechanicalMutant> mutants) throws IOException {
+    this.source = source;
     this.mutants = mutants;
-    List<JavaFileObject> files =
-        List.of(SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), source));
-    JavacTask task =
-        (JavacTask)
-            ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, null, List.of("-proc:none"), null, files);
+    JavacTask task = SourceMethod.parserOf(source);
     unit = task.parse().iterator().next();
     positions = Trees.instance(task).getSourcePositions();
+    ancestors.push(unit);
   }
 
   /** Returns the mutated source, and appends its mutants to the list. An ID is a list index. */
   static String plant(String source, List<MechanicalMutant> mutants) throws IOException {
     Mutator mutator = new Mutator(source, mutants);
-    mutator.ancestors.push(mutator.unit);
     mutator.scan(mutator.unit.getTypeDecls(), null);
     // The sort is stable, so edits at the same position stay properly nested.
     mutator.edits.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
@@ -102,6 +100,18 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
       mutated.replace(edit.start, edit.end, edit.replacement);
     }
     return mutated.toString();
+  }
+
+  /**
+   * Like {@link #plant}, but returns the source with only this mutant, as a student might have
+   * written it. Empty if the mutant is in another file.
+   */
+  static Optional<String> plantAlone(String source, List<MechanicalMutant> mutants, int id)
+      throws IOException {
+    Mutator mutator = new Mutator(source, mutants);
+    mutator.scan(mutator.unit.getTypeDecls(), null);
+    return Optional.ofNullable(mutator.plainEdits.get(id))
+        .map(edit -> source.substring(0, edit.start) + edit.replacement + source.substring(edit.end));
   }
 
   @Override
@@ -136,7 +146,9 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     if (!isRemovable) {
       return "";
     }
-    int id = add("remove " + StringUtils.stripEnd(text(tree), ";"));
+    // javac drops such code, but still counts the exceptions that it declares.
+    String removed = "{ if (false) %s }".formatted(written(tree));
+    int id = add("remove " + StringUtils.stripEnd(text(tree), ";"), tree, removed);
     insert(start(tree), "{ if (!%strigger(%d)) ".formatted(SWITCH, id));
     return " }";
   }
@@ -165,7 +177,9 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
       Kind leftToOperands = value ? Kind.CONDITIONAL_AND : Kind.CONDITIONAL_OR;
       Kind leftToParent = value ? Kind.CONDITIONAL_OR : Kind.CONDITIONAL_AND;
       if (tree.getKind() != leftToOperands && ancestors.element().getKind() != leftToParent) {
-        int id = add(text(tree) + " => " + value);
+        // Unlike a literal, this keeps the condition's side effects and the code that it guards.
+        String forced = "((%s) %s)".formatted(written(tree), value ? "| true" : "& false");
+        int id = add(text(tree) + " => " + value, tree, forced);
         insert(start(tree), "%schoose(%d, %b, ".formatted(SWITCH, id, value));
         closing.append(')');
       }
@@ -192,7 +206,13 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     if (boundary == null || !(tree instanceof BinaryTree comparison)) {
       return "";
     }
-    int id = add(text(tree) + " => " + boundary.mutated);
+    String moved =
+        String.join(
+            " ",
+            written(comparison.getLeftOperand()),
+            boundary.mutated,
+            written(comparison.getRightOperand()));
+    int id = add(text(tree) + " => " + boundary.mutated, tree, moved);
     insert(start(tree), "%scompare(%d, %d, ".formatted(SWITCH, id, boundary.tieBreak));
     edits.add(
         new Edit(
@@ -206,7 +226,7 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     if (tree instanceof BinaryTree sum
         && (tree.getKind() == Kind.PLUS || tree.getKind() == Kind.MINUS)
         && text(sum.getRightOperand()).equals("1")) {
-      int id = add(text(tree) + " => " + text(sum.getLeftOperand()));
+      int id = addReplacement(tree, sum.getLeftOperand());
       replace(sum.getRightOperand(), "%schoose(%d, 0, 1)".formatted(SWITCH, id));
     }
   }
@@ -215,8 +235,8 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     if (tree instanceof MethodInvocationTree call
         && text(call.getMethodSelect()).matches("Math\\.(min|max)")) {
       Tree left = call.getArguments().getFirst();
-      int leftId = add(text(tree) + " => " + text(left));
-      int rightId = add(text(tree) + " => " + text(call.getArguments().getLast()));
+      int leftId = addReplacement(tree, left);
+      int rightId = addReplacement(tree, call.getArguments().getLast());
       replace(call.getMethodSelect(), text(call.getMethodSelect()).replace("Math.", SWITCH));
       insert(start(left), leftId + ", " + rightId + ", ");
     }
@@ -224,8 +244,12 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
 
   // ---- Names and positions.
 
-  /** Adds a mutant of the current method, and returns its ID. */
-  private int add(String change) {
+  private int addReplacement(Tree tree, Tree part) {
+    return add(text(tree) + " => " + text(part), tree, "(" + written(part) + ")");
+  }
+
+  /** Adds a mutant of the current method, which replaces a tree, and returns its ID. */
+  private int add(String change, Tree tree, String replacement) {
     StringBuilder method = new StringBuilder(String.valueOf(unit.getPackageName()));
     for (Tree ancestor : ancestors.reversed()) {
       if (ancestor instanceof ClassTree type) {
@@ -236,6 +260,7 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     }
     int count = occurrences.merge(method + ": " + change, 1, Integer::sum);
     int id = mutants.size();
+    plainEdits.put(id, new Edit(start(tree), end(tree), replacement));
     mutants.add(
         new MechanicalMutant(id, method.toString(), count == 1 ? change : change + " #" + count));
     return id;
@@ -252,6 +277,10 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
   /** The tree as javac prints it, so that layout and comments do not matter. */
   private static String text(Tree tree) {
     return StringUtils.normalizeSpace(tree.toString());
+  }
+
+  private String written(Tree tree) {
+    return source.substring(start(tree), end(tree));
   }
 
   private int start(Tree tree) {

@@ -16,6 +16,7 @@ import labkit.runner.BuiltKit;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.TestMethod;
+import labkit.runner.workers.FailedScenario;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.Search;
 import labkit.runner.workers.Task;
@@ -155,6 +156,18 @@ final class SimulationWorker implements AutoCloseable {
 
   TaskResult run(String test, int seed, ReplayLine replay) {
     return run(new Task(++lastTaskNumber, test, seed, replay));
+  }
+
+  /** Like {@code make grade}: searches without traces, then reports on the run that has failed. */
+  TaskResult exploreUntilFailure(String test, ReplayLine replay) {
+    Task task = new Task(++lastTaskNumber, test, 1, replay);
+    TaskResult result;
+    try (SimulationWorker search = new SimulationWorker(command, setup.resultsOnly())) {
+      result = search.under(rules).run(task.searching(Search.UNTIL_FAILURE));
+      cpuOffset = cpuOffset.plus(search.cpu());
+    }
+    FailedScenario failed = result.details().scenario();
+    return failed == null ? result : run(task.searching(Search.only(failed.run())));
   }
 
   /** What the last run printed. Empty unless the worker comes from {@link #forReports}. */

@@ -1,0 +1,131 @@
+package mutants;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import labkit.grader.grades.ShortHash;
+
+/**
+ * Whether a mutant's report leads to its bug. This needs no labels, because the patch says which
+ * methods are wrong.
+ *
+ * @param faulty the methods that the bug changes or adds; none if it only changes a field
+ * @param cited the first few of the solution's methods whose lines the report mentions
+ */
+record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
+
+  /** A student will read this many methods. */
+  private static final int MAX_METHODS = 3;
+
+  /** A line number on its own is in the same file as the one before it. */
+  private static final Pattern LOCATION =
+      Pattern.compile("(?:(\\w+\\.java):|\\(line )(\\d++)(?! of \\S+\\.jar)");
+
+  record Method(Path file, String name) {}
+
+  Citations {
+    faulty = Set.copyOf(faulty);
+    cited = List.copyOf(cited);
+  }
+
+  static Citations of(PatchedSolution mutant, List<String> report) {
+    return new Citations(mutant.title(), faultyMethods(mutant), citedMethods(mutant, report));
+  }
+
+  private static Set<Method> faultyMethods(PatchedSolution mutant) {
+    Set<Method> faulty = new HashSet<>();
+    PatchedSolution before = PatchedSolution.of(mutant.base());
+    for (Patch patch : mutant.patches()) {
+      PatchedSolution after = before.with(patch);
+      Path file = Path.of(patch.file());
+      if (!Catalog.isHarmless(patch)) {
+        List<String> unchanged =
+            SourceMethod.allIn(before.source(file)).stream().map(SourceMethod::code).toList();
+        SourceMethod.allIn(after.source(file)).stream()
+            .filter(method -> !unchanged.contains(method.code()))
+            .forEach(method -> faulty.add(new Method(file, method.name())));
+      }
+      before = after;
+    }
+    return faulty;
+  }
+
+  private static List<Method> citedMethods(PatchedSolution mutant, List<String> report) {
+    Set<Method> cited = new LinkedHashSet<>();
+    for (String row : report) {
+      String file = "";
+      for (Matcher location = LOCATION.matcher(row); location.find(); ) {
+        file = location.group(1) == null ? file : location.group(1);
+        methodAt(mutant, file, Integer.parseInt(location.group(2)), row).ifPresent(cited::add);
+      }
+    }
+    return cited.stream().limit(MAX_METHODS).toList();
+  }
+
+  /** Several labs have a Clerk.java, so this prefers a method that the row names. */
+  private static Optional<Method> methodAt(
+      PatchedSolution mutant, String fileName, int line, String row) {
+    List<Method> candidates = new ArrayList<>();
+    for (Path file : filesOf(mutant).filter(it -> it.endsWith(fileName)).toList()) {
+      SourceMethod.allIn(mutant.source(file)).stream()
+          .filter(method -> method.contains(line))
+          .forEach(method -> candidates.add(new Method(file, method.name())));
+    }
+    String ownPackage = mutant.detector().lab().testPackage();
+    return candidates.stream()
+        .min(
+            Comparator.comparing((Method it) -> !row.contains(it.name))
+                .thenComparing(it -> !it.file.startsWith(ownPackage)));
+  }
+
+  private static Stream<Path> filesOf(PatchedSolution mutant) {
+    Set<String> unused = mutant.detector().lab().otherPackages();
+    try {
+      return mutant.base().files().stream()
+          .filter(file -> !unused.contains(file.getName(0).toString()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean citesFaultyMethod() {
+    return !Collections.disjoint(faulty, cited);
+  }
+
+  /** Half of the mutants are only for measuring. Nobody should tune a report to one of them. */
+  static boolean isHeldOut(String mutant) {
+    return Character.digit(ShortHash.of(mutant).charAt(1), 16) % 2 == 1;
+  }
+
+  String describe() {
+    return faulty.isEmpty() ? "" : citesFaultyMethod() ? "yes" : "no";
+  }
+
+  static String summarize(List<Citations> all) {
+    List<Citations> placed = all.stream().filter(it -> !it.faulty.isEmpty()).toList();
+    return "reports that cite the faulty method: %s held out, %s others"
+        .formatted(
+            share(placed.stream().filter(it -> isHeldOut(it.mutant)).toList()),
+            share(placed.stream().filter(it -> !isHeldOut(it.mutant)).toList()));
+  }
+
+  private static String share(List<Citations> all) {
+    long hits = all.stream().filter(Citations::citesFaultyMethod).count();
+    return all.isEmpty()
+        ? "none"
+        : String.format(
+            Locale.ROOT, "%d of %d (%.0f%%)", hits, all.size(), 100.0 * hits / all.size());
+  }
+}
