@@ -43,6 +43,10 @@ public enum ClassList {
     Files.write(folder.resolve(resource), names);
   }
 
+  public boolean contains(StackTraceElement frame) {
+    return read().contains(frame.getClassName().replace('.', '/'));
+  }
+
   /** Empty if the kit did not build the classes, as in an IDE. */
   public List<String> read() {
     try (InputStream in = ClassLoader.getSystemResourceAsStream(resource)) {

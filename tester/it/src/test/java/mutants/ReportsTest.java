@@ -37,7 +37,6 @@ class ReportsTest {
 
     assertThat(causeIn(log)).isEqualTo(ViolationKind.SNAPSHOT_INDEX_BEHIND);
     assertThat(log)
-        .anyMatch(it -> it.matches("#.*where: .*Rsm.java.*"))
         .anyMatch(it -> it.matches("#.* ScriptTest.java:\\d+"));
     assertThat(RealState.verify(log)).containsExactly("commit", "executed", "snapshot", "time");
     for (String claim :

@@ -20,6 +20,7 @@ import javax.tools.ToolProvider;
 import labkit.ClassList;
 import labkit.FileTree;
 import labkit.ProjectLayout;
+import labkit.SolutionSource;
 import labkit.grader.grades.ShortHash;
 import labkit.solution.AllowList;
 import labkit.solution.Finding;
@@ -125,6 +126,7 @@ public record PatchedSolution(
         throw new IllegalStateException("the verifier rejects " + title + ": " + rejections);
       }
       ClassList.SOLUTION.write(classes, ClassList.namesIn(classes));
+      SolutionSource.copy(files, classes);
       return instrument(classes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -8,13 +8,10 @@ import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.MinimizedFailure;
 
 /** What a student sees after simulating one failing seed, without the line about the timeline. */
-record StudentReport(List<String> lines, int evidenceLines) {
+record StudentReport(List<String> lines) {
 
   /** The test's name above the report, the three verdicts below it, and the timeline's path. */
   private static final int OTHER_ROWS = 5;
-
-  /** Less evidence than this is only notes, which are printed even if there is no room. */
-  private static final int MIN_OPTIONAL_EVIDENCE = 3;
 
   StudentReport {
     lines = List.copyOf(lines);
@@ -33,12 +30,11 @@ record StudentReport(List<String> lines, int evidenceLines) {
     lines.addAll(details.serverStateLines());
     lines.add("    replay: " + replay.forSeed(minimized.seed(), minimized.only()));
     lines.addAll(details.fileLines());
-    return new StudentReport(lines, details.serverStateLines().size());
+    return new StudentReport(lines);
   }
 
-  /** Evidence fills whatever room is left, so the timeline's path would displace a row of it. */
   int rows() {
-    return Screen.rows(lines) + OTHER_ROWS - (evidenceLines >= MIN_OPTIONAL_EVIDENCE ? 1 : 0);
+    return Screen.rows(lines) + OTHER_ROWS;
   }
 
   boolean fitsOnScreen() {

@@ -82,13 +82,8 @@ record Holdup(Evidence evidence, Predicate<ThreadPosition> threads) {
   /** What a rerun could add to the account that {@link #toViolation} has made of this. */
   OpenQuestion question(Violation account) {
     return account.harm() == Harm.TIME
-        ? new OpenQuestion.Slow(
-            threads, account.servers().stream().findFirst().filter(this::includesRaftOf))
+        ? new OpenQuestion.Slow(Optional.of(account), threads)
         : new OpenQuestion.Stuck(Optional.of(account), threads);
-  }
-
-  private boolean includesRaftOf(int server) {
-    return threads.test(new ThreadPosition(server, Activity.RUNNING, "", true, false, false));
   }
 
   /** Threads at the same place share a line. Those that hold or want a lock come first. */

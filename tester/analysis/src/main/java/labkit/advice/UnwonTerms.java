@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
-import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
@@ -85,8 +84,5 @@ final class UnwonTerms extends Monitor {
             .blaming(source.event)
             .toViolation(Violation.Certainty.SURE, id(), sinceNanos);
     findings.add(violation);
-    findings.ask(
-        violation,
-        new OpenQuestion.NewValue(id, sinceNanos, facts.nowNanos(), source.wonTerm, term));
   }
 }

@@ -23,13 +23,12 @@ import labkit.timeline.Timeline;
 import labkit.timeline.UnrecognizedMessages;
 import labkit.timeline.service.RequestReader;
 
-/** Formats the evidence for a failure: all of it for the files, and the best for the terminal. */
+/** Formats the evidence for a failure: all of it for the files, and the notes for the terminal. */
 public final class FailureSummary {
 
   private static final int MAX_EVENTS = 8;
   private static final int MAX_CALLS = 4;
   private static final int MAX_HISTORY_LINES = 9;
-  private static final int MIN_SECTION_LINES = 3; // with the heading
   private static final String LAST_CALLS = "last calls between the layers of S";
   private static final String INDENT = "    ";
 
@@ -47,58 +46,22 @@ public final class FailureSummary {
                 notes(),
                 ServerTable.of(timeline),
                 rpcCounts(),
-                history(MAX_HISTORY_LINES),
-                section("last events", LastEvents.of(timeline, MAX_EVENTS)))
+                history(),
+                callsBetweenLayers(),
+                lastEvents())
             .flatMap(List::stream)
             .toList());
   }
 
-  /** What bears on the cause. Only notes and RPC counts may exceed {@code rows}. */
-  public List<String> brief(int rows) {
-    List<String> lines = new ArrayList<>(notes());
-    lines.addAll(rpcCounts());
-    int room = rows - Screen.rows(indented(lines));
-    lines.addAll(
-        switch (cause) {
-          case Cause _ when !rpcCounts().isEmpty() -> List.of();
-          case Cause.Violated it when it.violation().kind().isAboveRaft() -> {
-            List<String> calls = contractCalls(it, room);
-            boolean hasProof = timeline.linearizabilityViolation().isPresent();
-            yield calls.isEmpty() && !hasProof ? lastEvents(room) : calls;
-          }
-          case Cause.NotLinearizable _, Cause.Deadlock _ -> List.of(); // the message has the proof
-          case Cause.Thrown it when !it.event().isInRaft() -> eventsBefore(it.event(), room);
-          default -> raftEvidence(room);
-        });
-    return indented(lines);
+  /** What a student must not miss: notes, and the RPC counts if there were too many. */
+  public List<String> brief() {
+    return indented(Stream.concat(notes().stream(), rpcCounts().stream()).toList());
   }
 
-  private List<String> raftEvidence(int rows) {
-    List<String> history = history(Math.min(rows, MAX_HISTORY_LINES));
-    if (!history.isEmpty()) {
-      return history;
-    }
-    List<String> lines = new ArrayList<>(ServerTable.of(timeline));
-    boolean isRaftFine =
-        cause instanceof Cause.Unknown
-            && !timeline.calls().isEmpty()
-            && ServerTable.isSettled(timeline);
-    // The table shows the end of the run, which may be long after a violation.
-    if (isRaftFine || certainViolation().isPresent() || Screen.rows(indented(lines)) > rows) {
-      lines.clear();
-    }
-    lines.addAll(lastEvents(rows - Screen.rows(indented(lines))));
-    return lines;
-  }
-
-  /** The student's line at the blamed event, the voters, and which diagnoses were switched off. */
+  /** What the report had to infer, the voters, and which diagnoses were switched off. */
   private List<String> notes() {
     List<String> lines = new ArrayList<>();
     if (cause instanceof Cause.Violated violated) {
-      violated
-          .event()
-          .map(RecordedEvent::position)
-          .ifPresent(it -> lines.add("where: " + it.describeMethods()));
       inferredIndexNote(violated.violation()).ifPresent(lines::add);
     } else if (cause instanceof Cause.Unknown
         && timeline.calls().stream().anyMatch(it -> it.called.target().isPresent())) {
@@ -133,7 +96,7 @@ public final class FailureSummary {
         .map(note::formatted);
   }
 
-  private List<String> history(int rows) {
+  private List<String> history() {
     Optional<EntryHistory> blamed =
         switch (cause) {
           case Cause.Violated it -> EntryHistory.of(timeline, it.violation());
@@ -143,12 +106,20 @@ public final class FailureSummary {
         };
     return blamed
         .or(() -> EntryHistory.ofFailure(timeline))
-        .map(it -> it.lines(rows))
+        .map(it -> it.lines(MAX_HISTORY_LINES))
         .orElse(List.of());
   }
 
+  private List<String> callsBetweenLayers() {
+    return switch (cause) {
+      case Cause.Violated it when it.violation().kind().isAboveRaft() -> contractCalls(it);
+      case Cause.Thrown it when !it.event().isInRaft() -> callsBefore(it.event());
+      default -> List.of();
+    };
+  }
+
   /** The blamed submit() call, or else the last calls between the blamed server's layers. */
-  private List<String> contractCalls(Cause.Violated violated, int rows) {
+  private List<String> contractCalls(Cause.Violated violated) {
     Violation violation = violated.violation();
     if (violation.servers().isEmpty() || violation.kind().isAboutSharding()) {
       return List.of();
@@ -159,40 +130,33 @@ public final class FailureSummary {
     List<RecordedEvent> calls = ContractCalls.upTo(isLast, server, timeline);
     List<RecordedEvent> submit = ContractCalls.ofBlamedSubmit(violation.kind(), calls);
     return submit.isEmpty()
-        ? callSection(LAST_CALLS + server, calls, rows)
-        : callSection("one submit() call on S" + server, submit, rows);
+        ? callSection(LAST_CALLS + server, calls)
+        : callSection("one submit() call on S" + server, submit);
   }
 
-  private List<String> eventsBefore(Event.Threw threw, int rows) {
+  private List<String> callsBefore(Event.Threw threw) {
     int server = threw.server();
     List<RecordedEvent> calls =
         ContractCalls.upTo(it -> it.event().equals(threw), server, timeline);
-    return calls.isEmpty() ? lastEvents(rows) : callSection(LAST_CALLS + server, calls, rows);
+    return callSection(LAST_CALLS + server, calls);
   }
 
-  private List<String> callSection(String heading, List<RecordedEvent> calls, int rows) {
+  private List<String> callSection(String heading, List<RecordedEvent> calls) {
     EventFormatter formatter = new EventFormatter(timeline);
     List<String> lines =
         calls.reversed().stream()
-            .limit(rows < MIN_SECTION_LINES ? 0 : Math.min(rows - 1, MAX_CALLS))
+            .limit(MAX_CALLS)
             .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
             .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
             .toList();
     return section(heading, lines.reversed());
   }
 
-  private List<String> lastEvents(int rows) {
-    if (rows < MIN_SECTION_LINES) {
-      return List.of();
-    }
-    int count = Math.min(rows - 1, MAX_EVENTS);
-    return certainViolation()
-        .map(it -> section("last events up to the violation", LastEvents.upTo(it, timeline, count)))
-        .orElseGet(() -> section("last events", LastEvents.of(timeline, count)));
-  }
-
-  private Optional<Violation> certainViolation() {
-    return ResultText.certainViolation(timeline);
+  private List<String> lastEvents() {
+    return ResultText.certainViolation(timeline)
+        .map(it ->
+            section("last events up to the violation", LastEvents.upTo(it, timeline, MAX_EVENTS)))
+        .orElseGet(() -> section("last events", LastEvents.of(timeline, MAX_EVENTS)));
   }
 
   private List<String> rpcCounts() {

@@ -277,16 +277,16 @@ class FailureSummaryTest {
     run.step("C0 sends S1 Store.remove {'server':0}: {'outcome':'WRONG_LEADER'}");
     run.step("C0 sends S0 Store.addLearner {'server':2}: delivered");
 
-    assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief(0));
+    assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief());
   }
 
   @Test
   void mentionsASubmitThatGaveUpOnlyIfItsServerStillLed() {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("C0 calls submit(Inc[]) to S0; S0 rsm start 1 7 t1; S0 rsm refuse 1");
-    assertThat(new FailureSummary(run.run().recording()).brief(0)).isEmpty();
+    assertThat(new FailureSummary(run.run().recording()).brief()).isEmpty();
     run.step("S0 rsm start 2 8 t1");
-    assertThat(new FailureSummary(run.run().recording()).brief(0))
+    assertThat(new FailureSummary(run.run().recording()).brief())
         .anyMatch(it -> it.contains("entry 7"));
   }
 

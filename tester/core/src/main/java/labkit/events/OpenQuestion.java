@@ -1,54 +1,25 @@
 package labkit.events;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * What a failure's events leave unexplained, and a rerun that follows the solution's fields can.
- */
+/** What held up a failed run, which an experiment in a rerun may be able to explain. */
 public sealed interface OpenQuestion {
 
-  /** The servers whose fields matter; empty if any server's or clerk's may. */
-  List<Integer> servers();
+  /** The stage at which work has stopped or spends its time, if one is known. */
+  Optional<Violation> account();
 
-  /**
-   * Why has work stopped?
-   *
-   * @param account the stage at which it has stopped, if one is known
-   * @param threads selects the threads that could complete that stage
-   */
+  /** Selects the threads that could complete that stage. */
+  Predicate<ThreadPosition> threads();
+
+  /** Why has work stopped? */
   record Stuck(Optional<Violation> account, Predicate<ThreadPosition> threads)
       implements OpenQuestion {
 
     public static final Stuck ANYWHERE = new Stuck(Optional.empty(), _ -> true);
-
-    @Override
-    public List<Integer> servers() {
-      return account.map(Violation::servers).orElse(List.of());
-    }
   }
 
-  /**
-   * Could one of a slow stage's threads have stopped waiting sooner?
-   *
-   * @param leader the server whose messages the stage depends on, if it is one of Raft's
-   */
-  record Slow(Predicate<ThreadPosition> threads, Optional<Integer> leader) implements OpenQuestion {
-
-    @Override
-    public List<Integer> servers() {
-      return List.of();
-    }
-  }
-
-  /** Which line gave one of a server's fields a new value, between two moments? */
-  record NewValue(int server, long fromNanos, long toNanos, int before, int after)
-      implements OpenQuestion {
-
-    @Override
-    public List<Integer> servers() {
-      return List.of(server);
-    }
-  }
+  /** Could one of a slow stage's threads have stopped waiting sooner? */
+  record Slow(Optional<Violation> account, Predicate<ThreadPosition> threads)
+      implements OpenQuestion {}
 }

@@ -37,7 +37,7 @@ final class FailureSimulator implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** The diagnosis gets this many rows, even if the real-time report has filled the screen. */
-  private static final int MIN_ROWS = 6;
+  private static final int MIN_ROWS = 12;
 
   /** The rows of a report that are not in its result: titles, commands and the verdict. */
   private static final int FRAME_ROWS = 6;
@@ -150,12 +150,6 @@ final class FailureSimulator implements AutoCloseable {
     List<String> lines = new ArrayList<>();
     for (String line : diagnosis) {
       lines.add("    | " + line.replaceFirst("^ {4}", ""));
-    }
-    // Evidence is a table or a story, so a part of it would mislead.
-    if (Screen.rows(lines) > rows) {
-      lines
-          .subList(lines.size() - simulated.details().serverStateLines().size(), lines.size())
-          .clear();
     }
     while (lines.size() > 1 && (Screen.rows(lines) > rows || lines.getLast().endsWith(":"))) {
       lines.removeLast();

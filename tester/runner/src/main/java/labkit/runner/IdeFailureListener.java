@@ -51,7 +51,7 @@ public final class IdeFailureListener implements TestExecutionListener {
         FailureText.of(
             result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
     FailureArtifacts.DEFAULT
-        .serverStateLines(evidence, failure.lines())
+        .serverStateLines(evidence)
         .forEach(System.out::println);
     String replay = "";
     Optional<RecordedRun> run = evidence.recording();

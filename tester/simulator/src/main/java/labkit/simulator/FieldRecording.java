@@ -1,6 +1,5 @@
 package labkit.simulator;
 
-import java.lang.instrument.UnmodifiableClassException;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -8,20 +7,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import labkit.events.EventHooks;
 import labkit.events.FieldHistory;
-import labkit.simulator.fields.CodeSites;
 import labkit.simulator.fields.FieldRecorder;
 import labkit.simulator.fields.FieldSelection;
 import labkit.simulator.fields.RunningThread;
-import labkit.simulator.fields.ThreadPath;
 import labkit.simulator.hooks.ChangeHooks;
 import labkit.simulator.rewriting.ChangeInstrumenter;
-import labkit.simulator.rewriting.PathInstrumenter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds the hooks that record fields to the solution's classes: for good under {@code FIELD=}, and
- * for one run in an {@link Investigation}. Otherwise, no class has any of them.
- */
+/** Adds the hooks that record fields to the solution's classes, under {@code FIELD=}. */
 public final class FieldRecording {
 
   private static final String DIVERGED =
@@ -29,9 +22,6 @@ public final class FieldRecording {
 
   private static final List<String> NOTES = new CopyOnWriteArrayList<>();
   private static volatile @Nullable FieldSelection selection;
-
-  /** Null unless the hooks are temporary. */
-  private static volatile @Nullable CodeSites sites;
 
   private FieldRecording() {}
 
@@ -58,39 +48,11 @@ public final class FieldRecording {
     }
   }
 
-  /** Does not run the code if the JVM rejects the instrumented classes. */
-  static void withTemporaryHooks(FieldSelection fields, CodeSites newSites, Runnable code) {
-    selection = fields;
-    sites = newSites;
-    try {
-      if (tryRetransform(fields)) {
-        code.run();
-      }
-    } finally {
-      selection = null;
-      sites = null;
-      NOTES.clear();
-      boolean _ = tryRetransform(fields); // hooks that remain do nothing without a listener
-    }
-  }
-
-  private static boolean tryRetransform(FieldSelection fields) {
-    try {
-      Agent.retransform(fields.solution::contains);
-      return NOTES.isEmpty();
-    } catch (UnmodifiableClassException
-        | UnsupportedOperationException
-        | LinkageError
-        | InternalError _) {
-      return false;
-    }
-  }
-
-  static RunningThread runningThread() {
+  private static RunningThread runningThread() {
     SimulatedThread thread = Simulation.scheduler().runningOrNull();
     return thread == null
-        ? new RunningThread(0, OptionalInt.empty(), null, new ThreadPath())
-        : new RunningThread(thread.number(), thread.server(), thread.host, thread.path());
+        ? new RunningThread(0, OptionalInt.empty(), null)
+        : new RunningThread(thread.number(), thread.server(), thread.host);
   }
 
   /** Adds the recorder's hooks, if any, to a class that has been rewritten for simulation. */
@@ -100,14 +62,7 @@ public final class FieldRecording {
       return rewritten;
     }
     try {
-      CodeSites pathSites = sites;
-      return pathSites == null
-          ? ChangeInstrumenter.instrument(rewritten, loader, fields)
-          : PathInstrumenter.instrument(
-              ChangeInstrumenter.instrumentInPlace(rewritten, loader, fields),
-              loader,
-              fields,
-              pathSites);
+      return ChangeInstrumenter.instrument(rewritten, loader, fields);
     } catch (IllegalArgumentException e) { // a method would exceed the JVM's size limit
       NOTES.add(
           "changes made by %s are missing or misplaced, because it cannot be instrumented: %s"

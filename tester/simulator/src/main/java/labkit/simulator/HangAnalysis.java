@@ -1,7 +1,6 @@
 package labkit.simulator;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,17 +8,17 @@ import labkit.events.EventLog;
 import labkit.events.OpenQuestion;
 import labkit.events.ThreadPosition;
 import labkit.events.ThreadPosition.Activity;
-import labkit.simulator.fields.PathRecorder;
-import labkit.simulator.fields.ThreadPath;
-import labkit.simulator.fields.ThreadPath.UnseenChange;
+import labkit.events.Violation;
+import labkit.simulator.slicing.Anchor;
+import labkit.simulator.slicing.Lead;
+import labkit.simulator.slicing.ThreadSteps;
+import labkit.simulator.slicing.ThreadSteps.MissedChange;
 
-/**
- * Examines a stuck run from one of its own threads. It first tries to prove a lost wakeup. Failing
- * that, it reports {@link HangClues}.
- */
+/** Examines a stuck run from one of its own threads, for a held lock or a lost wakeup. */
 final class HangAnalysis {
 
   private static final int MAX_THREADS_TO_WAKE = 4;
+  private static final int MAX_LEADS = 4;
 
   /** Long enough to tell what a stuck stage keeps doing from what it did once. */
   private static final Duration LONG_HANG = Duration.ofSeconds(3);
@@ -38,12 +37,7 @@ final class HangAnalysis {
       SimulatedThread thread,
       ThreadPosition position,
       long lastRanNanos,
-      Optional<UnseenChange> change) {
-
-    /** When it began to wait, by the test's clock. */
-    long waitNanos() {
-      return lastRanNanos - Timers.START_NANOS;
-    }
+      Optional<MissedChange> change) {
 
     boolean hasTimeout() {
       return position.activity() == Activity.TIMED_WAITING;
@@ -56,22 +50,25 @@ final class HangAnalysis {
 
   private final OpenQuestion.Stuck question;
   private final EventLog log;
-  private final PathRecorder paths;
   private final LockOrigins locks;
 
-  HangAnalysis(OpenQuestion.Stuck question, EventLog log, PathRecorder paths, LockOrigins locks) {
+  HangAnalysis(OpenQuestion.Stuck question, EventLog log, LockOrigins locks) {
     this.question = question;
     this.log = log;
-    this.paths = paths;
     this.locks = locks;
   }
 
   /** Whether the hang has lasted so long that the rest of the run would add nothing. */
-  boolean canBeginEarly() {
+  boolean canBeginEarly(Optional<Violation> suspicion) {
     return question
         .account()
-        .map(it -> log.nowNanos() > it.sinceNanos() + LONG_HANG.toNanos() && isStillStuck())
-        .orElseGet(() -> !heldLocks(LONG_LOCK).isEmpty());
+        .map(it -> hasLasted(it) && isStillStuck())
+        .orElseGet(
+            () -> suspicion.filter(this::hasLasted).isPresent() || !heldLocks(LONG_LOCK).isEmpty());
+  }
+
+  private boolean hasLasted(Violation hang) {
+    return log.nowNanos() > hang.sinceNanos() + LONG_HANG.toNanos();
   }
 
   /** Whether the run is stuck at the same stage as the original, and since the same moment. */
@@ -86,18 +83,15 @@ final class HangAnalysis {
         .isPresent();
   }
 
-  List<String> run() throws InterruptedException {
-    List<Waiter> waiters =
-        Simulation.scheduler().threads.alive().flatMap(it -> asWaiter(it).stream()).toList();
-    List<String> locked = heldLocks(OVERDUE);
-    List<String> clues = locked.isEmpty() ? clues(waiters) : locked;
-    return proveLostWakeup(waiters).orElse(clues);
+  /** The lines behind the lock that other threads have wanted longest, if there is one. */
+  List<Lead> overdueLocks() {
+    return heldLocks(OVERDUE);
   }
 
-  private List<String> heldLocks(Duration atLeast) {
+  private List<Lead> heldLocks(Duration atLeast) {
     return locks
         .describeWanted(Simulation.scheduler().threads, log.nowNanos(), atLeast)
-        .limit(2)
+        .limit(MAX_LEADS)
         .toList();
   }
 
@@ -105,17 +99,7 @@ final class HangAnalysis {
     return ThreadPositions.ofWaiter(thread)
         .filter(ThreadPosition::isWaitingForResult)
         .filter(ThreadPosition::isEditable)
-        .map(it -> new Waiter(thread, it, thread.lastRanNanos(), thread.path().unseenChange()));
-  }
-
-  private List<String> clues(List<Waiter> waiters) {
-    if (question.account().isEmpty()) {
-      return log.diagnosis().describeBlockedClient().isPresent()
-          ? HangClues.aboutClients(paths, log.nowNanos())
-          : List.of();
-    }
-    return new HangClues(paths, question.account().get(), question.threads(), log.nowNanos())
-        .choose(waiters);
+        .map(it -> new Waiter(thread, it, thread.lastRanNanos(), thread.steps().missedChange()));
   }
 
   // ---- The experiment
@@ -124,10 +108,13 @@ final class HangAnalysis {
    * Wakes the waiting threads one at a time, starting with those that have missed a change. Without
    * an account, only those are tried, and it counts as progress if one leaves its wait.
    */
-  private Optional<List<String>> proveLostWakeup(List<Waiter> waiters) throws InterruptedException {
+  Optional<LostWakeup> proveLostWakeup() throws InterruptedException {
     boolean hasAccount = question.account().isPresent();
     List<Waiter> suspects =
-        waiters.stream()
+        Simulation.scheduler()
+            .threads
+            .alive()
+            .flatMap(it -> asWaiter(it).stream())
             .filter(this::isSuspect)
             .filter(it -> SpuriousWakeups.canWake(it.thread))
             .sorted(
@@ -143,12 +130,12 @@ final class HangAnalysis {
       if (hasAccount && !isStillStuck()) {
         break;
       }
-      if (suspect.isStillWaiting()) {
-        List<String> proof =
-            describeLostWakeup(suspect, hasAccount); // while its values are current
-        if (continuesWhenWoken(suspect) && !isStillStuck()) {
-          return Optional.of(proof);
-        }
+      Optional<Anchor> position = suspect.thread.steps().anchor();
+      if (suspect.isStillWaiting() && continuesWhenWoken(suspect) && !isStillStuck()) {
+        String proof =
+            "lost wakeup: a rerun woke a waiting thread, and "
+                + (hasAccount ? "that got things moving again" : "it stopped waiting");
+        return Optional.of(new LostWakeup(proof, position, suspect.change));
       }
     }
     return Optional.empty();
@@ -167,37 +154,12 @@ final class HangAnalysis {
 
   /** A thread that waits for time to pass proves nothing by acting early, unless its test flips. */
   private boolean continuesWhenWoken(Waiter waiter) throws InterruptedException {
-    ThreadPath path = waiter.thread.path();
-    int writes = path.writeCount();
-    waiter.change.ifPresent(path::watch);
+    ThreadSteps steps = waiter.thread.steps();
+    waiter.change.ifPresent(steps::watch);
     SpuriousWakeups.wake(waiter.thread);
     Thread.sleep(TRIAL);
-    if (waiter.hasTimeout() || question.account().isEmpty()) {
-      return path.hasWatchedTestFlipped();
-    }
-    return waiter.change.isEmpty()
-        ? !waiter.isStillWaiting()
-        : path.hasWatchedTestFlipped() || path.writeCount() > writes;
-  }
-
-  private static List<String> describeLostWakeup(Waiter waiter, boolean hasCompletedStage) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "lost wakeup: a rerun woke the thread in %s, and %s"
-            .formatted(
-                waiter.position.innermostPlace(),
-                hasCompletedStage ? "that got things moving again" : "it stopped waiting"));
-    waiter.change.ifPresent(change -> {
-      lines.add(change.describe());
-      if (change.nanos() >= waiter.waitNanos()) {
-        lines.add("that was after the thread began to wait, and no signal has reached it since");
-        change.describeAftermath().ifPresent(lines::add);
-      } else {
-        lines.add(
-            "that was before the thread began to wait, but after it last tested the field in "
-                + change.testLocation());
-      }
-    });
-    return lines;
+    return waiter.hasTimeout() || question.account().isEmpty()
+        ? steps.hasWatchedTestFlipped()
+        : !waiter.isStillWaiting();
   }
 }

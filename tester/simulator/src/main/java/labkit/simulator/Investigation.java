@@ -1,163 +1,265 @@
 package labkit.simulator;
 
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import labkit.UserCode;
+import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventLog;
-import labkit.events.FieldChange;
 import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
-import labkit.simulator.fields.CodeSites;
-import labkit.simulator.fields.FieldRecorder;
-import labkit.simulator.fields.FieldSelection;
-import labkit.simulator.fields.PathRecorder;
-import labkit.simulator.hooks.ChangeHooks;
-import labkit.simulator.hooks.PathHooks;
+import labkit.events.ThreadPosition;
+import labkit.events.Violation;
+import labkit.simulator.hooks.StepHooks;
+import labkit.simulator.slicing.Anchor;
+import labkit.simulator.slicing.Hints;
+import labkit.simulator.slicing.Lead;
+import labkit.simulator.slicing.Program;
+import labkit.simulator.slicing.Recorder;
+import labkit.simulator.slicing.Recording;
+import labkit.simulator.slicing.Suspects;
+import labkit.simulator.slicing.Symptom;
+import labkit.simulator.slicing.ThreadSteps;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a failure's {@link OpenQuestion}, by repeating its run with the solution's fields
- * recorded. The rerun is the same as the original until an experiment begins, and is abandoned once
- * it has the answer. The solution's classes have the recorder's hooks only in the meantime.
+ * Finds the lines behind a failure, by repeating its run with the solution's steps recorded. The
+ * rerun is the same as the original until an experiment begins, and is abandoned as soon as it has
+ * shown the symptom. The solution's classes have the recorder's hooks only in the meantime.
  */
 public final class Investigation {
+
+  /**
+   * What the original run has shown.
+   *
+   * @param violation the best explanation of its failure
+   * @param blamed the event that was wrong first
+   * @param holdup what kept it from making progress, if anything did
+   * @param hasThrown whether it ended with an exception, whose line the rerun must reach
+   */
+  public record Question(
+      Optional<Violation> violation,
+      Optional<RecordedEvent> blamed,
+      Optional<OpenQuestion> holdup,
+      boolean hasThrown,
+      Hints hints,
+      long failureNanos) {}
+
+  /**
+   * @param proof what an experiment has shown, if anything
+   * @param leads the likeliest first
+   */
+  public record Answer(Optional<String> proof, List<Lead> leads) {
+
+    public Answer {
+      leads = List.copyOf(leads);
+    }
+  }
 
   /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
   private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** How long a slow run takes to show its usual exchange of messages. */
-  private static final long CLUE_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
-
   private static volatile @Nullable Investigation current;
 
-  private final OpenQuestion question;
-  private final long failureNanos;
-  private final FieldRecorder fields;
-  private final PathRecorder paths;
+  private final Question question;
+  private final Recorder recorder;
   private final LockOrigins locks = new LockOrigins();
+  private final Symptom symptom = new Symptom();
+  private final List<Lead> heldLocks = new ArrayList<>();
 
-  private List<String> findings = List.of();
+  private @Nullable Recording recording;
+  private Optional<String> proof = Optional.empty();
+  private boolean hasFoundBlamed;
   private boolean hasBegun;
   private long nextLookNanos;
+  private long lastEventNanos;
 
   private interface Experiment {
-    List<String> run() throws InterruptedException;
+    Optional<LostWakeup> run() throws InterruptedException;
   }
 
-  private Investigation(
-      OpenQuestion question, long failureNanos, FieldSelection selection, CodeSites sites) {
+  private Investigation(Question question, Program program) {
     this.question = question;
-    this.failureNanos = failureNanos;
-    fields = FieldRecorder.forLatestWrites(selection, FieldRecording::runningThread);
-    paths = new PathRecorder(fields, sites, FieldRecording::runningThread);
+    recorder = new Recorder(program, new RunningThreads());
+    Optional<Violation> account =
+        question.holdup.flatMap(OpenQuestion::account).or(() -> question.violation);
+    account.ifPresent(it ->
+        symptom.involve(
+            Stream.concat(it.servers().stream(), it.subjects().servers().stream())
+                .distinct()
+                .toList()));
+    if (question.holdup.isPresent()) {
+      account.ifPresent(it -> symptom.setStuckSince(it.sinceNanos()));
+    }
   }
 
   /**
-   * Returns lines for the failure's report; none if the rerun finds nothing in time.
+   * Finds no lines if the rerun does not reach the symptom in time.
    *
-   * @param failureNanos when the original run failed
+   * @param classes the internal names of the classes whose source the user has
    * @param cpuLimit covers instrumenting the solution and the rerun
-   * @param replay repeats the run, with its events checked by monitors
+   * @param replay repeats the run with its events checked by monitors, and returns its failure
    */
-  public static List<String> answer(
-      OpenQuestion question,
-      long failureNanos,
-      FieldSelection selection,
+  public static Answer answer(
+      Question question,
+      List<String> classes,
       Duration cpuLimit,
-      Runnable replay) {
-    CodeSites sites = new CodeSites();
-    Investigation investigation = new Investigation(question, failureNanos, selection, sites);
+      Supplier<Optional<Throwable>> replay) {
     Simulation.setCpuLimit(cpuLimit);
     try {
-      FieldRecording.withTemporaryHooks(selection, sites, () -> investigation.follow(replay));
+      Program program = new Program(classes, ClassLoader.getSystemClassLoader());
+      Investigation investigation = new Investigation(question, program);
+      StepRecording.withHooks(program, () -> investigation.follow(replay));
+      return investigation.conclusion();
     } finally {
       Simulation.setCpuLimit(null);
     }
-    return investigation.findings;
   }
 
-  private void follow(Runnable replay) {
+  private void follow(Supplier<Optional<Throwable>> replay) {
     current = this;
     EventHooks.setObserver(this::onEvent);
-    ChangeHooks.setChangeListener(fields);
-    PathHooks.setPathListener(question instanceof OpenQuestion.NewValue ? null : paths);
+    StepHooks.setStepListener(recorder);
     try {
-      replay.run();
+      Optional<Throwable> failure = replay.get();
+      failure.ifPresent(thrown -> symptom.setThrownFrom(solutionFramesOf(thrown)));
+      // A test may stop recording before it fails, and a hang may outlast the CPU limit.
+      if (recording == null && (failure.isPresent() || hasFoundBlamed || isHangUnderWay())) {
+        recording = recorder.snapshot(lastEventNanos);
+      }
     } finally {
-      PathHooks.setPathListener(null);
-      ChangeHooks.setChangeListener(null);
+      StepHooks.setStepListener(null);
       EventHooks.setObserver(null);
       current = null;
     }
-    if (question instanceof OpenQuestion.NewValue wanted) {
-      findings = findNewValue(wanted).stream().toList();
+  }
+
+  private boolean isHangUnderWay() {
+    return question
+        .holdup
+        .flatMap(OpenQuestion::account)
+        .filter(it -> it.sinceNanos() < lastEventNanos)
+        .isPresent();
+  }
+
+  private static List<StackTraceElement> solutionFramesOf(Throwable thrown) {
+    return ExceptionUtils.getThrowableList(thrown).reversed().stream()
+        .map(it -> UserCode.solutionFrames(it.getStackTrace()))
+        .filter(frames -> !frames.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private Answer conclusion() {
+    if (recording == null) {
+      return new Answer(Optional.empty(), List.of());
     }
+    // Waking threads throughout a slow run has changed its times.
+    boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
+    return new Answer(
+        proof, heldLocks.isEmpty() ? Suspects.leads(recording, symptom, question.hints, showsTimes) : heldLocks);
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */
   public static void beforeFailure(EventLog log) {
     Investigation investigation = current;
     if (investigation != null
-        && investigation.question instanceof OpenQuestion.Stuck stuck
+        && investigation.question.holdup.orElse(null) instanceof OpenQuestion.Stuck stuck
         && Simulation.isRunning()
         && !investigation.hasBegun
-        && log.nowNanos() == investigation.failureNanos) {
+        && log.nowNanos() == investigation.question.failureNanos) {
       investigation.hasBegun = true;
-      investigation.conclude(investigation.analysisOf(stuck, log)::run);
+      investigation.conclude(investigation.examine(stuck, log));
     }
   }
 
-  private HangAnalysis analysisOf(OpenQuestion.Stuck stuck, EventLog log) {
-    return new HangAnalysis(stuck, log, paths, locks);
+  private Experiment examine(OpenQuestion.Stuck stuck, EventLog log) {
+    HangAnalysis analysis = new HangAnalysis(stuck, log, locks);
+    return () -> {
+      takeSnapshot();
+      heldLocks.addAll(analysis.overdueLocks());
+      return analysis.proveLostWakeup();
+    };
   }
 
   private void onEvent(EventLog log, RecordedEvent entry) {
-    fields.onEvent(log, entry);
-    if (!Simulation.isRunning()) {
+    if (!Simulation.isRunning() || recording != null) {
       return;
     }
-    Simulation.scheduler().lockOrigins = question instanceof OpenQuestion.NewValue ? null : locks;
-    if (hasBegun) {
-      keepCluesToSlowness(entry.nanos());
-      return;
+    lastEventNanos = entry.nanos();
+    Optional<Anchor> cause = recorder.onEvent(entry.event());
+    if (!hasFoundBlamed && question.blamed.filter(it -> isSameEvent(it, entry)).isPresent()) {
+      hasFoundBlamed = true;
+      cause.ifPresent(symptom::blame);
     }
-    switch (question) {
+    if (hasSeenEnough(entry.nanos())) {
+      takeSnapshot();
+      Simulation.scheduler().abandon();
+    } else if (entry.event() instanceof Event.Failed) {
+      takeSnapshot();
+    } else if (!hasBegun) {
+      question.holdup.ifPresent(holdup -> beginIfDue(holdup, log, entry));
+    }
+  }
+
+  /** What follows the first violation is a consequence, unless it is a hang or an exception. */
+  private boolean hasSeenEnough(long nanos) {
+    if (question.hasThrown || question.holdup.isPresent()) {
+      return false;
+    }
+    return question.blamed.isPresent()
+        ? hasFoundBlamed
+        : question.violation.filter(it -> nanos >= it.nanos()).isPresent();
+  }
+
+  /** Their numbers may differ, because the rerun records fewer kinds of events. */
+  private static boolean isSameEvent(RecordedEvent original, RecordedEvent entry) {
+    return original.nanos() == entry.nanos()
+        && original.event().getClass().equals(entry.event().getClass())
+        && original.event().bufferId() == entry.event().bufferId();
+  }
+
+  private void beginIfDue(OpenQuestion holdup, EventLog log, RecordedEvent entry) {
+    switch (holdup) {
       case OpenQuestion.Stuck stuck -> {
-        if (isTimeToLook(entry.nanos()) && analysisOf(stuck, log).canBeginEarly()) {
-          begin(analysisOf(stuck, log)::run);
+        Simulation.scheduler().lockOrigins = locks;
+        if (isTimeToLook(entry.nanos())
+            && new HangAnalysis(stuck, log, locks).canBeginEarly(question.violation)) {
+          begin(examine(stuck, log));
         }
       }
       case OpenQuestion.Slow slow -> {
         // Starting any sooner would change who wins the election.
         if (entry.event() instanceof Event.Applied) {
-          nextLookNanos = entry.nanos() + CLUE_DELAY_NANOS;
           begin(new SlownessExperiment(slow.threads())::run);
         }
       }
-      case OpenQuestion.NewValue wanted -> {
-        if (entry.nanos() > wanted.toNanos()) {
-          Simulation.scheduler().abandon();
-        }
-      }
-    }
-  }
-
-  /** The experiment may prove nothing, or the run may end before it does. */
-  private void keepCluesToSlowness(long nanos) {
-    if (question instanceof OpenQuestion.Slow slow && nanos >= nextLookNanos) {
-      nextLookNanos = Long.MAX_VALUE;
-      slow.leader().ifPresent(it -> findings = HangClues.aboutPeersOf(it, paths, nanos));
     }
   }
 
   private boolean isTimeToLook(long nanos) {
-    boolean isDue = nanos >= nextLookNanos && nanos + LOOK_INTERVAL_NANOS < failureNanos;
+    boolean isDue = nanos >= nextLookNanos && nanos + LOOK_INTERVAL_NANOS < question.failureNanos;
     nextLookNanos = isDue ? nanos + LOOK_INTERVAL_NANOS : nextLookNanos;
     return isDue;
+  }
+
+  private void takeSnapshot() {
+    if (recording != null) {
+      return;
+    }
+    recording = recorder.snapshot(Simulation.nanosSinceStart());
+    Predicate<ThreadPosition> stage = question.holdup.map(OpenQuestion::threads).orElse(_ -> false);
+    for (SimulatedThread thread : Simulation.scheduler().threads.alive().toList()) {
+      ThreadPositions.ofWaiter(thread)
+          .ifPresent(position -> symptom.addThread(thread.steps(), stage.test(position)));
+    }
   }
 
   /** Uses a thread of its own, because the calling thread may hold the solution's locks. */
@@ -173,8 +275,10 @@ public final class Investigation {
 
   private void conclude(Experiment experiment) {
     try {
-      List<String> found = experiment.run();
-      findings = fields.isComplete() && !found.isEmpty() ? found : findings;
+      Optional<LostWakeup> found = experiment.run();
+      proof = found.map(LostWakeup::proof);
+      found.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
+      takeSnapshot();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -182,19 +286,23 @@ public final class Investigation {
     }
   }
 
-  private Optional<String> findNewValue(OpenQuestion.NewValue wanted) {
-    Map<FieldChange.Variable, String> values = new HashMap<>();
-    for (FieldChange change : fields.history().changes()) {
-      String before = values.put(change.variable(), change.value());
-      if (wanted.fromNanos() <= change.nanos()
-          && change.nanos() <= wanted.toNanos()
-          && String.valueOf(wanted.before()).equals(before)
-          && String.valueOf(wanted.after()).equals(change.value())) {
-        return Optional.of(
-            "%s went from %s to %s %s"
-                .formatted(change.variable().field(), before, change.value(), change.origin()));
-      }
+  private static final class RunningThreads implements Recorder.Threads {
+
+    @Override
+    public @Nullable ThreadSteps running() {
+      SimulatedThread thread = Simulation.scheduler().runningOrNull();
+      return thread == null ? null : thread.steps();
     }
-    return Optional.empty();
+
+    @Override
+    public int server() {
+      SimulatedThread thread = Simulation.scheduler().runningOrNull();
+      return thread == null ? Caller.TESTER : thread.server().orElse(Caller.TESTER);
+    }
+
+    @Override
+    public long nowNanos() {
+      return Simulation.nanosSinceStart();
+    }
   }
 }

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
 import labkit.UserCode;
 import labkit.simulator.hooks.HeldLocks;
+import labkit.simulator.slicing.Lead;
 
 /**
  * Remembers where each held lock or monitor was taken. The holder's stack does not say which of its
@@ -19,6 +19,8 @@ import labkit.simulator.hooks.HeldLocks;
  */
 @SuppressWarnings("ReferenceEquality") // locks go by identity
 final class LockOrigins {
+
+  private static final int MAX_FRAMES_OF_HOLDER = 3;
 
   private record Origin(Object lock, SimulatedThread thread, long nanos, Throwable stack) {}
 
@@ -30,10 +32,7 @@ final class LockOrigins {
     }
   }
 
-  void onReleased(Object lock, SimulatedThread thread) {
-    if (HeldLocks.isUserLock(lock) && !thread.heldLocks.hasUserLock()) {
-      thread.path().trails.onUnlocked();
-    }
+  void onReleased(Object lock) {
     for (int i = held.size() - 1; i >= 0; i--) {
       if (held.get(i).lock == lock) {
         held.remove(i);
@@ -42,13 +41,13 @@ final class LockOrigins {
   }
 
   /** Describes the locks that have been held for some time, and that a thread is waiting for. */
-  Stream<String> describeWanted(SimulatedThreads threads, long nowNanos, Duration atLeast) {
+  Stream<Lead> describeWanted(SimulatedThreads threads, long nowNanos, Duration atLeast) {
     Set<List<StackTraceElement>> places = new HashSet<>();
     return held.stream()
         .filter(it -> nowNanos - it.nanos >= atLeast.toNanos())
         .filter(it -> threads.alive().anyMatch(waiter -> isWaitingFor(waiter, it.lock)))
         .filter(it -> places.add(UserCode.solutionFrames(it.stack.getStackTrace())))
-        .flatMap(it -> describe(it, nowNanos).stream());
+        .flatMap(it -> describe(it, nowNanos));
   }
 
   private static boolean isWaitingFor(SimulatedThread thread, Object lock) {
@@ -56,20 +55,36 @@ final class LockOrigins {
     return (monitor == null ? LockSupport.getBlocker(thread.thread()) : monitor.object) == lock;
   }
 
-  private static Optional<String> describe(Origin origin, long nowNanos) {
-    List<StackTraceElement> frames = UserCode.solutionFrames(origin.stack.getStackTrace());
-    if (frames.isEmpty() || !UserCode.jarOf(frames.getFirst().getClassName()).isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
+  /** Where it was taken and, if the holder is still in the solution, where that is waiting. */
+  private static Stream<Lead> describe(Origin origin, long nowNanos) {
+    String taken =
         String.format(
             Locale.ROOT,
-            "%s has held a lock since %.3f s (for %.1f s), and %s in %s",
-            origin.thread,
+            "%s at %.3f s, which %s has held for %.1f s",
+            isAfterWait(origin) ? "took a lock back" : "took a lock",
             origin.nanos / 1e9,
-            (nowNanos - origin.nanos) / 1e9,
-            isAfterWait(origin) ? "took it back after a wait" : "took it",
-            UserCode.describeCalls(frames, 2)));
+            origin.thread,
+            (nowNanos - origin.nanos) / 1e9);
+    List<StackTraceElement> now = editableFrames(origin.thread.stackTrace());
+    return editableFrames(origin.stack.getStackTrace()).stream()
+        .limit(1)
+        .flatMap(place ->
+            Stream.concat(
+                Stream.of(new Lead(place, taken)),
+                now.stream()
+                    .limit(MAX_FRAMES_OF_HOLDER)
+                    .map(it ->
+                        new Lead(
+                            it,
+                            it.equals(now.getFirst())
+                                ? "is where that thread waits, without releasing the lock"
+                                : "called that"))));
+  }
+
+  private static List<StackTraceElement> editableFrames(StackTraceElement[] stack) {
+    return UserCode.solutionFrames(stack).stream()
+        .filter(frame -> UserCode.jarOf(frame.getClassName()).isEmpty())
+        .toList();
   }
 
   private static boolean isAfterWait(Origin origin) {

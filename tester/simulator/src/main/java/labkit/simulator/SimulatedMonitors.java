@@ -174,7 +174,7 @@ final class SimulatedMonitors {
     if (owner != null) {
       owner.heldLocks.remove(monitor.object);
       if (scheduler.lockOrigins != null) {
-        scheduler.lockOrigins.onReleased(monitor.object, owner);
+        scheduler.lockOrigins.onReleased(monitor.object);
       }
       HappensBeforeHooks.releaseMonitor(monitor.object);
     }

@@ -9,13 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.UserCode;
 import labkit.events.Caller;
 import labkit.events.ThreadSentence.ServerThread;
-import labkit.simulator.fields.ThreadPath;
 import labkit.simulator.hooks.HeldLocks;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
 import labkit.simulator.hooks.ThreadDescriptor;
 import labkit.simulator.hooks.ThreadState;
+import labkit.simulator.slicing.ThreadSteps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,14 +49,17 @@ final class SimulatedThread extends RunQueue.Entry
   /** Whether the thread is doing {@link UntimedWork}. */
   boolean isUntimed;
 
+  /** The thread that it is joining without a timeout, if any. */
+  @Nullable SimulatedThread joined;
+
   /** When the thread last stopped running. */
   private long lastRanNanos;
 
   /** Created by the first {@link #join}. */
   private @Nullable CountDownLatch terminationLatch;
 
-  /** Created on first use, because only a run that records fields needs it. */
-  private @Nullable ThreadPath path;
+  /** Created on first use, because only an {@link Investigation} needs it. */
+  private @Nullable ThreadSteps steps;
 
   private @Nullable Runnable continuation;
   private boolean isTakingStackTrace;
@@ -130,7 +133,13 @@ final class SimulatedThread extends RunQueue.Entry
     if (thread.isAlive()) {
       terminationLatch = terminationLatch == null ? new CountDownLatch(1) : terminationLatch;
       if (millis == 0) {
-        terminationLatch.await();
+        SimulatedThread waiter = scheduler.running();
+        waiter.joined = this;
+        try {
+          terminationLatch.await();
+        } finally {
+          waiter.joined = null;
+        }
       } else {
         boolean _ = terminationLatch.await(millis, TimeUnit.MILLISECONDS);
       }
@@ -152,15 +161,12 @@ final class SimulatedThread extends RunQueue.Entry
     if (terminationLatch != null && !thread.isAlive()) {
       terminationLatch.countDown();
     }
-    if (path != null && isWaitingForResult()) {
-      path.trails.onWait();
-    }
     lastRanNanos = scheduler.timers.nowNanos();
   }
 
-  ThreadPath path() {
-    path = path == null ? new ThreadPath() : path;
-    return path;
+  ThreadSteps steps() {
+    steps = steps == null ? new ThreadSteps(number) : steps;
+    return steps;
   }
 
   long lastRanNanos() {

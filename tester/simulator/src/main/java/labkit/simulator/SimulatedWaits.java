@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the {@link WaitGraph} of a simulation. A thread can wait for another one to release a
- * monitor or lock, reply to an RPC, or receive from an ApplyChannel. Timed waits are left out.
+ * monitor or lock, reply to an RPC, receive from an ApplyChannel, or end. Timed waits are left out.
  */
 final class SimulatedWaits {
 
@@ -53,6 +53,10 @@ final class SimulatedWaits {
     Thread owner = thread.blockingLockOwner();
     if (owner != null) {
       return new Wait<>(thread, Resource.LOCK, null, threads.find(owner).orElse(null));
+    }
+    SimulatedThread joined = thread.joined;
+    if (joined != null) {
+      return new Wait<>(thread, Resource.EXIT, null, joined);
     }
     Object channel = thread.kitCalls.sendingChannel();
     if (channel != null) {

@@ -239,7 +239,7 @@ final class SimulationHookHandler extends HookHandler {
     if (me != null && owner == null) {
       me.heldLocks.remove(lock);
       if (origins != null) {
-        origins.onReleased(lock, me);
+        origins.onReleased(lock);
       }
     } else if (me != null && owner == me.thread()) {
       me.heldLocks.add(lock);

@@ -1,15 +1,14 @@
 package labkit.simulator;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import labkit.events.ThreadPosition;
-import labkit.simulator.fields.ThreadPath.UnseenChange;
+import labkit.simulator.slicing.Anchor;
+import labkit.simulator.slicing.ThreadSteps.MissedChange;
 
 /**
  * Finds out whether a slow stage lacks a signal, so that only a timeout or some later signal ends
@@ -30,7 +29,7 @@ final class SlownessExperiment {
   }
 
   private final Predicate<ThreadPosition> stage;
-  private final Map<String, Tally> talliesByOrigin = new HashMap<>();
+  private final Map<Integer, Tally> talliesByOrigin = new HashMap<>();
 
   /** By thread, the time of the last change that was considered. Stack traces are expensive. */
   private final Map<SimulatedThread, Long> examinedNanos = new HashMap<>();
@@ -39,50 +38,41 @@ final class SlownessExperiment {
     this.stage = stage;
   }
 
-  List<String> run() throws InterruptedException {
+  Optional<LostWakeup> run() throws InterruptedException {
     long endNanos = Simulation.nanosSinceStart() + MAX_LENGTH.toNanos();
     while (Simulation.nanosSinceStart() < endNanos) {
       Thread.sleep(STEP);
       for (SimulatedThread thread : Simulation.scheduler().threads.alive().toList()) {
-        Optional<UnseenChange> change = missedChange(thread);
+        Optional<MissedChange> change = missedChange(thread);
         Optional<ThreadPosition> position = change.flatMap(_ -> ThreadPositions.ofWaiter(thread));
         if (change.isEmpty() || position.filter(stage).isEmpty()) {
           continue;
         }
-        String origin = change.get().describeOrigin();
-        Tally tally = talliesByOrigin.computeIfAbsent(origin, _ -> new Tally());
-        thread.path().watch(change.get());
+        Tally tally = talliesByOrigin.computeIfAbsent(change.get().origin(), _ -> new Tally());
+        Optional<Anchor> wait = thread.steps().anchor();
+        thread.steps().watch(change.get());
         SpuriousWakeups.wake(thread);
         Thread.sleep(STEP);
         tally.wakeups++;
-        tally.successes += thread.path().hasWatchedTestFlipped() ? 1 : 0;
+        tally.successes += thread.steps().hasWatchedTestFlipped() ? 1 : 0;
         if (tally.successes == SUCCESSES_NEEDED) {
-          return describe(change.get(), position.orElseThrow(), tally);
+          String proof =
+              "lost wakeup: a rerun woke a waiting thread after each change, and it stopped waiting %d times out of %d"
+                  .formatted(tally.successes, tally.wakeups);
+          return Optional.of(new LostWakeup(proof, wait, change));
         }
       }
     }
-    return List.of();
+    return Optional.empty();
   }
 
-  private static List<String> describe(UnseenChange change, ThreadPosition waiter, Tally tally) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "lost wakeup: %s, but no signal reaches the thread in %s"
-            .formatted(change.describeOrigin(), waiter.innermostPlace()));
-    change.describeAftermath().ifPresent(lines::add);
-    lines.add(
-        "a rerun woke the thread after each write, and it stopped waiting %d times out of %d"
-            .formatted(tally.successes, tally.wakeups));
-    return lines;
-  }
-
-  private Optional<UnseenChange> missedChange(SimulatedThread thread) {
+  private Optional<MissedChange> missedChange(SimulatedThread thread) {
     if (!thread.isWaitingForResult()) {
       return Optional.empty();
     }
     return thread
-        .path()
-        .unseenChange()
+        .steps()
+        .missedChange()
         .filter(it -> Simulation.nanosSinceStart() - it.nanos() >= STEP.toNanos())
         .filter(it -> it.nanos() >= thread.lastRanNanos() - Timers.START_NANOS)
         .filter(it -> !Objects.equals(examinedNanos.put(thread, it.nanos()), it.nanos()))

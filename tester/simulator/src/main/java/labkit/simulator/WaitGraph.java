@@ -47,12 +47,18 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     REPLY("the reply to an RPC"),
     /** The consumer of an ApplyChannel. */
     RECEIVER("another thread to receive its message"),
+    EXIT("another thread to end"),
     OTHER("a signal");
 
     public final String text;
 
     Resource(String text) {
       this.text = text;
+    }
+
+    /** False if the awaited thread merely has work to finish, and so blocks nobody. */
+    boolean isHeldByOwner() {
+      return this != REPLY && this != EXIT;
     }
 
     public boolean isLock() {
@@ -77,6 +83,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         case LOCK, MONITOR ->
             ThreadSentence.of(thread, waits + resource.text + " that ", other, " holds");
         case RECEIVER -> ThreadSentence.of(thread, waits, other, " to receive its message");
+        case EXIT -> ThreadSentence.of(thread, waits, other, " to end");
         case REPLY, OTHER -> ThreadSentence.of(thread, waits + "a reply from ", other);
       };
     }
@@ -127,11 +134,11 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         details);
   }
 
-  /** Groups the waits by the awaited thread, leaving out waits for a reply or for oneself. */
+  /** Groups the waits by the awaited thread, leaving out waits for a reply, an exit or oneself. */
   public Map<T, List<Wait<T>>> waitsByHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {
-      if (wait.resource != Resource.REPLY
+      if (wait.resource.isHeldByOwner()
           && wait.owner != null
           && !wait.owner.equals(wait.waiter)) {
         byHolder.computeIfAbsent(wait.owner, _ -> new ArrayList<>()).add(wait);

@@ -188,7 +188,7 @@ final class WarningCollector {
         return false;
       }
       Wait<SimulatedThread> wait = waits.get(next);
-      next = wait == null || wait.resource() == Resource.REPLY ? null : wait.owner();
+      next = wait == null || !wait.resource().isHeldByOwner() ? null : wait.owner();
     }
     return true;
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.UserCode;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventListener;
@@ -17,9 +18,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.ThreadPosition;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
-import labkit.simulator.fields.FieldQuery;
-import labkit.simulator.fields.FieldSelection;
-import labkit.simulator.fields.SolutionOutline;
+import labkit.simulator.slicing.Hints;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,16 +31,8 @@ class InvestigationTest {
       new Violation(0, 100_000_000, Violation.Certainty.OBSERVED, "", "stuck", "", List.of(0));
   private static final OpenQuestion STUCK = new OpenQuestion.Stuck(Optional.of(ACCOUNT), _ -> true);
 
-  private static final OpenQuestion SLOW = new OpenQuestion.Slow(_ -> true, Optional.empty());
+  private static final OpenQuestion SLOW = new OpenQuestion.Slow(Optional.of(ACCOUNT), _ -> true);
 
-  private static final FieldSelection FIELDS =
-      new FieldSelection(
-          new SolutionOutline(
-              Stream.of(HangSamples.class.getNestMembers())
-                  .map(type -> type.getName().replace('.', '/'))
-                  .toList(),
-              List.of()),
-          new FieldQuery(List.of(FieldQuery.Selector.parse("all")), null));
 
   static {
     Simulation.prepare("simulated.HangSamples");
@@ -92,13 +83,23 @@ class InvestigationTest {
 
     List<String> answer(OpenQuestion question, Duration cpuLimit) {
       long hash = simulate();
-      List<String> lines =
-          Investigation.answer(question, failureNanos, FIELDS, cpuLimit, this::simulate);
+      Investigation.Answer answer =
+          Investigation.answer(
+              new Investigation.Question(
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(question),
+                  /* hasThrown= */ false,
+                  new Hints("", "", _ -> true),
+                  failureNanos),
+              classesIn(HangSamples.class),
+              cpuLimit,
+              () -> {
+                simulate();
+                return Optional.empty();
+              });
       assertThat(simulate()).as("the same run after the investigation").isEqualTo(hash);
-      return lines.stream()
-          .map(it -> it.replaceAll(" ?\\((HangSamples.java:|line )\\d+\\)|HangSamples\\.", ""))
-          .map(it -> it.replaceAll("\\d\\.\\d+ s", "T"))
-          .toList();
+      return describe(answer);
     }
 
     @Override
@@ -120,95 +121,98 @@ class InvestigationTest {
     return new Run(server, offers).answer(question, Duration.ofMinutes(1));
   }
 
+  static List<String> classesIn(Class<?> samples) {
+    return Stream.of(samples.getNestMembers()).map(it -> it.getName().replace('.', '/')).toList();
+  }
+
+  /** Without the samples' outer class, and without times and line numbers. */
+  static List<String> describe(Investigation.Answer answer) {
+    Stream<String> leads =
+        answer.leads().stream()
+            .map(it -> UserCode.methodName(it.place()) + ": " + it.fact().replaceFirst("^(on|at) [^:]*: ", ""));
+    return Stream.concat(answer.proof().stream(), leads)
+        .map(it -> it.replaceAll("(HangSamples|WrongResults)\\.", ""))
+        .map(it -> it.replaceAll("\\d\\.\\d+ s", "T").replaceAll("line \\d+", "line N"))
+        .toList();
+  }
+
   @Test
   void provesAMissingNotify() {
     assertThat(answer(STUCK, HangSamples.NoNotify::new))
-        .containsExactly(
-            "lost wakeup: a rerun woke the thread in NoNotify.work, and that got things moving again",
-            "offered became 1 at T in NoNotify.offer",
-            "that was after the thread began to wait, and no signal has reached it since");
+        .startsWith(
+            "lost wakeup: a rerun woke a waiting thread, and that got things moving again",
+            "NoNotify.offer: set offered to 1, but the waiting thread was not woken")
+        .contains("NoNotify.work: a thread began to wait here");
   }
 
   @Test
-  void namesWhatTheWriterRanBeforeItUnlocked() {
+  void namesTheBranchThatSkippedASignal() {
     assertThat(answer(STUCK, HangSamples.SkippedNotify::new))
-        .endsWith(
-            "before it unlocked, the thread that made that change also ran SkippedNotify.notifyIfFull");
+        .anyMatch(it -> it.startsWith("SkippedNotify.notifyIfFull: skipped a signal on line N"));
   }
 
   @Test
-  void namesASignalThatWentElsewhere() {
+  void blamesTheWriterIfItsSignalWentElsewhere() {
     assertThat(answer(STUCK, HangSamples.WrongMonitor::new))
-        .endsWith(
-            "the thread that made that change then called notifyAll() in WrongMonitor.offer, but that did not wake the waiting thread");
+        .contains("WrongMonitor.offer: set offered to 1, but the waiting thread was not woken");
   }
 
   @Test
-  void namesTheMethodThatEnteredAMonitor() {
-    assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.BlockedInMonitor::new))
-        .singleElement()
-        .asString()
-        .endsWith("and took it in BlockedInMonitor.offer");
+  void namesTheMethodThatEnteredAMonitorAndWhereItIsBlocked() {
+    List<String> lines = answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.BlockedInMonitor::new);
+
+    assertThat(lines.getFirst()).startsWith("BlockedInMonitor.offer: took a lock at T");
+    assertThat(lines.get(1)).startsWith("BlockedInMonitor.block: is where that thread waits");
   }
 
   @Test
-  void namesTheLastReleaseOfAPermit() {
+  void namesTheBranchThatSkippedTheReleaseOfAPermit() {
     assertThat(answer(STUCK, HangSamples.LeakedPermit::new))
-        .contains(
-            "on S0, the last call of release() in java was at T, in LeakedPermit.send, called from work, startWorker");
+        .anyMatch(it -> it.matches("LeakedPermit.send: skipped .*isLost = true from line N at T"));
   }
 
   @Test
   void namesTheCodeThatCanceledATimer() {
     assertThat(answer(STUCK, HangSamples.CanceledTimer::new))
-        .startsWith("on S0, the last call of cancel() in java was at T, in CanceledTimer.offer");
+        .contains("CanceledTimer.offer: called cancel() on timer");
   }
 
   @Test
   void provesAMissingSignalEvenIfNoStageIsKnown() {
     assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.NoSignal::new))
         .startsWith(
-            "lost wakeup: a rerun woke the thread in NoSignal.work, and it stopped waiting",
-            "hasWork became true at T in NoSignal.offer");
+            "lost wakeup: a rerun woke a waiting thread, and it stopped waiting",
+            "NoSignal.offer: set hasWork to true, but the waiting thread was not woken");
   }
 
   @Test
   void provesThatASlowStageLacksASignal() {
     assertThat(answer(SLOW, HangSamples.NoSignal::new))
-        .containsExactly(
-            "lost wakeup: hasWork is written in NoSignal.offer, but no signal reaches the thread in NoSignal.work",
-            "a rerun woke the thread after each write, and it stopped waiting 10 times out of 10");
+        .startsWith(
+            "lost wakeup: a rerun woke a waiting thread after each change, and it stopped waiting 10 times out of 10",
+            "NoSignal.offer: set hasWork to true, but the waiting thread was not woken");
   }
 
   @Test
   void claimsNoLostWakeupIfWakingTheThreadDoesNotHelp() {
     assertThat(answer(STUCK, HangSamples.WrongCondition::new))
-        .containsExactly(
-            "WrongCondition.work tests offered, which became 1 at T in WrongCondition.offer");
-    assertThat(answer(SLOW, HangSamples.WrongCondition::new)).isEmpty();
+        .noneMatch(it -> it.contains("wake") || it.contains("woken"))
+        .anyMatch(it -> it.matches("WrongCondition.work: .*offered = 1 from line N at T"));
+    assertThat(answer(SLOW, HangSamples.WrongCondition::new)).noneMatch(it -> it.contains("wake"));
   }
 
   @Test
   void findsTheArrayElementThatWasNeverCleared() {
     assertThat(answer(STUCK, HangSamples.StuckFlag::new))
-        .singleElement()
-        .asString()
-        .startsWith(
-            "StuckFlag.work tests busy[0], which became true at T in StuckFlag.offer; it was last cleared");
+        .contains("StuckFlag.offer: set busy[0] to true, and it has not changed since");
   }
 
   @Test
-  void namesTheReturnThatEndedAThread() {
+  void namesTheConditionThatEndedAThread() {
     assertThat(answer(STUCK, HangSamples.EarlyReturn::new))
-        .startsWith(
-            "a thread of S0 returned from EarlyReturn.work at T, and none has entered that method since",
-            "EarlyReturn.work tests hasWork, which became true at T in EarlyReturn.offer");
-  }
-
-  @Test
-  void namesAReturnBeforeTheLoopsFirstWait() {
+        .anyMatch(it -> it.matches("EarlyReturn.work: .*hasWork = true from line N at T"));
     assertThat(answer(STUCK, HangSamples.ImmediateReturn::new).getFirst())
-        .startsWith("a thread of S0 returned from ImmediateReturn.work at T");
+        .startsWith("ImmediateReturn.work: went on to line N");
   }
 
   @Test
@@ -216,14 +220,7 @@ class InvestigationTest {
     assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.LeakedLock::new))
         .singleElement()
         .asString()
-        .endsWith("has held a lock since T (for T), and took it in LeakedLock.offer");
-  }
-
-  @Test
-  void findsTheLineThatWroteAValue() {
-    assertThat(
-            answer(new OpenQuestion.NewValue(0, 0, 1_000_000_000, 0, 1), HangSamples.NoNotify::new))
-        .containsExactly("offered went from 0 to 1 at offer");
+        .startsWith("LeakedLock.offer: took a lock at T");
   }
 
   @Test

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import labkit.ClassList;
 import labkit.ProjectLayout;
+import labkit.SolutionSource;
 import labkit.UserCode;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan.RaftImplementation;
@@ -14,7 +16,7 @@ import labkit.grader.submissions.Submission;
 
 /**
  * Records which classes came precompiled, as the build for a replay does. A failure's report can
- * then point to lines that the student has written.
+ * then quote lines that the student has written.
  */
 final class ClassOrigins {
 
@@ -36,6 +38,9 @@ final class ClassOrigins {
         all.stream().filter(name -> isGiven.test(Path.of(name).getName(0).toString())).toList();
     ClassList.PRECOMPILED.write(classes, given);
     ClassList.SOLUTION.write(classes, all.stream().filter(name -> !given.contains(name)).toList());
+    for (Map.Entry<String, byte[]> file : submission.files().entrySet()) {
+      SolutionSource.copy(Path.of(file.getKey()), file.getValue(), classes);
+    }
     if (isGiven.test(RAFT)) {
       Files.writeString(
           classes.resolve(UserCode.RAFT_JAR_RESOURCE), handout.givenJar(RAFT).toString());

@@ -58,7 +58,7 @@ class FailureReportTest {
   private static FailureReport report(
       String test, Kind kind, @Nullable Harm harm, @Nullable Certainty cause) {
     List<String> lines = List.of("no");
-    Failure failure = new Failure(kind, "no", "", lines, lines, "", null, cause, Cause.OTHER, harm);
+    Failure failure = new Failure(kind, "no", "", lines, List.of(), lines, "", null, cause, Cause.OTHER, harm);
     return FailureReport.of(
         RunFixtures.failed(test, 1, "no"),
         TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0));

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason one line, without the kind's prefix
  * @param location the place in the user's code; empty if there is none
- * @param lines the full report, at most one screenful
+ * @param lines the report for the terminal, at most one screenful
+ * @param evidence more lines for the log. Some are also among {@code lines}, until the solution's
+ *     own lines replace them
  * @param briefLines only the message, plus the top stack frame of an exception
  * @param firstViolation the first invariant violation's headline; empty if none is known
  * @param violationKind that violation's kind
@@ -31,6 +33,7 @@ public record Failure(
     String reason,
     String location,
     List<String> lines,
+    List<String> evidence,
     List<String> briefLines,
     String firstViolation,
     @Nullable ViolationKind violationKind,
@@ -66,14 +69,16 @@ public record Failure(
   private static final int MAX_HEADLINE_LENGTH = 400; // as in the full report
   private static final int MAX_BRIEF_LINES = 5;
   private static final String INDENT = "    ";
+  private static final String DETAIL_INDENT = INDENT + "  ";
 
   public Failure {
     lines = List.copyOf(lines);
+    evidence = List.copyOf(evidence);
     briefLines = briefLines.stream().limit(MAX_BRIEF_LINES).toList();
   }
 
   Failure(Kind kind, String reason, String location, List<String> lines, List<String> briefLines) {
-    this(kind, reason, location, lines, briefLines, "", null, null, Cause.OTHER, null);
+    this(kind, reason, location, lines, List.of(), briefLines, "", null, null, Cause.OTHER, null);
   }
 
   public static Failure of(Kind kind, String reason) {
@@ -82,11 +87,20 @@ public record Failure(
   }
 
   public Failure withLines(List<String> newLines) {
+    return with(newLines, evidence);
+  }
+
+  Failure plusEvidence(List<String> more) {
+    return with(lines, Stream.concat(evidence.stream(), more.stream()).distinct().toList());
+  }
+
+  private Failure with(List<String> newLines, List<String> newEvidence) {
     return new Failure(
         kind,
         reason,
         location,
         newLines,
+        newEvidence,
         briefLines,
         firstViolation,
         violationKind,
@@ -101,6 +115,7 @@ public record Failure(
         reason,
         location,
         lines,
+        evidence,
         briefLines,
         firstViolation,
         violationKind,
@@ -138,11 +153,13 @@ public record Failure(
         .filter(it -> it.certainty() == Certainty.OBSERVED && !first.isSure())
         .forEach(account -> violationLines.addAll(linesOf(account)));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
+    Stream<String> details = violationLines.stream().filter(it -> it.startsWith(DETAIL_INDENT));
     return new Failure(
         kind,
         reason,
         location,
         newLines,
+        Stream.concat(evidence.stream(), details).toList(),
         briefLines,
         first.headline(),
         first.kind(),
@@ -164,6 +181,21 @@ public record Failure(
     return withLines(newLines);
   }
 
+  /** A copy whose report shows lines of the solution, and leaves its evidence to the log. */
+  public Failure withOwnLines(List<String> own) {
+    return withLines(
+        Stream.concat(
+                lines.stream().filter(line -> !evidence.contains(line)),
+                own.stream().map(INDENT::concat))
+            .toList());
+  }
+
+  /** The report, followed by the evidence that it leaves out. */
+  public List<String> linesForLog() {
+    return Stream.concat(lines.stream(), evidence.stream().filter(it -> !lines.contains(it)))
+        .toList();
+  }
+
   /** Only one violation can be the first, so a later one is shown as an observation. */
   private static String asObservation(Violation later) {
     return (later.isSure() ? Certainty.OBSERVED : later.certainty()).prefix + later.text();
@@ -171,8 +203,8 @@ public record Failure(
 
   private static List<String> linesOf(Violation violation) {
     return Stream.concat(
-            Stream.of(violation.line()), violation.moreEvidence().stream().map("  "::concat))
-        .map(INDENT::concat)
+            Stream.of(INDENT + violation.line()),
+            violation.moreEvidence().stream().map(DETAIL_INDENT::concat))
         .toList();
   }
 

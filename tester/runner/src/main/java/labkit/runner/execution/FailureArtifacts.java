@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import labkit.events.RecordedRun;
-import labkit.events.Screen;
 import labkit.report.FailureSummary;
 import labkit.simulator.Simulation;
 import labkit.timeline.EventFormatter.MessageDetail;
@@ -36,9 +35,6 @@ public record FailureArtifacts(
     PLAYGROUND_JSON
   }
 
-  /** The test's name above a report, and the verdicts below it. */
-  private static final int FRAME_ROWS = 4;
-
   public static final FailureArtifacts DEFAULT =
       new FailureArtifacts(TimelinePolicy.FAILED, null, MessageDetail.SHORT);
 
@@ -49,9 +45,9 @@ public record FailureArtifacts(
     return timelinePolicy == TimelinePolicy.ALL || timelinePolicy == TimelinePolicy.PLAYGROUND_JSON;
   }
 
-  /** The evidence to print below a failure, so that it fits on a screen with these other lines. */
-  public List<String> serverStateLines(RunEvidence run, List<String> otherLines) {
-    return evidence(run, it -> it.brief(Screen.ROWS - FRAME_ROWS - Screen.rows(otherLines)));
+  /** The notes on the evidence, to print below a failure. The rest is for the log. */
+  public List<String> serverStateLines(RunEvidence run) {
+    return evidence(run, FailureSummary::brief);
   }
 
   private static List<String> evidence(

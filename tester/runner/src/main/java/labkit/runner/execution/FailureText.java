@@ -27,6 +27,10 @@ public final class FailureText {
   private static final int MAX_FRAMES = 10;
   private static final int MAX_CAUSES = 3;
   private static final int MAX_LINE_LENGTH = 400;
+  private static final int MAX_MESSAGE_LINES = 5;
+  private static final int MIN_MESSAGE_LINES = 3;
+
+  private static final String CAUSE_PREFIX = "caused by: ";
   private static final String INDENT = "    ";
   private static final String CONTINUATION_INDENT = INDENT + INDENT;
 
@@ -72,7 +76,8 @@ public final class FailureText {
         kind,
         firstLine(message(check)),
         locationAndCaller(check),
-        lines(concat(message, guess), places(check), check),
+        lines(concat(message, guess), placesToShow(check), check),
+        evidence(concat(message, guess), places(check), check),
         truncateAndClean(message),
         /* firstViolation= */ "",
         /* violationKind= */ null,
@@ -87,22 +92,27 @@ public final class FailureText {
         messageLines(INDENT + (place.isEmpty() ? "" : place + ": "), message(failed));
     // For the summary, join a two-line message (statement and reason); otherwise use line 1.
     List<String> parts = message(failed).strip().lines().map(String::strip).toList();
+    List<String> shown =
+        placesToShow(failed).stream().filter(it -> !it.strip().equals(place)).toList();
     return new Failure(
-        Kind.ASSERTION,
-        parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
-        place,
-        lines(concat(message, guess), places(failed).stream().skip(1).toList(), failed),
-        truncateAndClean(message));
+            Kind.ASSERTION,
+            parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
+            place,
+            lines(concat(message, guess), shown, failed),
+            truncateAndClean(message))
+        .plusEvidence(
+            evidence(concat(message, guess), places(failed).stream().skip(1).toList(), failed));
   }
 
   private static Failure ofException(Throwable thrown) {
     List<String> message = messageLines(Kind.PANIC.prefix, thrown.toString());
     return new Failure(
-        Kind.PANIC,
-        firstLine(thrown.toString()),
-        locationAndCaller(thrown),
-        lines(message, frames(thrown), thrown),
-        withTopFrame(message, thrown));
+            Kind.PANIC,
+            firstLine(thrown.toString()),
+            locationAndCaller(thrown),
+            lines(message, frames(thrown), thrown),
+            withTopFrame(message, thrown))
+        .plusEvidence(evidence(message, frames(thrown), thrown));
   }
 
   /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
@@ -125,7 +135,7 @@ public final class FailureText {
     lines.addAll(frames);
     Throwable cause = thrown.getCause();
     for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-      lines.addAll(messageLines("caused by: ", cause.toString()));
+      lines.addAll(messageLines(CAUSE_PREFIX, cause.toString()));
       // As in a Java stack trace, a cause omits the frames that are already listed.
       lines.addAll(frames(cause).stream().filter(frame -> !lines.contains(frame)).toList());
       cause = cause.getCause();
@@ -137,6 +147,19 @@ public final class FailureText {
       }
     }
     return truncateAndClean(lines);
+  }
+
+  /** What the solution's own lines can replace: every frame, and the end of a long message. */
+  private static List<String> evidence(
+      List<String> message, List<String> frames, Throwable thrown) {
+    int kept = message.size() > MAX_MESSAGE_LINES ? MIN_MESSAGE_LINES : message.size();
+    return Stream.concat(
+            lines(message, frames, thrown).stream(),
+            lines(message, placesToShow(thrown), thrown).stream().skip(message.size()))
+        .skip(kept)
+        .filter(line -> !line.startsWith(CAUSE_PREFIX))
+        .distinct()
+        .toList();
   }
 
   private static List<String> messageLines(String prefix, String message) {
@@ -185,15 +208,28 @@ public final class FailureText {
     return userFrames(thrown).limit(MAX_FRAMES).map(FailureText::describeFrame).toList();
   }
 
-  /** The innermost place, then its callers on one line, which always ends with the test's own. */
+  /** In a lab, the frames of its tests would look like the student's own code. */
+  private static List<String> placesToShow(Throwable thrown) {
+    return places(preferredFrames(thrown).filter(FailureText::isUsersOwn));
+  }
+
+  /** Without a list of the solution's classes, the tests are probably the user's too. */
+  private static boolean isUsersOwn(StackTraceElement frame) {
+    return ClassList.SOLUTION.read().isEmpty() || ClassList.SOLUTION.contains(frame);
+  }
+
   private static List<String> places(Throwable thrown) {
-    List<String> solution = ClassList.SOLUTION.read();
+    return places(preferredFrames(thrown));
+  }
+
+  /** The innermost place, then its callers on one line, which always ends with the outermost. */
+  private static List<String> places(Stream<StackTraceElement> frames) {
     List<String> all =
-        preferredFrames(thrown)
+        frames
             .map(it ->
-                solution.contains(it.getClassName().replace('.', '/'))
+                ClassList.SOLUTION.contains(it)
                     ? UserCode.describeMethod(it)
-                    : UserCode.describeLocation(it))
+                    : UserCode.describeLocation(it) + originOf(it))
             .distinct()
             .toList();
     if (all.size() > 2) {
@@ -206,7 +242,14 @@ public final class FailureText {
 
   private static String describeFrame(StackTraceElement frame) {
     String jar = UserCode.jarOf(frame.getClassName());
-    return INDENT + frame + (jar.isEmpty() ? "" : " of " + jar);
+    return INDENT + frame + (jar.isEmpty() ? "" : " of " + jar) + originOf(frame);
+  }
+
+  private static String originOf(StackTraceElement frame) {
+    if (isUsersOwn(frame)) {
+      return "";
+    }
+    return ClassList.PRECOMPILED.contains(frame) ? " (precompiled, not yours)" : " (a test)";
   }
 
   /** Each frame is shown once, so that the caller of an endless recursion is visible. */

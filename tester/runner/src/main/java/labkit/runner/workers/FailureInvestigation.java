@@ -1,59 +1,125 @@
 package labkit.runner.workers;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.ClassList;
+import labkit.CodeOrigin;
+import labkit.SolutionSource;
+import labkit.UserCode;
+import labkit.events.Diagnosis;
+import labkit.events.Event;
 import labkit.events.EventLog;
-import labkit.events.OpenQuestion;
+import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.runner.execution.Failure;
-import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.simulator.Investigation;
-import labkit.simulator.fields.FieldQuery;
-import labkit.simulator.fields.FieldQuery.Selector;
-import labkit.simulator.fields.FieldSelection;
-import labkit.simulator.fields.SolutionOutline;
+import labkit.simulator.slicing.Hints;
+import labkit.simulator.slicing.Lead;
+import org.apache.commons.lang3.StringUtils;
 
-/** Adds to a failure's report what an {@link Investigation} finds in the solution's fields. */
+/** Adds to a failure's report the lines of the solution that an {@link Investigation} finds. */
 final class FailureInvestigation {
 
   /** With removing the hooks afterward, a failure takes at most five more seconds of CPU time. */
   private static final Duration CPU_LIMIT = Duration.ofSeconds(4);
 
+  /** By a lab's package, those that have probably passed their own labs' tests already. */
+  private static final Map<String, Set<String>> EARLIER_LAYERS =
+      Map.of(
+          "rsm", Set.of("raft"),
+          "kvraft", Set.of("raft"),
+          "shardkv", Set.of("raft", "rsm", "kvraft", "kvsrv"));
+
+  private static final int MAX_SOURCE_LENGTH = 110;
+
+  private static final String HEADING = "suspect lines in your code (a guess, likeliest first):";
+
   private FailureInvestigation() {}
 
-  /** Returns the failure as it is if the run that produced the log leaves no question open. */
-  static Failure explain(Failure failure, EventLog log, SimulatedTestExecutor executor) {
-    Optional<OpenQuestion> question =
-        log.diagnosis()
-            .openQuestion()
-            .filter(
-                it -> failure.kind() != Failure.Kind.PANIC || it instanceof OpenQuestion.NewValue);
-    List<String> classes = question.isPresent() ? ClassList.SOLUTION.read() : List.of();
-    if (classes.isEmpty()) {
-      return failure;
+  static boolean isPossible(WorkerSetup setup) {
+    return setup.investigatesFailures() && !ClassList.SOLUTION.read().isEmpty();
+  }
+
+  /** {@code replay} repeats the run that produced the log, and returns its failure. */
+  static Failure explain(Failure failure, String testClass, String test, EventLog log, Supplier<Optional<Throwable>> replay) {
+    List<String> classes =
+        ClassList.SOLUTION.read().stream()
+            .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
+            .toList();
+    Investigation.Answer answer =
+        Investigation.answer(questionAbout(failure, log, hints(failure, testClass, test, log)), classes, CPU_LIMIT, replay);
+    List<String> lines = new ArrayList<>(answer.proof().stream().toList());
+    if (!answer.leads().isEmpty()) {
+      lines.add(HEADING);
+      answer.leads().forEach(lead -> lines.addAll(describe(lead)));
     }
-    List<Integer> servers = question.orElseThrow().servers();
-    List<Selector> selectors =
-        servers.isEmpty()
-            ? List.of(new Selector(null, null, null))
-            : servers.stream().map(server -> new Selector(server, null, null)).toList();
-    FieldSelection selection =
-        new FieldSelection(
-            new SolutionOutline(classes, ClassList.PRECOMPILED.read()),
-            new FieldQuery(selectors, null));
-    List<String> findings =
-        Investigation.answer(
-            question.orElseThrow(),
-            log.diagnosis().failureNanos(),
-            selection,
-            CPU_LIMIT,
-            () -> executor.repeatWithMonitorsOnly(log));
-    Optional<Violation> violation = log.diagnosis().violationInQuestion();
-    Optional<Violation> above =
-        violation.or(() -> log.diagnosis().explanation().stream().findFirst());
-    String indent = violation.isPresent() ? "  " : "";
-    return failure.withLinesBelow(above, findings.stream().map(indent::concat).toList());
+    return lines.isEmpty() ? failure : failure.withOwnLines(lines);
+  }
+
+  private static Investigation.Question questionAbout(Failure failure, EventLog log, Hints hints) {
+    Diagnosis diagnosis = log.diagnosis();
+    Optional<Violation> violation = diagnosis.explanation().stream().findFirst();
+    List<RecordedEvent> entries = log.entries();
+    boolean hasThrown = failure.kind() == Failure.Kind.PANIC;
+    return new Investigation.Question(
+        violation,
+        violation
+            .flatMap(it -> find(entries, entry -> entry.number() == it.eventNumber()))
+            .or(() -> impossibleResult(entries)),
+        diagnosis.openQuestion().filter(_ -> !hasThrown),
+        hasThrown,
+        hints,
+        diagnosis.failureNanos());
+  }
+
+  private static Hints hints(Failure failure, String testClass, String test, EventLog log) {
+    List<Violation> violations = log.diagnosis().explanation().stream().limit(1).toList();
+    String text =
+        Stream.concat(Stream.of(failure.reason()), violations.stream().map(Violation::text))
+            .collect(Collectors.joining(" "));
+    boolean isInRaft =
+        violations.stream()
+            .anyMatch(it -> it.kind() != ViolationKind.CUSTOM && !it.kind().isAboveRaft());
+    String lab = isInRaft ? "raft" : StringUtils.substringBefore(testClass, ".");
+    Set<String> earlier = EARLIER_LAYERS.getOrDefault(lab, Set.of());
+    return new Hints(
+        text,
+        test,
+        name -> isInRaft ? name.startsWith("raft.") : !earlier.contains(StringUtils.substringBefore(name, ".")));
+  }
+
+  /** The result that has made the history illegal, if it is not linearizable. */
+  private static Optional<RecordedEvent> impossibleResult(List<RecordedEvent> entries) {
+    for (RecordedEvent entry : entries) {
+      if (entry.event() instanceof Event.NotLinearizable verdict
+          && !verdict.operations().isEmpty()) {
+        int operation = verdict.operations().getLast();
+        return find(
+            entries, it -> it.event() instanceof Event.Returned end && end.operation() == operation);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<RecordedEvent> find(
+      List<RecordedEvent> entries, Predicate<RecordedEvent> wanted) {
+    return entries.stream().filter(wanted).findFirst();
+  }
+
+  private static List<String> describe(Lead lead) {
+    List<String> lines = new ArrayList<>();
+    lines.add("  " + UserCode.describeMethod(lead.place()) + " " + lead.fact());
+    SolutionSource.statementAt(lead.place()).ifPresent(text -> lines.add("    | " + OneLine.of(text, MAX_SOURCE_LENGTH)));
+    return lines;
   }
 }

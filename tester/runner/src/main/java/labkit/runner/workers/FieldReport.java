@@ -32,13 +32,10 @@ record FieldReport(FieldQuery query, FieldHistory history, FieldFocus focus) {
   private static final int OWNER_WIDTH = 4;
   private static final String INDENT = "    ";
   private static final String ORIGIN_INDENT = " ".repeat(INDENT.length() + LogLine.TIME_WIDTH + 1);
-  private static final String HINT =
-      INDENT
-          + "hint: to see where one of your fields changed, add FIELD=name to the replay command";
 
   private record Row(long nanos, long event, int change, List<String> lines) {}
 
-  /** The history if the user asked for it, or else a hint if that would have been possible. */
+  /** The history if the user asked for it. */
   static List<String> linesFor(RunEvidence run, WorkerSetup setup, RunSummary summary) {
     EventLog log = run.log().orElse(null);
     if (log == null || setup.simulation() == null || !log.retainsEvents()) {
@@ -49,10 +46,7 @@ record FieldReport(FieldQuery query, FieldHistory history, FieldFocus focus) {
         .map(query ->
             new FieldReport(query, log.details().fieldHistory(), FieldFocus.of(run, summary)))
         .map(report -> report.lines(summary.replayCommand()))
-        .orElse(
-            summary.result() == RunSummary.Result.FAILED && log.hasServers()
-                ? List.of(HINT)
-                : List.of());
+        .orElse(List.of());
   }
 
   /** The changes' numbers hold only for the run that {@code replayCommand} repeats. */

@@ -76,6 +76,9 @@ record SimulatedReruns(
       "note: rerunning the same seed produced a different run; use -twice to see"
           + " where the two diverge";
 
+  private static final String MINIMIZED_NOTE =
+      "this report shows that minimized run, so its times and values may differ from the original's";
+
   private record Attempt(
       Simulation.Outcome outcome, RunEvidence evidence, Optional<Throwable> thrown) {
 
@@ -140,13 +143,19 @@ record SimulatedReruns(
             log.details().setFieldHistory(FieldRecording.record(() -> executor.repeat(log))));
   }
 
-  /** Repeats the run that the report describes, to find the lines behind a hang or slowdown. */
+  /** Repeats the run that the report describes, to find the lines behind its failure. */
   void investigate(TaskReport report) {
     report
         .evidence()
         .log()
-        .ifPresent(
-            log -> report.amendFailure(it -> FailureInvestigation.explain(it, log, executor)));
+        .ifPresent(log ->
+            report.amendFailure(failure ->
+                FailureInvestigation.explain(
+                    failure,
+                    setup.testClass(),
+                    task.test(),
+                    log,
+                    () -> executor.repeatWithMonitorsOnly(log).flatMap(failureExtractor))));
   }
 
   // ---- Attacks
@@ -252,7 +261,9 @@ record SimulatedReruns(
     }
     report.describe(simpler.evidence);
     report.fail(simpler.failure().orElseThrow());
-    report.setMinimized(describeMinimization(explanation, simpler.evidence), similarRun);
+    MinimizedFailure found = describeMinimization(explanation, simpler.evidence);
+    List<String> lines = Stream.concat(found.lines().stream(), Stream.of(MINIMIZED_NOTE)).toList();
+    report.setMinimized(new MinimizedFailure(lines, found.seed(), found.only()), similarRun);
   }
 
   /** Runs a script, and returns a key that similar failures share; empty if it passes. */

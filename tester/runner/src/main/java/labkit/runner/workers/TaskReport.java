@@ -2,7 +2,6 @@ package labkit.runner.workers;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import labkit.events.Notice;
-import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Collects information about the running task (one test with one seed), then builds its result and,
  * if the settings call for one, writes its timeline (an HTML visualization).
  *
- * <p>Confined to the task's thread, except for {@link #onPrinted}, {@link #immediateLines} and
+ * <p>Confined to the task's thread, except for {@link #immediateLines} and
  * {@link #abort}.
  */
 final class TaskReport {
@@ -39,17 +37,12 @@ final class TaskReport {
   /** How long a stopped test waits for its invariant monitors, which may be far behind. */
   private static final Duration MONITOR_TIMEOUT = Duration.ofMillis(300);
 
-  /** Longer output scrolls away, rather than leaving no room for evidence. */
-  private static final int MAX_OUTPUT_ROWS = 5;
-
   private final WorkerSetup setup;
   private final Task task;
   private final long startNanos = System.nanoTime();
   private final long startCpuNanos = SimulatedReruns.cpuNanos();
   private final @Nullable CpuOverload overload; // null in simulation
   private final List<Notice> warnings = new ArrayList<>();
-  private volatile int outputRows; // approximate, because printing must not take a lock
-
   private Duration runCpuTime = Duration.ZERO;
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
@@ -100,12 +93,6 @@ final class TaskReport {
           warnings.addAll(log.details().warnings());
           work = log.details().work();
         });
-  }
-
-  /** Notes a line of the test's output, which shares the screen with the report. */
-  @SuppressWarnings("NonAtomicVolatileUpdate") // a lost update only costs a row
-  void onPrinted(String line) {
-    outputRows = Math.min(MAX_OUTPUT_ROWS, outputRows + Screen.rows(List.of(line)));
   }
 
   void warn(Notice notice) {
@@ -165,7 +152,7 @@ final class TaskReport {
   }
 
   private Details details(Failure cause) {
-    List<String> lines = new ArrayList<>(cause.lines());
+    List<String> lines = new ArrayList<>(cause.linesForLog());
     String replay = replay();
     if (minimized != null) {
       lines.addAll(minimized.lines());
@@ -184,28 +171,12 @@ final class TaskReport {
     return new Details(
         notes,
         minimized,
-        serverStateLines(evidence, printedLines(cause, notes, replay, files)),
+        serverStateLines(evidence),
         files,
         wasCpuBound,
         mayBeCausedByLoad,
         /* simulationLines= */ List.of(),
         /* scenario= */ null);
-  }
-
-  /** The report's other lines, as wide as they will be on the screen. */
-  private List<String> printedLines(
-      Failure cause, List<String> notes, String replay, List<String> files) {
-    List<String> lines = new ArrayList<>(Collections.nCopies(outputRows, ""));
-    lines.addAll(notes);
-    lines.addAll(cause.linesWithSeed(task.seed()));
-    if (minimized != null) {
-      minimized.lines().forEach(line -> lines.add("    " + line));
-    }
-    lines.add("    replay: " + replay);
-    if (setup.fields().isEmpty()) { // a field's history scrolls, rather than replacing evidence
-      lines.addAll(files);
-    }
-    return lines;
   }
 
   // ---- Aborted tasks
@@ -272,17 +243,17 @@ final class TaskReport {
   }
 
   private TaskResult abortedResult(Failure cause, Result result, Failure shown, RunEvidence run) {
-    List<String> files = writeArtifacts(run, result, shown.reason(), shown.lines());
+    List<String> files = writeArtifacts(run, result, shown.reason(), shown.linesForLog());
     return TaskResult.workerExited(task.number(), cause)
         .withDetails(
-            new Details(run.notes(), null, serverStateLines(run, shown.lines()), files, false));
+            new Details(run.notes(), null, serverStateLines(run), files, false));
   }
 
   // ---- Artifacts
 
-  private List<String> serverStateLines(RunEvidence run, List<String> failureLines) {
+  private List<String> serverStateLines(RunEvidence run) {
     return setup.reportsInFull()
-        ? setup.artifacts().serverStateLines(run, failureLines)
+        ? setup.artifacts().serverStateLines(run)
         : List.of();
   }
 

@@ -72,10 +72,6 @@ final class TaskRunner {
   private void print(String line) {
     if (!executor.isSilentRerun() && !judge.isRetrying()) {
       toParent.accept(WorkerMessage.printed(line));
-      TaskReport report = running;
-      if (report != null) {
-        report.onPrinted(line);
-      }
     }
   }
 

@@ -16,7 +16,7 @@ import labkit.runner.workers.WorkerSetup.Minimization;
 
 /**
  * Adds to a task's report what a student needs to understand its verdict: traces, the first
- * violation, the faults that the failure needs, and the lines behind a hang. It may describe a
+ * violation, the faults that the failure needs, and the lines that led to it. It may describe a
  * failure by a simpler run, but never makes a task pass or fail.
  */
 record VerdictExplainer(
@@ -59,7 +59,7 @@ record VerdictExplainer(
     }
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
-    } else if (setup.investigatesFailures()) {
+    } else if (FailureInvestigation.isPossible(setup)) {
       reruns.ifPresent(it -> it.investigate(report));
     }
   }
@@ -106,6 +106,10 @@ record VerdictExplainer(
     }
     Minimization search =
         setup.simulation() == null ? Minimization.NONE : setup.simulation().minimization();
+    // The solution's lines say more, come sooner, and describe the run that the user asked for.
+    if (search == Minimization.IF_CHEAP && FailureInvestigation.isPossible(setup)) {
+      return;
+    }
     // An exploration's replay command runs the whole scenario, so its report must describe that.
     if (search != Minimization.NONE && !task.isExploredScenario()) {
       announceRerun(report, "searching for the faults and delays that trigger the failure");

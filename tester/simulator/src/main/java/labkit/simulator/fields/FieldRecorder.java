@@ -37,13 +37,10 @@ public final class FieldRecorder implements ChangeHooks.Listener {
   private final Budget budget = new Budget();
   private final Mirrors mirrors;
   private final RecordedObjects objects;
-  final RpcContexts rpcs = new RpcContexts(this::nowNanos);
+  private final RpcContexts rpcs = new RpcContexts();
   private final RetainedChanges changes = new RetainedChanges();
   private final List<RecordedEvent> lifecycle = new ArrayList<>();
   private final List<String> notes;
-
-  /** Whether each {@link Variable} learns of its writes, even after its server's kill(). */
-  private boolean tracksLatestWrites;
 
   private @Nullable EventLog log;
   private long lastEvent;
@@ -62,33 +59,6 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     objects = new RecordedObjects(mirrors);
   }
 
-  /** A recorder for a {@link PathRecorder} to consult. */
-  public static FieldRecorder forLatestWrites(
-      FieldSelection selection, Supplier<RunningThread> runningThread) {
-    FieldRecorder recorder = new FieldRecorder(selection, runningThread, List.of());
-    recorder.tracksLatestWrites = true;
-    return recorder;
-  }
-
-  /** False if recording has stopped early, so that the latest values are unknown. */
-  public boolean isComplete() {
-    return stoppedAtNanos.isEmpty();
-  }
-
-  /** None if the object is not recorded. */
-  List<RecordedField> fieldsOf(@Nullable Object object) {
-    List<RecordedField> fields = object == null ? null : objects.peek(object);
-    return fields == null ? List.of() : fields;
-  }
-
-  int changeCount() {
-    return changeCount;
-  }
-
-  long nowNanos() {
-    return log == null ? 0 : log.nowNanos();
-  }
-
   /** Called on the thread that records the event. */
   public void onEvent(EventLog source, RecordedEvent entry) {
     log = source;
@@ -99,9 +69,7 @@ public final class FieldRecorder implements ChangeHooks.Listener {
       lifecycle.add(entry);
     } else if (event instanceof Event.Crashed || event instanceof Event.Exited) {
       lifecycle.add(entry);
-      if (!tracksLatestWrites) {
-        objects.onServerStopped(event.laneServer().orElseThrow());
-      }
+      objects.onServerStopped(event.laneServer().orElseThrow());
     }
   }
 
@@ -175,16 +143,11 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     budget.spend(Budget.PER_CHANGE);
     List<StackFrame> stack =
         STACK.walk(frames -> frames.filter(this::isInSolution).limit(MAX_FRAMES_SEARCHED).toList());
-    FieldChange change = add(kind, field, difference, stack, thread);
-    if (tracksLatestWrites && !stack.isEmpty() && !difference.endsWith(SET_EARLIER)) {
-      Write write = Write.of(change, stack, thread.path());
-      field.onWrite(write);
-      thread.path().onWrite(field.variableAt(Variable.WHOLE_FIELD), write);
-    }
+    add(kind, field, difference, stack, thread);
     reach(Stop.Kind.CHANGE, changeCount);
   }
 
-  private FieldChange add(
+  private void add(
       Kind kind,
       RecordedField field,
       String difference,
@@ -203,7 +166,6 @@ public final class FieldRecorder implements ChangeHooks.Listener {
             describe(stack).intern(),
             rpcs.describe(thread, stack));
     changes.add(change);
-    return change;
   }
 
   private boolean isInSolution(StackFrame frame) {

@@ -77,17 +77,6 @@ final class RecordedObjects {
     return null;
   }
 
-  /** Like {@link #find}, but changes nothing and never exceeds the budget. */
-  @Nullable List<RecordedField> peek(Object object) {
-    List<Entry> list = entries.getOrDefault(object.getClass().getName(), List.of());
-    for (int i = list.size() - 1; i >= 0; i--) {
-      if (list.get(i).object == object) {
-        return list.get(i).fields;
-      }
-    }
-    return null;
-  }
-
   List<RecordedField> add(Object object, RunningThread thread) {
     Scope scope = object instanceof Class ? clients : scopeOf(thread);
     Entry entry = new Entry(object, scope, new ArrayList<>());

@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.simulator.fields.MessageTrails.Handling;
-import labkit.simulator.fields.MessageTrails.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +40,7 @@ final class RpcContexts {
     }
   }
 
-  private record Message(Object object, String phrase, Trail trail) {}
+  private record Message(Object object, String phrase) {}
 
   private static final class Context {
     final Map<String, String> phrasesByMethod = new HashMap<>();
@@ -59,13 +56,6 @@ final class RpcContexts {
 
   /** Newest first. */
   private final Deque<Message> messages = new ArrayDeque<>();
-
-  final MessageTrails trails = new MessageTrails();
-  private final LongSupplier clock;
-
-  RpcContexts(LongSupplier clock) {
-    this.clock = clock;
-  }
 
   private static <K, V> Map<K, V> boundedMap() {
     return new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true) {
@@ -110,19 +100,12 @@ final class RpcContexts {
         && !context.hasEnteredHandler
         && method.contains("." + served.handler + "(")) {
       context.hasEnteredHandler = true;
-      Trail trail = new Trail(clock.getAsLong());
-      String type = object.getClass().getName();
-      trails.add(
-          new Handling(
-              Caller.server(served.to), served.from, Kind.REQUEST, served.handler, type, trail));
-      thread.path().trails.followParameter(trail);
-      remember(new Message(object, served.describeRequest(), trail));
+      remember(new Message(object, served.describeRequest()));
       return OptionalLong.of(served.number);
     }
     for (Message message : messages) {
       if (message.object == object) {
         context.phrasesByMethod.put(method, message.phrase);
-        thread.path().trails.followParameter(message.trail);
         break;
       }
     }
@@ -133,15 +116,8 @@ final class RpcContexts {
     Context context = contextOf(thread);
     context.phrasesByMethod.clear(); // a retry loop has moved on from its previous reply
     Rpc sent = context.lastSent;
-    if (sent == null) {
-      return;
-    }
-    Trail trail = new Trail(clock.getAsLong());
-    Kind kind = reply.isPresent() ? Kind.REPLY : Kind.NO_REPLY;
-    trails.add(new Handling(sent.from, Caller.server(sent.to), kind, sent.handler, "", trail));
-    thread.path().trails.followResult(trail);
-    if (reply.isPresent()) {
-      context.lastReply = new Message(reply.get(), sent.describeReply(), trail);
+    if (sent != null && reply.isPresent()) {
+      context.lastReply = new Message(reply.get(), sent.describeReply());
       remember(context.lastReply);
     }
   }

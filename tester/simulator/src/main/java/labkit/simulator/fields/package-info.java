@@ -3,9 +3,7 @@
  *
  * <p>Read first: {@link labkit.simulator.fields.FieldQuery} (what the user asks for), {@link
  * labkit.simulator.fields.FieldRecorder} (follows one run) and {@link
- * labkit.simulator.fields.Mirror} (a copy of a value, with which the next one is compared). {@link
- * labkit.simulator.fields.PathRecorder} adds the conditions that read them, and the {@code Trail}s
- * of methods that ran, to explain a hang.
+ * labkit.simulator.fields.Mirror} (a copy of a value, with which the next one is compared).
  *
  * <p>The solution's objects are compared by identity and never hashed, because assigning an
  * identity hash would change the run. {@link labkit.simulator.FieldRecording} calls this package.

@@ -127,8 +127,8 @@ public final class IdentityHashes {
   /** Does nothing if the object already has a hash. */
   private static void assignHash(Object object) {
     RaceDetector detector = RaceDetector.current;
-    // The race detector may have stored an ID where the hash goes; see ShadowTable.
-    boolean hasShadowId = detector != null && detector.shadows.hasId(object);
+    ShadowTable shadows = detector == null ? StepHooks.SHADOWS : detector.shadows;
+    boolean hasShadowId = shadows.hasId(object); // it is where the hash goes
     if (MarkWord.hasHash(object) && !hasShadowId) {
       return;
     }
@@ -138,7 +138,7 @@ public final class IdentityHashes {
     countsByClassName.put(name, count);
     int hash = Math.max(1, (seedOffset + name.hashCode() + count * MULTIPLIER) & Integer.MAX_VALUE);
     if (hasShadowId) {
-      RaceDetector.current().shadows.replaceIdWithHash(object, hash);
+      shadows.replaceIdWithHash(object, hash);
     } else {
       MarkWord.setHash(object, hash);
     }

@@ -22,6 +22,9 @@ final class ShadowState extends WeakReference<Object> {
 
   private static final int ROLE_COUNT = Role.values().length;
 
+  /** See {@link StepHooks#tagOf}. */
+  @Nullable Object tag;
+
   /** The next entry in the same bucket of {@link ShadowTable}'s hash map. */
   @Nullable ShadowState next;
 

@@ -28,7 +28,6 @@ import labkit.MethodReferenceRewriter;
 import labkit.simulator.fields.FieldSelection;
 import labkit.simulator.hooks.ChangeHooks;
 import labkit.simulator.hooks.KitMethod;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the {@link ChangeHooks} to one of the solution's methods. It runs after {@link
@@ -41,7 +40,7 @@ public final class ChangeInstrumenter implements CodeTransform {
 
   private final FieldSelection selection;
   private final ClassFiles classes;
-  private final @Nullable MethodReferenceRewriter references;
+  private final MethodReferenceRewriter references;
   private final CodeAttribute original;
   private final MethodModel method;
   private final String owner;
@@ -58,7 +57,7 @@ public final class ChangeInstrumenter implements CodeTransform {
   private ChangeInstrumenter(
       FieldSelection selection,
       ClassFiles classes,
-      @Nullable MethodReferenceRewriter references,
+      MethodReferenceRewriter references,
       CodeAttribute original) {
     this.selection = selection;
     this.classes = classes;
@@ -84,18 +83,8 @@ public final class ChangeInstrumenter implements CodeTransform {
             .andThen(ClassTransform.endHandler(references::addBridgeMethods)));
   }
 
-  /**
-   * Likewise for a class that may be loaded already, and so cannot gain methods. A change through a
-   * method reference, such as {@code log::add}, goes unnoticed until the next one.
-   */
-  public static byte[] instrumentInPlace(
-      byte[] bytes, ClassLoader loader, FieldSelection selection) {
-    ClassFile classFile = ClassFiles.parserFor(loader);
-    return classFile.transformClass(classFile.parse(bytes), addingHooks(loader, selection, null));
-  }
-
   private static ClassTransform addingHooks(
-      ClassLoader loader, FieldSelection selection, @Nullable MethodReferenceRewriter references) {
+      ClassLoader loader, FieldSelection selection, MethodReferenceRewriter references) {
     ClassFiles classes = new ClassFiles(loader);
     return ClassTransform.transformingMethods((builder, element) -> {
       if (element instanceof CodeAttribute code) {
@@ -141,7 +130,7 @@ public final class ChangeInstrumenter implements CodeTransform {
       }
       case InvokeInstruction call -> emitCall(code, call, freeSlot);
       case InvokeDynamicInstruction lambda
-          when references != null && lambda.bootstrapMethod().methodName().equals("metafactory") ->
+          when lambda.bootstrapMethod().methodName().equals("metafactory") ->
           references.emitRedirected(code, lambda, line, this::hookedBody);
       case ReturnInstruction _ when isConstructor && selection.hasFieldsOf(owner) -> {
         emitHook(code.aload(0), "afterConstruction");

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up supertypes and fields by parsing class files, without loading any class. A class is
  * <em>simulated</em> if the simulator rewrites it; see {@link CodeUnderTest}.
  */
-final class ClassFiles {
+public final class ClassFiles {
 
   /** What we need from a class file. {@code fields} maps name plus descriptor to access flags. */
   private record ClassInfo(
@@ -75,7 +75,7 @@ final class ClassFiles {
   }
 
   /** Parses a class by its internal name; empty if the class file does not exist. */
-  static Optional<ClassModel> parse(ClassLoader loader, String name) {
+  public static Optional<ClassModel> parse(ClassLoader loader, String name) {
     try (InputStream in = loader.getResourceAsStream(name + ".class")) {
       return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
     } catch (IOException e) {
@@ -87,7 +87,7 @@ final class ClassFiles {
    * A class file parser that resolves superclasses without loading them, since loading is unsafe in
    * the middle of another class's load.
    */
-  static ClassFile parserFor(ClassLoader loader) {
+  public static ClassFile parserFor(ClassLoader loader) {
     ClassHierarchyResolver resolver =
         ClassHierarchyResolver.ofResourceParsing(loader)
             .orElse(ClassHierarchyResolver.defaultResolver());

@@ -36,12 +36,11 @@ import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.ObjectHooks;
-import labkit.simulator.hooks.PathHooks;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.hooks.WakeupHooks;
 
 /** Emits calls to hooks: the static methods through which rewritten code calls the simulator. */
-final class HookEmitter {
+public final class HookEmitter {
 
   /** Hooks are the public methods of these classes. A name may appear in only one class. */
   private static final List<Class<?>> HOOK_CLASSES =
@@ -60,7 +59,6 @@ final class HookEmitter {
           MapHooks.class,
           MessageHooks.class,
           ObjectHooks.class,
-          PathHooks.class,
           RandomHooks.class,
           WakeupHooks.class);
 
@@ -153,7 +151,7 @@ final class HookEmitter {
   }
 
   /** Spills a call's arguments from the stack into local variables, leaving the receiver. */
-  static final class Arguments {
+  public static final class Arguments {
 
     final List<ClassDesc> types;
     private final CodeBuilder code;
@@ -161,7 +159,7 @@ final class HookEmitter {
     /** Each argument's slot, followed by the next free slot. */
     private final int[] slots;
 
-    Arguments(CodeBuilder code, MethodTypeDesc type, int freeSlot) {
+    public Arguments(CodeBuilder code, MethodTypeDesc type, int freeSlot) {
       this.code = code;
       types = type.parameterList();
       slots = new int[types.size() + 1];
@@ -182,11 +180,11 @@ final class HookEmitter {
       return slots[types.size()];
     }
 
-    CodeBuilder load(int i) {
+    public CodeBuilder load(int i) {
       return code.loadLocal(kind(i), slots[i]);
     }
 
-    CodeBuilder loadAll() {
+    public CodeBuilder loadAll() {
       for (int i = 0; i < types.size(); i++) {
         load(i);
       }
@@ -195,7 +193,7 @@ final class HookEmitter {
   }
 
   /** Boxes the value on top of the stack if it is primitive. */
-  static void box(CodeBuilder code, TypeKind kind) {
+  public static void box(CodeBuilder code, TypeKind kind) {
     if (kind != TypeKind.REFERENCE) {
       ClassDesc box = boxOf(kind);
       code.invokestatic(box, "valueOf", MethodTypeDesc.of(box, kind.upperBound()));

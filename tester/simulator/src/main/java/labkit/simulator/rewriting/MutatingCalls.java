@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Knows which operands of a JDK call may be different afterward. Naming too many is harmless. */
-final class MutatingCalls {
+public final class MutatingCalls {
 
   static final int RECEIVER = -1;
 
@@ -29,6 +29,10 @@ final class MutatingCalls {
   private MutatingCalls() {}
 
   /** The indexes of the arguments that the call may change, and perhaps {@link #RECEIVER}. */
+  public static List<Integer> changedOperands(ClassLoader loader, ClassDesc type, String method) {
+    return changedOperands(new ClassFiles(loader), type, method);
+  }
+
   static List<Integer> changedOperands(ClassFiles classes, ClassDesc type, String method) {
     String owner =
         classes.ancestors(type).stream()

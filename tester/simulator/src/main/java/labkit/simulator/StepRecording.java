@@ -1,0 +1,55 @@
+package labkit.simulator;
+
+import java.lang.instrument.UnmodifiableClassException;
+import java.util.function.UnaryOperator;
+import labkit.simulator.slicing.Program;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the solution's classes the hooks that record steps, for one run. A passing run has none. */
+final class StepRecording {
+
+  private static volatile @Nullable Program program;
+  private static volatile boolean hasFailed;
+
+  private StepRecording() {}
+
+  /** Does not run the code if a class cannot be instrumented. */
+  static void withHooks(Program solution, Runnable code) {
+    program = solution;
+    hasFailed = false;
+    try {
+      if (tryRetransform(solution) && !hasFailed) {
+        code.run();
+      }
+    } finally {
+      program = null;
+      boolean _ = tryRetransform(solution); // hooks that remain do nothing without a listener
+    }
+  }
+
+  private static boolean tryRetransform(Program solution) {
+    try {
+      Agent.retransform(solution::contains);
+      return true;
+    } catch (UnmodifiableClassException
+        | UnsupportedOperationException
+        | LinkageError
+        | InternalError _) {
+      return false;
+    }
+  }
+
+  /** Adds the hooks, if any, and then rewrites the class for simulation. */
+  static byte[] instrument(
+      String name, byte[] original, UnaryOperator<byte[]> rewriter) {
+    Program solution = program;
+    if (solution != null && solution.contains(name)) {
+      try {
+        return rewriter.apply(solution.instrument(original));
+      } catch (IllegalArgumentException _) { // a method would exceed the JVM's size limit
+        hasFailed = true;
+      }
+    }
+    return rewriter.apply(original);
+  }
+}

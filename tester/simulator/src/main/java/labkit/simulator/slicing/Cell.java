@@ -1,0 +1,122 @@
+package labkit.simulator.slicing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** One object's field, one element of an array, or the contents of any other object. */
+final class Cell {
+
+  static final int WHOLE = -1;
+
+  /** Enough for the lines that write one field, and it bounds the cost of a write. */
+  private static final int MAX_EARLIER_WRITES = 6;
+
+  private static final List<String> BULK_REMOVALS =
+      List.of("clear", "removeAll", "removeIf", "retainAll");
+
+  enum Effect {
+    /** It stored the value that the cell already had. */
+    NONE,
+    CHANGES,
+    /** It removed elements from a collection, or replaced it with a smaller one. */
+    DISCARDS
+  }
+
+  /**
+   * A write, and through {@code earlier} the last write by each other site.
+   *
+   * @param value a number, a boolean, an enum constant or a class; null if there is none to show
+   * @param method the call that made the change, such as {@code clear}; empty for an assignment
+   */
+  record Write(
+      Step step,
+      Cell cell,
+      @Nullable Object value,
+      String method,
+      Effect effect,
+      @Nullable Write earlier) {
+
+    boolean isChange() {
+      return effect != Effect.NONE;
+    }
+
+    private @Nullable Write without(Site site, int room) {
+      if (step.site.equals(site)) {
+        return earlier;
+      }
+      Write rest = earlier == null || room == 1 ? null : earlier.without(site, room - 1);
+      return new Write(step, cell, value, method, effect, rest);
+    }
+  }
+
+  /** The field, or the field in which the array or object was last stored. */
+  @Nullable Variable variable;
+
+  final int index;
+
+  @Nullable Write latest;
+
+  /** The latest write that made a difference. */
+  @Nullable Write latestChange;
+
+  private @Nullable Object value;
+
+  Cell(@Nullable Variable variable, int index) {
+    this.variable = variable;
+    this.index = index;
+  }
+
+  /** Numbers and strings are compared by value, because that runs none of the solution's code. */
+  @SuppressWarnings("ReferenceEquality")
+  Write assign(Step step, @Nullable Object newValue) {
+    boolean isPlain = newValue instanceof Number || newValue instanceof String;
+    boolean isChange = isPlain ? !Objects.equals(newValue, value) : newValue != value;
+    boolean discards = sizeOf(newValue) < sizeOf(value);
+    value = newValue;
+    Object shown =
+        switch (newValue) {
+          case null -> Void.class;
+          case Integer _, Long _, Boolean _, Enum<?> _ -> newValue;
+          default -> newValue.getClass();
+        };
+    Effect effect = isChange || latest == null ? Effect.CHANGES : Effect.NONE;
+    return add(step, shown, "", discards ? Effect.DISCARDS : effect);
+  }
+
+  Write change(Step step, String method) {
+    return add(step, null, method, Effect.CHANGES);
+  }
+
+  /** Removing one key from a map is routine, unlike shortening a list or removing in bulk. */
+  Write call(Step step, String method, Object receiver) {
+    boolean discards =
+        BULK_REMOVALS.contains(method) || (receiver instanceof List && method.startsWith("remove"));
+    return add(step, null, method, discards ? Effect.DISCARDS : Effect.CHANGES);
+  }
+
+  /** Zero unless it is one of the JDK's plain collections. Asking any other could take a lock. */
+  private static int sizeOf(@Nullable Object object) {
+    return switch (object) {
+      case ArrayList<?> list when list.getClass() == ArrayList.class -> list.size();
+      case LinkedList<?> list when list.getClass() == LinkedList.class -> list.size();
+      case HashMap<?, ?> map when map.getClass().getClassLoader() == null -> map.size();
+      case TreeMap<?, ?> map when map.getClass() == TreeMap.class -> map.size();
+      case ConcurrentHashMap<?, ?> map when map.getClass().getClassLoader() == null -> map.size();
+      case null, default -> 0;
+    };
+  }
+
+  private Write add(Step step, @Nullable Object shown, String method, Effect effect) {
+    Write earlier = latest == null ? null : latest.without(step.site, MAX_EARLIER_WRITES);
+    Write write = new Write(step, this, shown, method, effect, earlier);
+    latest = write;
+    latestChange = write.isChange() ? write : latestChange;
+    return write;
+  }
+}

@@ -1,0 +1,126 @@
+package labkit.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
+import labkit.events.TraceLevel;
+import labkit.simulator.slicing.Hints;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import simulated.WrongResults;
+
+/** The lines behind a wrong result. No name helps here, because the hints are empty. */
+@Tag("simulated")
+class SuspectLinesTest {
+
+  static {
+    Simulation.prepare("simulated.WrongResults");
+  }
+
+  private static final class Run {
+
+    private final Supplier<WrongResults.Server> server;
+    private Optional<RecordedEvent> result = Optional.empty();
+
+    Run(Supplier<WrongResults.Server> server) {
+      this.server = server;
+    }
+
+    Simulation.Outcome simulate() {
+      return Simulation.run(1, SimulationOptions.DEFAULT, this::body);
+    }
+
+    private void body() throws InterruptedException {
+      EventLog log = new EventLog(Simulation::nanosSinceStart, TraceLevel.EVENTS_ONLY);
+      try {
+        int answer = server.get().answer(handler -> call(log, handler));
+        log.add(new Event.Returned(0, Event.Answer.DONE, String.valueOf(answer)));
+        result = Optional.of(log.entries().getLast());
+      } finally {
+        log.end(new Event.Failed("wrong"));
+      }
+    }
+
+    private static int call(EventLog log, IntSupplier handler) throws InterruptedException {
+      AtomicInteger reply = new AtomicInteger();
+      log.add(new Event.Sent(1, Caller.client(0), 0, "handle", MessageJson.NONE));
+      Thread.startVirtualThread(() -> {
+            log.add(new Event.Delivered(1, 0));
+            reply.set(handler.getAsInt());
+            log.add(new Event.Answered(1, 0, MessageJson.NONE));
+            log.add(new Event.Arrived(1, Caller.client(0)));
+          })
+          .join();
+      return reply.get();
+    }
+  }
+
+  private static List<String> leads(Supplier<WrongResults.Server> server) {
+    Run run = new Run(server);
+    Simulation.Outcome original = run.simulate();
+    Investigation.Question question =
+        new Investigation.Question(
+            Optional.empty(),
+            run.result,
+            Optional.empty(),
+            original.failure() != null,
+            new Hints("", "", _ -> true),
+            0);
+    Investigation.Answer answer =
+        Investigation.answer(
+            question,
+            InvestigationTest.classesIn(WrongResults.class),
+            Duration.ofMinutes(1),
+            () -> Optional.ofNullable(run.simulate().failure()));
+    assertThat(run.simulate().hash()).as("the same run afterward").isEqualTo(original.hash());
+    return InvestigationTest.describe(answer);
+  }
+
+  @Test
+  void findsTheAssignmentThatReplacedLoadedData() {
+    assertThat(leads(WrongResults.Overwritten::new))
+        .startsWith(
+            "Overwritten.reset: replaced data, which Overwritten.load had set at T, and so dropped elements");
+  }
+
+  @Test
+  void findsARemovalThroughAViewAfterManyOtherChanges() {
+    assertThat(leads(WrongResults.Truncated::new))
+        .contains("Truncated.stepDown: called clear() on entries");
+  }
+
+  @Test
+  void namesTheLayerThatDidNotPassAValueOn() {
+    assertThat(leads(WrongResults.Rewrapped::new))
+        .contains(
+            "Rewrapped.handle: built a new Reply instead of passing on the one from Rewrapped.execute");
+  }
+
+  @Test
+  void followsAReplyBackToTheStateBehindIt() {
+    assertThat(leads(WrongResults.Remote::new)).contains("Remote.bump: set version to 2");
+  }
+
+  @Test
+  void findsTheBranchThatSkippedAnUpdate() {
+    assertThat(leads(WrongResults.NeverUpdated::new))
+        .contains("NeverUpdated.observe: skipped a change to term on line N; term = 1 from line N at T");
+  }
+
+  @Test
+  void startsWithTheLineThatThrew() {
+    assertThat(leads(WrongResults.Throws::new))
+        .startsWith("Throws.answer: the exception came from here; next = 2 from line N at T")
+        .contains("Throws.advance: set next to 2");
+  }
+}

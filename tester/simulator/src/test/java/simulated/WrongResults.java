@@ -1,0 +1,166 @@
+package simulated;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Servers that give a wrong answer. In each, the line with the bug is marked. */
+public final class WrongResults {
+
+  private WrongResults() {}
+
+  public interface Server {
+    int answer(Wire wire) throws InterruptedException;
+  }
+
+  /** Does some unrelated work, which a report should not prefer to the bug. */
+  static final class Chores {
+
+    private int swept;
+    private int washed;
+    private int cooked;
+
+    void run() {
+      for (int i = 0; i < 20; i++) {
+        sweep(i);
+        wash(i);
+        cook(i);
+      }
+    }
+
+    private void sweep(int i) {
+      swept += i % 2 == 0 ? 1 : 2;
+    }
+
+    private void wash(int i) {
+      washed += i % 3 == 0 ? 1 : swept;
+    }
+
+    private void cook(int i) {
+      cooked += i % 5 == 0 ? cooked : washed;
+    }
+  }
+
+  public static final class Overwritten implements Server {
+
+    private Map<String, Integer> data = new HashMap<>();
+
+    private void load() {
+      data = new HashMap<>(Map.of("k", 7));
+    }
+
+    private void reset() {
+      data = new HashMap<>(); // the bug
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      load();
+      reset();
+      new Chores().run();
+      return data.getOrDefault("k", 0);
+    }
+  }
+
+  public static final class Truncated implements Server {
+
+    private final List<Integer> entries = new ArrayList<>(List.of(1, 2, 3));
+
+    private void stepDown() {
+      entries.subList(1, entries.size()).clear(); // the bug
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      stepDown();
+      for (int i = 0; i < 100; i++) {
+        entries.add(i);
+      }
+      new Chores().run();
+      return entries.get(1);
+    }
+  }
+
+  public static final class Rewrapped implements Server {
+
+    record Reply(int value, boolean isFound) {}
+
+    private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
+
+    private void execute() {
+      replies.add(new Reply(0, false));
+    }
+
+    private Reply handle() throws InterruptedException {
+      Thread.startVirtualThread(this::execute);
+      Reply reply = replies.take();
+      return new Reply(reply.value(), true); // the bug
+    }
+
+    @Override
+    public int answer(Wire wire) throws InterruptedException {
+      Reply reply = handle();
+      new Chores().run();
+      return reply.isFound() ? reply.value() : -1;
+    }
+  }
+
+  public static final class Remote implements Server {
+
+    private int version;
+
+    private void bump() {
+      version += 2; // the bug
+    }
+
+    @Override
+    public int answer(Wire wire) throws InterruptedException {
+      bump();
+      int reply = wire.call(this::handle);
+      new Chores().run();
+      return reply;
+    }
+
+    private int handle() {
+      return 10 * version;
+    }
+  }
+
+  public static final class NeverUpdated implements Server {
+
+    private int term = 1;
+
+    private void observe(int newTerm) {
+      if (newTerm < term) { // the bug
+        term = newTerm;
+      }
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      observe(2);
+      new Chores().run();
+      return term;
+    }
+  }
+
+  public static final class Throws implements Server {
+
+    private final int[] slots = new int[2];
+    private int next;
+
+    private void advance() {
+      next += slots.length; // the bug
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      advance();
+      new Chores().run();
+      return slots[next];
+    }
+  }
+}
