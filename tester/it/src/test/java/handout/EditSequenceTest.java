@@ -101,6 +101,7 @@ class EditSequenceTest {
   }
 
   @Test
+  @Tag("soak")
   void rerunsOnlyWhatAnEditCanAffect() throws IOException {
     HandoutCopy handout = original.copy("edits-loop").withJvmCaches();
     NavigableMap<String, String> files = read(handout);

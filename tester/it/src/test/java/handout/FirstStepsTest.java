@@ -22,6 +22,7 @@ class FirstStepsTest {
   private static final int FIRST_SCREEN_LINES = 24;
 
   @Test
+  @Tag("soak")
   void theReadmeLeadsToAFailingTestAndNeverErasesTheWork(@TempDir Path parent)
       throws IOException, InterruptedException {
     String screen =

@@ -103,6 +103,7 @@ class LabProgramTest {
   }
 
   @Test
+  @Tag("soak")
   void watchRunsAgainAfterEachSave() throws Exception {
     HandoutCopy handout = HandoutCopy.shared().copy("watched").withJvmCaches();
     Path out = scratch.resolve("out");

@@ -25,6 +25,7 @@ class OwnMachineTest {
   }
 
   @Test
+  @Tag("soak")
   void gradesWithAnOddFolderAndLocaleButStoresNoFailureThatTheMachineMayHaveCaused()
       throws IOException {
     HandoutCopy handout = handout("odd-folder").withJvmCaches().withQuickPlan(HEAP_MB);

@@ -61,6 +61,7 @@ class SelfGradingTest {
   }
 
   @Test
+  @Tag("soak")
   void aPlanThatCouldNotCompileTheStudentsWorkIsRefused() throws IOException {
     Path other = Files.writeString(folder.resolve("other.json"), PLAN.replace("[\"raft\"]", "[]"));
 
@@ -132,6 +133,7 @@ class SelfGradingTest {
   }
 
   @Test
+  @Tag("soak")
   void showsNotesFromStoredRunsButNeverWithAnOldLineNumber() throws IOException {
     HandoutCopy handout = original.copy("self-grading-notes").withJvmCaches().withReference();
     Files.writeString(

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierRulesTest {
 
   @Test
+  @Tag("soak")
   void theGuaranteesFailARunOnlyUnderTheNewerRules() {
     Path classes = Catalog.mutant("index-read-after-unlock").compile();
 
@@ -35,6 +36,7 @@ class EarlierRulesTest {
   }
 
   @Test
+  @Tag("soak")
   void scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules() {
     Optional<Path> classes =
         Optional.of(

@@ -66,6 +66,7 @@ class SkippedRunsTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void aMutantWhoseMajorityIsStuckFailsWhereItUsedToSkip() {
     Optional<Path> classes = Optional.of(Catalog.mutant("own-snapshot-refuses-for-ever").compile());
 

@@ -65,7 +65,8 @@ class CommandsTest {
   @Tag("exclusive")
   @ParameterizedTest
   @MethodSource("withProcesses")
-  @Sampled("PROCESS=all")
+  @Tag("long")
+  @Tag("soak")
   void releasedCommandsWithProcessesStillPass(String command) throws Exception {
     releasedCommandsStillPass(command);
   }

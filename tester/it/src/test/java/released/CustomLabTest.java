@@ -15,7 +15,6 @@ import java.util.Map;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.ProjectLayout;
-import labkit.Sampled;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +76,8 @@ class CustomLabTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  @Sampled("2a5a5ba")
+  @Tag("long")
+  @Tag("soak")
   void stillRunsInTheKitAndInAHandout(Path lab) throws Exception {
     KitCopy kit = KitCopy.create(folder);
     FileTree.copy(lab.resolve("src"), folder.resolve("src"));

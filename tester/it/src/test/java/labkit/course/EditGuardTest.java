@@ -76,6 +76,7 @@ class EditGuardTest extends StoredResultsTestBase {
   }
 
   @Test
+  @Tag("soak")
   void resumesAfterASourceFileWasCutShort() throws Exception {
     Files.delete(out.resolve("ada/intake.json"));
     Path file =
@@ -85,6 +86,7 @@ class EditGuardTest extends StoredResultsTestBase {
   }
 
   @Test
+  @Tag("soak")
   void acceptsAResubmissionAfterCompilingWasInterrupted() throws Exception {
     assertThat(execute("slurm").status()).isZero(); // marks the row as pending
     Files.delete(out.resolve("ada/about.json"));

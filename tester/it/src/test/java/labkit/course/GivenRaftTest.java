@@ -19,6 +19,7 @@ class GivenRaftTest extends GradingTestBase {
       """;
 
   @Test
+  @Tag("soak")
   void checkAndRunBothFollowAPlanChange() throws Exception {
     Path ada = submitPackages("ada", "rsm", "mr");
     // This would be rejected, but the graded lab does not use it.

@@ -173,6 +173,7 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void gradingTwiceDiffersOnlyInCost() throws Exception {
     startWithGraded("wrong", this::writeWithoutElections);
 

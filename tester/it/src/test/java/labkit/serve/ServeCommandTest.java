@@ -112,6 +112,7 @@ class ServeCommandTest {
   }
 
   @Test
+  @Tag("soak")
   void folderStaysLockedAfterGarbageCollection() throws Exception {
     String pid = start(serve + "REPLICA=0").expect("pid (\\d+),").group(1);
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
@@ -127,6 +128,7 @@ class ServeCommandTest {
   }
 
   @Test
+  @Tag("soak")
   void crashNamesTheLineAndLeavesNothingRunning() throws Exception {
     Path server = skeleton().resolve("kvraft/KvServer.java");
     Files.writeString(

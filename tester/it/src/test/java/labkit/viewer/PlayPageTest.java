@@ -9,6 +9,7 @@ import java.util.UUID;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -181,6 +182,7 @@ class PlayPageTest extends BrowserTest {
   }
 
   @Test
+  @Tag("soak")
   void anEditedSolutionRunsTheSameScript() throws IOException {
     runScript("elect S0\nsubmit S0 x");
     Path raft = solution.resolve("raft/Raft.java");
