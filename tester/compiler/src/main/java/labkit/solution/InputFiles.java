@@ -13,8 +13,8 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 
 /**
- * The files that a command's result depends on: those of some {@link SourceFolder}s, the project's
- * archives in {@code lib}, and others such as a plan. Any of them may be missing.
+ * Detects edits to a command's inputs: source folders, the archives in the project's {@code lib}
+ * folder, and single files such as a plan. An input need not exist.
  */
 public final class InputFiles {
 
@@ -22,7 +22,7 @@ public final class InputFiles {
   private final List<Path> sourceRoots;
   private final List<Path> otherFiles;
 
-  /** These are large, and a running command could not switch to new ones anyway. */
+  /** Ignored, because they are large and a running command cannot reload them. */
   private final List<Path> kitJars = KitJar.classPath();
 
   public InputFiles(ProjectLayout project, List<Path> sourceRoots, List<Path> otherFiles) {
@@ -47,7 +47,7 @@ public final class InputFiles {
     return new InputFiles(project, roots, jars);
   }
 
-  /** Differs whenever a file has been added, deleted or renamed, or has other contents. */
+  /** Changes whenever a file is added, deleted, renamed or edited. */
   public record Fingerprint(List<String> sources, List<String> otherFiles) {}
 
   public Fingerprint fingerprint() {

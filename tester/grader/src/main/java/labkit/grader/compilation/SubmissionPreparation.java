@@ -60,7 +60,8 @@ public final class SubmissionPreparation {
   /**
    * The outcome of compiling and verifying a submission.
    *
-   * @param compileErrors those of the notes that say why some labs cannot be tested on any Raft
+   * @param compileErrors why some labs cannot be tested; empty if every lab compiles with at least
+   *     one of the Rafts. The notes in {@code about} include these.
    */
   public record Prepared(IntakeFile intake, AboutFile about, List<String> compileErrors) {}
 
