@@ -30,6 +30,15 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
+        <excludes>
+          <exclude>**/*.patch</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <directory>src/main/resources</directory>
+        <includes>
+          <include>**/*.patch</include>
+        </includes>
       </resource>
       <resource>
         <!-- The bundled scripts, which tests run. -->

@@ -148,11 +148,7 @@ class ContractKvTest {
     checkLongRun(kv, "Puts that store the same value", i -> clerk.put("k", "v", first + i));
     kv.servers().crashAll();
     kv.servers().startAll();
-    if (kv.cluster().run().hasRulesOf("1.4.0")) {
-      new OverlappingClients(kv).checkLogsTrimmed(8 * SHORT_LOG);
-    } else {
-      checkLongRun(kv, "Gets on restarted servers", _ -> clerk.get("k"));
-    }
+    new OverlappingClients(kv).checkLogsTrimmed(8 * SHORT_LOG);
     kv.checkHistory();
     kv.cluster().end();
   }

@@ -212,8 +212,7 @@ class ContractSnapshotsTest {
     cluster.connect(old);
 
     // A leader may wait for an earlier call to fail, which takes up to 7 s.
-    Duration wait = Duration.ofSeconds(cluster.run().hasRulesOf("1.4.0") ? 10 : 2);
-    if (!Await.until(wait, () -> cluster.termOfSnapshot(old) > 0)) {
+    if (!Await.until(Duration.ofSeconds(10), () -> cluster.termOfSnapshot(old) > 0)) {
       cluster
           .run()
           .markNotApplicable(

@@ -112,17 +112,11 @@ class TortureNumbersTest {
     cluster.run().events().markPersistenceOptional();
     try (CalmPeriod _ = CalmPeriod.begin()) {
       TortureSteps torture = new TortureSteps(cluster, LONGEST_CATCH_UP);
-      int first = torture.awaitLeader();
+      torture.awaitLeader();
       int term = torture.highestTerm();
       // In a stream, a leader that stops replicating under load fails, rather than being deposed
       // and skipping the run.
-      Started last =
-          cluster.run().hasRulesOf("1.4.0")
-              ? new CommandStream(cluster, RAPID).fillLog(MANY_ENTRIES)
-              : new Started(
-                  first,
-                  term,
-                  torture.startSome(first, MANY_ENTRIES).map(Started::index).orElse(0));
+      Started last = new CommandStream(cluster, RAPID).fillLog(MANY_ENTRIES);
       int leader = last.server();
       Optional<String> obstacle = awaitApplied(cluster, torture, leader, last.index(), last.term());
       if (obstacle.isEmpty()) {

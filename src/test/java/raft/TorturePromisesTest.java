@@ -137,11 +137,7 @@ class TorturePromisesTest {
   private static void restartVoterAfterItVotes(
       RaftCluster cluster, TortureSteps torture, int voter, List<Integer> candidates)
       throws InterruptedException {
-    boolean hasCrashed =
-        cluster.run().hasRulesOf("1.4.0")
-            ? crashAfterVote(cluster, voter, candidates)
-            : watchReply(cluster, voter).await(ELECTION, cluster::crash);
-    if (hasCrashed) {
+    if (crashAfterVote(cluster, voter, candidates)) {
       cluster.restart(voter);
       cluster.servers().star(voter, candidates);
       torture.checkLeadersFor(ELECTION);

@@ -32,7 +32,7 @@ public final class CrashInFile {
     }
   }
 
-  /** The scenario under rules before 1.4.0. */
+  /** Crashes the first worker at this piece, but only if it gets there within five seconds. */
   public static void crashIfReachedSoon(JobRun job, int piece) throws InterruptedException {
     Watch watch = job.cluster().run().crashPoints().watch(List.of(1), Moment.WRITTEN, piece);
     job.startWorkers(1);

@@ -1,13 +1,10 @@
 package labkit.labs.mr;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import labkit.cluster.TestRun;
 import labkit.cluster.clients.Await;
-import labkit.cluster.environment.CrashPoints.Moment;
 
 /**
  * One of two workers, which is so slow that its task is reassigned. It then writes its files after
@@ -32,7 +29,6 @@ public final class Straggler {
   /** Ends each wait for the other worker, which a wrong solution may never let proceed. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(25);
 
-  private final boolean waitsForEvents = TestRun.current().hasRulesOf("1.4.0");
   private final AtomicBoolean isOvertaken = new AtomicBoolean();
 
   /** The straggler's number once it is about to write; 0 until then. */
@@ -41,21 +37,17 @@ public final class Straggler {
   /** Makes the calling worker the straggler, and returns when it is to write its files. */
   public void fallBehind(int worker) {
     JobRun.pause(LATE);
-    if (waitsForEvents) {
-      long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
-      while (!isOvertaken.get() && System.nanoTime() - deadline < 0) {
-        JobRun.pause(POLL);
-      }
-      writer.set(worker);
-      JobRun.pause(POLL); // for the test's thread to start watching
+    long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
+    while (!isOvertaken.get() && System.nanoTime() - deadline < 0) {
+      JobRun.pause(POLL);
     }
+    writer.set(worker);
+    JobRun.pause(POLL); // for the test's thread to start watching
   }
 
   /** Reports that the other worker has got to the work that the straggler's files could disturb. */
   public void overtake() {
-    if (waitsForEvents) {
-      isOvertaken.set(true);
-    }
+    isOvertaken.set(true);
   }
 
   /**
@@ -66,10 +58,6 @@ public final class Straggler {
    */
   public void interrupt(JobRun job, int pieces, Held held) throws InterruptedException {
     job.startWorkers(1, 2);
-    if (!waitsForEvents) {
-      interruptAtFixedTime(job, pieces);
-      return;
-    }
     while (writer.get() == 0) {
       if (!job.isInProgress()) {
         return;
@@ -89,14 +77,5 @@ public final class Straggler {
       int other = writer.get() == 1 ? 2 : 1;
       job.afterPieces(other, 1 + random.nextInt(pieces), _ -> Thread.sleep(SHORTEST_STOP));
     }
-  }
-
-  /** The scenario under rules before 1.4.0. */
-  private static void interruptAtFixedTime(JobRun job, int pieces) throws InterruptedException {
-    Thread.sleep(LATE.minus(POLL));
-    TestRun run = job.cluster().run();
-    run.crashPoints()
-        .watch(List.of(1, 2), Moment.WRITTEN, 1 + run.random().nextInt(pieces))
-        .await(Duration.ofSeconds(5), _ -> JobRun.pause(SHORTEST_STOP));
   }
 }

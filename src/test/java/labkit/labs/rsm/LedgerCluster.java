@@ -142,11 +142,11 @@ public final class LedgerCluster implements AttackTarget {
   /** Waits until a connected server is the leader of the highest term. */
   public int awaitLeader() throws InterruptedException {
     AtomicInteger leader = new AtomicInteger();
-    int[] polls = {0}; // an atomic would add a preemption point, and change older rules' runs
-    int stride = cluster.run().hasRulesOf("1.4.0") ? POLLS_PER_LEADER_SEARCH : 1;
+    int[] polls = {0};
     BooleanSupplier isFound =
         () -> {
-          Optional<Integer> found = polls[0]++ % stride == 0 ? findLeader() : Optional.empty();
+          Optional<Integer> found =
+              polls[0]++ % POLLS_PER_LEADER_SEARCH == 0 ? findLeader() : Optional.empty();
           found.ifPresent(leader::set);
           return found.isPresent();
         };

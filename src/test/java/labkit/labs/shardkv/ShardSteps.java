@@ -187,16 +187,10 @@ public final class ShardSteps {
     expectChange(leave(group), "group %d is still in the configuration".formatted(group));
   }
 
-  /** Under earlier rules the test goes on, and this only explains whatever fails later. */
   public void expectChange(boolean hasChanged, String otherwise) {
-    if (hasChanged) {
-      return;
+    if (!hasChanged) {
+      CheckFailedError.fatal("changeConfigTo() returned, but %s", otherwise);
     }
-    String message = "changeConfigTo() returned, but " + otherwise;
-    if (cluster.cluster().run().hasRulesOf("1.4.0")) {
-      CheckFailedError.fatal("%s", message);
-    }
-    cluster.cluster().run().breaksRule(message);
   }
 
   /** Like {@link #join}, for a group that is already running. */

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 /**
  * The version of the kit whose verdicts a run must give. A grading plan names one, so that a later
  * and stricter kit lowers no grade under it. Fixes for unfair failures apply under every version.
- * Each task carries its rules, so one worker can serve several versions. {@link RuleChange} lists
- * what each version adds to the tester.
+ * {@link RuleChange} lists what each version adds to the tester, which follows each task's rules.
+ * The labs' tests are compiled for one version's rules, from {@link EarlierFiles}.
  */
 public enum Rules {
   /** What a plan that names no version gets. */

@@ -45,7 +45,7 @@ class ExploreTest {
   }
 
   private static List<Scenario> scenariosOf(Lab lab, Rules rules) {
-    return ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage()), rules);
+    return ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage(), rules), rules);
   }
 
   @Test

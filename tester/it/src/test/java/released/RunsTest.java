@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An existing plan keeps its meaning: under a release's rules, today's tests put that release's
+ * An existing plan keeps its meaning: under a release's rules, the tests put that release's
  * solution through the very runs that the release did.
  */
 class RunsTest {
@@ -44,7 +44,7 @@ class RunsTest {
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("testClasses")
-  @Sampled("b096bfe rsm\\.|457ce05 rsm\\.RsmTest")
+  @Sampled("(b096bfe|457ce05) rsm\\.RsmTest")
   void runsAreUnchangedUnderTheReleasesRules(FrozenRuns frozen, String testClass) throws Exception {
     List<Run> expected = frozen.runsOf(testClass);
     Set<String> tests = expected.stream().map(Run::test).collect(Collectors.toSet());
@@ -57,7 +57,7 @@ class RunsTest {
     boolean comparesHashes = frozen.jdk() == Runtime.version().feature();
     assertThat(describe(frozen, actual, comparesHashes))
         .as(
-            "guard the change with labkit.Rules, or add the new lines and the reason to %s",
+            "add the change to the next rules as in CONTRIBUTING.md, or add the new lines and the reason to %s",
             FrozenRuns.CHANGES)
         .containsExactlyInAnyOrderElementsOf(describe(frozen, expected, comparesHashes));
   }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.Sampled;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -81,7 +82,8 @@ class SolutionsTest {
               .findFirst()
               .orElseThrow();
       for (String solution : List.of(arguments).subList(1, arguments.length)) {
-        SolutionBuild.of(Map.of("SOLUTION", solution), lab, Path.of(arguments[0])).compile();
+        SolutionBuild.of(Map.of("SOLUTION", solution), lab, Rules.LATEST, Path.of(arguments[0]))
+            .compile();
       }
     }
   }
@@ -151,6 +153,7 @@ class SolutionsTest {
   /** For the later ones, check-submission above compiles and verifies as the grader does. */
   @Test
   @Tag("long")
+  @Tag("soak")
   void theOldestGetsFullPoints(@TempDir Path folder) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     FileTree.copy(Release.named(OLDEST).file("java"), submissions.resolve("ada"));

@@ -1,5 +1,7 @@
 package mutants;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.Rules;
 import labkit.cluster.ProcessMode;
 import labkit.events.Notice;
+import labkit.grader.compilation.KitClasses;
 import labkit.monitors.GuardedMonitors;
 import labkit.runner.BuiltKit;
 import labkit.runner.execution.Failure;
@@ -46,11 +50,11 @@ final class SimulationWorker implements AutoCloseable {
   /** A placeholder, because these runs' replay commands are never shown. */
   private static final ReplayLine NO_REPLAY = new ReplayLine(null, "", List.of(), "");
 
-  private final List<String> command;
+  private final List<String> latestCommand;
   private final WorkerSetup setup;
   private final List<String> printed = new ArrayList<>();
   private Worker worker;
-  private Rules rules = Rules.LATEST;
+  private Rules rules;
   private long lastTaskNumber;
 
   /** The CPU time of earlier processes, minus the startup time of the current one. */
@@ -65,12 +69,14 @@ final class SimulationWorker implements AutoCloseable {
    * @param classes the solution's class folder; empty for the reference
    */
   SimulationWorker(Optional<Path> classes, String testClass) {
-    this(classes, testClass, simulation(RaceDetection.OFF, "", Minimization.NONE));
+    this(classes, testClass, Rules.LATEST);
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, Rules rules) {
-    this(classes, testClass);
-    this.rules = rules;
+    this(
+        command(classes, RaceDetection.OFF),
+        WorkerSetup.forSweep(testClass, simulation(RaceDetection.OFF, "", Minimization.NONE)),
+        rules);
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, SimulationSetup simulation) {
@@ -79,11 +85,12 @@ final class SimulationWorker implements AutoCloseable {
 
   /** Starts a worker with a custom JVM command. */
   SimulationWorker(List<String> command, String testClass, SimulationSetup simulation) {
-    this(command, WorkerSetup.forSweep(testClass, simulation));
+    this(command, WorkerSetup.forSweep(testClass, simulation), Rules.LATEST);
   }
 
-  private SimulationWorker(List<String> command, WorkerSetup setup) {
-    this.command = command;
+  private SimulationWorker(List<String> command, WorkerSetup setup, Rules rules) {
+    latestCommand = command;
+    this.rules = rules;
     this.setup = setup;
     worker = start();
   }
@@ -100,7 +107,8 @@ final class SimulationWorker implements AutoCloseable {
             FailureArtifacts.NO_FILES,
             ProcessMode.NONE,
             simulation(RaceDetection.OFF, "", search),
-            List.of()));
+            List.of()),
+        Rules.LATEST);
   }
 
   /**
@@ -128,9 +136,36 @@ final class SimulationWorker implements AutoCloseable {
     return WorkerCommand.forSweep(races, classPath);
   }
 
+  /** Puts the classes that the grader replaces under these rules ahead of the other tests. */
+  private List<String> commandUnder(Rules version) {
+    List<String> command = new ArrayList<>(latestCommand);
+    if (version != Rules.LATEST) {
+      List<Path> folders = Kit.CLASSES.under(version).testFolders();
+      int index = command.indexOf("-cp") + 1;
+      for (Path earlier : folders.subList(0, folders.size() - 1)) {
+        command.set(index, BuiltKit.withOverride(command.get(index), earlier));
+      }
+    }
+    return command;
+  }
+
+  /** Holder class, so that only a run under earlier rules compiles the grader's tests. */
+  private static final class Kit {
+
+    static final KitClasses CLASSES = open();
+
+    private static KitClasses open() {
+      try {
+        return KitClasses.open(ProjectLayout.CURRENT);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
   private Worker start() {
     try {
-      Worker started = Worker.start(command, setup, new RunListener(), SILENCE_TIMEOUT);
+      Worker started = Worker.start(commandUnder(rules), setup, new RunListener(), SILENCE_TIMEOUT);
       cpuOffset = cpuOffset.minus(started.cpuTime());
       return started;
     } catch (Worker.NotStartedException e) {
@@ -140,8 +175,18 @@ final class SimulationWorker implements AutoCloseable {
 
   /** Makes the following runs give the verdicts of this version. */
   SimulationWorker under(Rules version) {
+    boolean hasOtherTests = !commandUnder(version).equals(commandUnder(rules));
     rules = version;
+    if (hasOtherTests) {
+      restart(worker.cpuTime());
+    }
     return this;
+  }
+
+  private void restart(Duration cpuOfProcess) {
+    cpuOffset = cpuOffset.plus(cpuOfProcess);
+    worker.close();
+    worker = start();
   }
 
   /** The names of the tests in the worker's test class. */
@@ -195,9 +240,7 @@ final class SimulationWorker implements AutoCloseable {
     Optional<TaskResult> result = worker.run(task.under(rules));
     if (cpuDeadline.isEmpty() && !worker.hasEnded()) {
       // The run finished just as it was stopped. Don't let the next run receive that stop.
-      cpuOffset = cpuOffset.plus(before);
-      worker.close();
-      worker = start();
+      restart(before);
     }
     cpuDeadline = Optional.empty();
     if (worker.hasEnded()) {

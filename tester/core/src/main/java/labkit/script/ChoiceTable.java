@@ -9,11 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.EarlierFiles;
 import labkit.Lab;
 import labkit.Rules;
 import labkit.SourceText;
@@ -23,20 +25,41 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A script with alternatives, from which {@code make explore} builds one {@link Scenario} for each
- * combination. docs/students/script-reference.md describes the format.
+ * combination. In {@code scripts/PACKAGE/choices.txt}, rows other than these are part of every
+ * scenario:
+ *
+ * <ul>
+ *   <li>{@code table submits 4A} starts the table of TestExploreSubmits4A.
+ *   <li>{@code table submits 4A continued} adds scenarios to it, each of which departs from the
+ *       first option in at most two choices. With {@code since 1.3.0} in place of {@code
+ *       continued}, plans with older rules leave them out.
+ *   <li>{@code since 1.4.0: wait 0.2} adds a row to existing scenarios, except under older rules.
+ *   <li>{@code A question?} starts a choice. Each scenario takes one of its options.
+ *   <li>{@code - A sentence. => line; line} is an option and its script lines. A row that ends in a
+ *       semicolon continues below.
+ *   <li>{@code * A sentence. => line} is too. A scenario with only starred options is also run with
+ *       stalls.
+ *   <li>{@code [4C]} moves the option's scenarios to that part's test.
+ *   <li>{@code set name value} defines {@code $name}, whose last value applies throughout. A
+ *       scenario that uses an unset variable is left out.
+ *   <li>{@code submit S0 {a b} & wait 1} repeats the joined lines for each item, and {@code {1..9}}
+ *       is a range.
+ * </ul>
  *
  * @param name a lowercase word, such as {@code submits}
  * @param part the earliest part of the lab that its scenarios need, such as 4A
- * @param since the rules that first explore it. A later table extends the one with the same name.
+ * @param since the rules that first explore it
+ * @param isExtension whether it has only the combinations that are close to its first options
  * @param steps each step's alternatives; a step that all scenarios share has only one
  */
-public record ChoiceTable(String name, String part, Rules since, List<List<Option>> steps) {
+public record ChoiceTable(
+    String name, String part, Rules since, boolean isExtension, List<List<Option>> steps) {
 
   /** In an extension, how many of a scenario's options may differ from the first ones. */
   private static final int MAX_DEPARTURES = 2;
 
   private static final Pattern HEADER =
-      Pattern.compile("table ([a-z]+) (\\d[A-Z])(?: since (\\S+))?");
+      Pattern.compile("table ([a-z]+) (\\d[A-Z])(?: since (\\S+)|( continued))?");
   private static final Pattern OPTION =
       Pattern.compile(
           "(?:since (?<since>[\\d.]+): )?(?:(?<mark>[-*]) )?(?:\\[(?<part>\\d[A-Z])] )?(?:(?<sentence>.*?) ?=>)?(?<lines>.*)");
@@ -52,11 +75,18 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
   record Option(
       String sentence, String part, boolean allowsStalls, List<String> lines, Rules since) {}
 
-  /** The kit's tables for a lab; none if the lab cannot be explored. */
-  public static List<ChoiceTable> bundled(String labPackage) {
-    try (InputStream file =
-        ChoiceTable.class.getResourceAsStream(Lab.choicesResource(labPackage))) {
-      return file == null ? List.of() : parse(SourceText.of(file.readAllBytes()).text());
+  /** The kit's tables for a lab, as these rules have them; none if it cannot be explored. */
+  public static List<ChoiceTable> bundled(String labPackage, Rules rules) {
+    String resource = Lab.choicesResource(labPackage);
+    try (InputStream file = ChoiceTable.class.getResourceAsStream(resource)) {
+      if (file == null) {
+        return List.of();
+      }
+      String path = resource.substring("/".length());
+      String text = SourceText.of(file.readAllBytes()).text();
+      EarlierFiles earlier =
+          EarlierFiles.of(rules, name -> name.equals(path) ? Optional.of(text) : Optional.empty());
+      return parse(earlier.texts().getOrDefault(path, text));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -72,7 +102,10 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
       Matcher header = HEADER.matcher(row);
       if (header.matches()) {
         Rules since = since(header.group(3), row);
-        tables.add(new ChoiceTable(header.group(1), header.group(2), since, new ArrayList<>()));
+        boolean isExtension = since != Rules.V1_2_0 || header.group(4) != null;
+        tables.add(
+            new ChoiceTable(
+                header.group(1), header.group(2), since, isExtension, new ArrayList<>()));
         isInChoice = false;
       } else if (!row.isEmpty() && !row.startsWith("#")) {
         Validate.isTrue(!tables.isEmpty(), "'%s' is not in a table", row);
@@ -133,7 +166,7 @@ public record ChoiceTable(String name, String part, Rules since, List<List<Optio
     }
     for (List<Option> chosen :
         combinations.stream().sorted(Comparator.comparingLong(this::departures)).toList()) {
-      if (since == Rules.V1_2_0 || departures(chosen) <= MAX_DEPARTURES) {
+      if (!isExtension || departures(chosen) <= MAX_DEPARTURES) {
         List<Option> rows = chosen.stream().filter(it -> rules.isAtLeast(it.since)).toList();
         Scenario.of(name, scenarios.size() + 1, rows).ifPresent(scenarios::add);
       }

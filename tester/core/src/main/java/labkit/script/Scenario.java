@@ -126,7 +126,9 @@ public record Scenario(
   private static Stream<Scenario> bundled(
       String labPackage, Predicate<String> isWanted, Rules rules) {
     List<ChoiceTable> tables =
-        ChoiceTable.bundled(labPackage).stream().filter(it -> isWanted.test(it.name())).toList();
+        ChoiceTable.bundled(labPackage, rules).stream()
+            .filter(it -> isWanted.test(it.name()))
+            .toList();
     return ChoiceTable.scenarios(tables, rules).stream();
   }
 

@@ -38,10 +38,12 @@ class ChoiceTableTest {
     assertThat(scenarios(rows, Rules.V1_2_0)).hasSize(2);
   }
 
-  @Test
-  void anExtensionDepartsFromAtMostTwoFirstOptions() {
+  @ParameterizedTest
+  @ValueSource(strings = {"continued", "since 1.3.0"})
+  void anExtensionDepartsFromAtMostTwoFirstOptions(String marker) {
     assertThat(
-            scenarios("old\ntable sample 4A since 1.3.0\n" + "Which?\n- => a\n- => b\n".repeat(3)))
+            scenarios(
+                "old\ntable sample 4A " + marker + "\n" + "Which?\n- => a\n- => b\n".repeat(3)))
         .extracting(scenario -> String.join("", scenario.lines()))
         .containsExactly("old", "aaa", "aab", "aba", "baa", "abb", "bab", "bba");
   }

@@ -19,6 +19,7 @@ import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.runner.UsageException;
 import labkit.simulator.rewriting.RewrittenClassCache;
+import labkit.solution.EarlierTests;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -131,6 +132,7 @@ final class RunOptions {
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
     KitClasses kit = KitClasses.open(project);
+    new EarlierTests(project, plan.rules()).notes().forEach(System.err::println);
     return new GradingSettings(plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out));
   }
 

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
@@ -23,6 +25,7 @@ import labkit.grader.grades.TestList;
 import labkit.packaging.Archive;
 import labkit.runner.UsageException;
 import labkit.runner.execution.TestFinder.Found;
+import labkit.solution.EarlierTests;
 
 /**
  * Adds what {@code make grade} needs to a handout: the grader's own compiled tests and the course's
@@ -52,7 +55,8 @@ final class HandoutGrading {
         throw new UsageException("its labs have no test that the grader can simulate");
       }
     }
-    kit = KitClasses.open(project);
+    kit = KitClasses.open(project).under(coursePlan.rules());
+    new EarlierTests(project, coursePlan.rules()).notes().forEach(System.err::println);
   }
 
   private List<String> labNumbers() {
@@ -114,11 +118,20 @@ final class HandoutGrading {
   private Map<String, byte[]> compiledTests(ProjectLayout handout) throws IOException {
     Path root = kit.folder();
     Map<String, byte[]> entries = new TreeMap<>();
-    for (String name : List.of(KitClasses.TESTS, KitClasses.TEST_SOURCES)) {
-      for (Path file : FileTree.files(root.resolve(name))) {
-        Path source = root.resolve(name).relativize(file.resolveSibling(sourceName(file)));
-        // A source that the project lacks is one of the former test helpers in kit.jar.
-        if (Files.exists(handout.testSources().resolve(source))
+    List<Path> folders =
+        Stream.concat(
+                Stream.of(KitClasses.TESTS, KitClasses.TEST_SOURCES).map(Path::of),
+                Stream.of(Rules.values()).map(KitClasses::earlierTests))
+            .map(root::resolve)
+            .filter(Files::isDirectory)
+            .toList();
+    for (Path folder : folders) {
+      for (Path file : FileTree.files(folder)) {
+        Path source = folder.relativize(file.resolveSibling(sourceName(file)));
+        if (file.endsWith(KitClasses.ERRORS)) {
+          entries.put(Archive.entryName(root, file), new byte[0]); // they may quote a private test
+        } else if (Files.exists(handout.testSources().resolve(source))
+            // A source that the project lacks is a former test helper.
             || Files.notExists(project.testSources().resolve(source))) {
           entries.put(Archive.entryName(root, file), Files.readAllBytes(file));
         }

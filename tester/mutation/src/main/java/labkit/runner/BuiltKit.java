@@ -28,7 +28,12 @@ public final class BuiltKit {
 
   /** Like {@link #WITH_TESTS}, with classes that replace the solution's or the tests'. */
   public static String overriddenBy(Path classes) {
-    return CLASS_PATH + File.pathSeparator + classes + WITH_TESTS.substring(CLASS_PATH.length());
+    return withOverride(WITH_TESTS, classes);
+  }
+
+  /** Inserts classes right after the kit in one of these class paths. */
+  public static String withOverride(String classPath, Path classes) {
+    return CLASS_PATH + File.pathSeparator + classes + classPath.substring(CLASS_PATH.length());
   }
 
   /** They are folders under {@code mvn test}, and jars under {@code mvn verify}. */

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import labkit.CacheFolder;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
@@ -29,6 +31,7 @@ import labkit.packaging.Archive;
 import labkit.runner.UsageException;
 import labkit.solution.AllowList;
 import labkit.solution.Compilation;
+import labkit.solution.EarlierTests;
 import labkit.solution.KitFiles;
 import labkit.solution.TaskInstrumenter;
 import org.apache.commons.lang3.SystemUtils;
@@ -47,17 +50,26 @@ public final class KitClasses {
   /** The subfolder that holds the skeletons, in a handout only. */
   public static final String STARTER_CODE = "starter-code";
 
+  /** Has a subfolder for each version whose rules replace some of the tests' classes. */
+  private static final String EARLIER_TESTS = "earlier-tests";
+
+  /** In such a subfolder, holds the compiler's errors if the tests cannot run under its rules. */
+  public static final String ERRORS = "errors.txt";
+
   private final ProjectLayout project;
   private final String hash;
   private final Submission reference;
   private final Path folder;
+  private final Rules rules;
 
-  private KitClasses(ProjectLayout project, String hash, Submission reference, Path folder) {
+  private KitClasses(
+      ProjectLayout project, String hash, Submission reference, Path folder, Rules rules) {
     requireUsableOnClassPath(project.root());
     this.project = project;
     this.hash = hash;
     this.reference = reference;
     this.folder = folder;
+    this.rules = rules;
   }
 
   /** Otherwise the JVM would split the path, and a correct solution would seem to lack files. */
@@ -84,7 +96,7 @@ public final class KitClasses {
     Submission reference = readKitSources(project, project.mainSources());
     String hash = KitHash.of(project).compute(reference.hash());
     Path folder = project.graderTarget().resolve("tests-" + hash);
-    KitClasses kit = new KitClasses(project, hash, reference, folder);
+    KitClasses kit = new KitClasses(project, hash, reference, folder, Rules.LATEST);
     CacheFolder.ensureFilled(folder, kit::compileInto);
     return kit;
   }
@@ -96,7 +108,24 @@ public final class KitClasses {
     CacheFolder.ensureFilled(
         folder, into -> Archive.extract(PublishedTests.archive(handout), into));
     Submission none = new Submission("", "", folder, new TreeMap<>(), List.of(), List.of());
-    return new KitClasses(handout, hash, none, folder);
+    return new KitClasses(handout, hash, none, folder, Rules.LATEST);
+  }
+
+  /** The same kit, whose class paths have the tests of these rules instead of the latest. */
+  public KitClasses under(Rules version) {
+    CacheFolder.read(folder.resolve(earlierTests(version)).resolve(ERRORS))
+        .ifPresent(errors -> {
+          throw new UsageException(
+              "the labs' tests do not compile under rules %s, which undo later changes to them\n%s"
+                  .formatted(version, errors)
+                  .strip());
+        });
+    return new KitClasses(project, hash, reference, folder, version);
+  }
+
+  /** The subfolder of {@link #folder} for the classes that these rules replace, if any. */
+  public static Path earlierTests(Rules version) {
+    return Path.of(EARLIER_TESTS, version.toString());
   }
 
   private static Submission readKitSources(ProjectLayout project, Path sources) throws IOException {
@@ -136,8 +165,34 @@ public final class KitClasses {
       Path relative = project.testSources().relativize(test);
       FileTree.copy(test, newFolder.resolve(TEST_SOURCES).resolve(relative));
     }
+    compileEarlierTests(newFolder, referenceClasses);
     // Instrument the reference like a submission, so tests see what its executor tasks throw.
     TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
+  }
+
+  /** For all rules, since a handout's plan can be replaced. Errors only stop those that ask. */
+  private void compileEarlierTests(Path newFolder, Path referenceClasses) throws IOException {
+    Path todays = newFolder.resolve(TESTS);
+    Path scratch = newFolder.resolve("earlier-sources");
+    Rules next = Rules.LATEST;
+    for (Rules version : List.of(Rules.values()).reversed()) {
+      EarlierTests tests = new EarlierTests(project, version);
+      Path classes = newFolder.resolve(earlierTests(version));
+      if (!tests.differFrom(todays)) {
+        continue;
+      }
+      if (tests.hasSameSourcesAs(new EarlierTests(project, next))) {
+        FileTree.copy(newFolder.resolve(earlierTests(next)), classes);
+      } else {
+        Optional<String> errors =
+            tests.compile(todays, List.of(referenceClasses), scratch, classes);
+        if (errors.isPresent()) {
+          Files.writeString(classes.resolve(ERRORS), errors.get());
+        }
+        FileTree.delete(scratch);
+      }
+      next = version;
+    }
   }
 
   private void compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
@@ -169,7 +224,16 @@ public final class KitClasses {
 
   private String classPath(Path classes) {
     return Compilation.classPath(
-        List.of(folder.resolve(TESTS).toAbsolutePath(), classes.toAbsolutePath()));
+        Stream.concat(testFolders().stream(), Stream.of(classes))
+            .map(Path::toAbsolutePath)
+            .toList());
+  }
+
+  /** The folders of the tests' classes, in the order of a class path. */
+  public List<Path> testFolders() {
+    Path earlier = folder.resolve(earlierTests(rules));
+    Path todays = folder.resolve(TESTS);
+    return Files.isDirectory(earlier) ? List.of(earlier, todays) : List.of(todays);
   }
 
   /** A worker's class path for each Raft (the student's or the kit's); empty if not compiled. */

@@ -52,10 +52,12 @@ final class CodeFingerprints {
   private final Map<Entry, Fingerprint> known = new HashMap<>();
 
   /** The tests' own contents are not hashed, because the kit's hash covers them. */
-  CodeFingerprints(Path testFolder, Path solutionFolder) throws IOException {
+  CodeFingerprints(List<Path> testFolders, Path solutionFolder) throws IOException {
     solution = read(solutionFolder);
     all.putAll(solution);
-    all.putAll(read(testFolder));
+    for (Path folder : testFolders.reversed()) {
+      all.putAll(read(folder));
+    }
   }
 
   private static SortedMap<String, CompiledClass> read(Path folder) throws IOException {

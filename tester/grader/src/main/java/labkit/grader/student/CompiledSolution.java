@@ -106,7 +106,7 @@ final class CompiledSolution implements RunCache.Code {
   private synchronized Place placeOf(Entry entry, RaftImplementation raft) throws IOException {
     CodeFingerprints code = codeByRaft.get(raft);
     if (code == null) {
-      Path tests = settings.kit().folder().resolve(KitClasses.TESTS);
+      List<Path> tests = settings.kit().testFolders();
       code = new CodeFingerprints(tests, KitClasses.classesFolder(folder, raft));
       codeByRaft.put(raft, code);
     }

@@ -1,0 +1,134 @@
+package labkit.solution;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import labkit.EarlierFiles;
+import labkit.FileTree;
+import labkit.KitJar;
+import labkit.ProjectLayout;
+import labkit.Rules;
+import labkit.SourceText;
+
+/**
+ * Compiles the tests that some rules run in an {@linkplain EarlierFiles earlier form}. The classes
+ * then replace those of the same name among today's. Paths are relative to the tests' source root.
+ */
+public final class EarlierTests {
+
+  private static final String JAVA = ".java";
+
+  private final ProjectLayout project;
+  private final Map<Path, String> sources = new TreeMap<>();
+  private final List<String> notes;
+
+  public EarlierTests(ProjectLayout project, Rules rules) {
+    this.project = project;
+    EarlierFiles earlier = EarlierFiles.of(rules, this::read);
+    notes = earlier.notes();
+    earlier
+        .texts()
+        .forEach((name, text) -> {
+          Path file = project.root().resolve(name);
+          if (file.startsWith(project.testSources())) {
+            sources.put(project.testSources().relativize(file), text);
+          }
+        });
+  }
+
+  /** Tests use the kit's own copy of a table of choices, so editing a handout's has no effect. */
+  private Optional<String> read(String name) {
+    return Optional.of(project.root().resolve(name))
+        .filter(file -> file.startsWith(project.testSources()) || !KitJar.isInHandout())
+        .filter(Files::isRegularFile)
+        .map(file -> SourceText.of(file).text());
+  }
+
+  /** Says which later changes stay in effect, because someone has edited their lines. */
+  public List<String> notes() {
+    return notes;
+  }
+
+  /** Whether these rules need another version of any class in a folder of today's tests. */
+  public boolean differFrom(Path todaysClasses) {
+    return sources.keySet().stream().anyMatch(file -> isCompiled(file, todaysClasses));
+  }
+
+  private static boolean isCompiled(Path source, Path classes) {
+    return Files.exists(classes.resolve(source.resolveSibling(className(source) + ".class")));
+  }
+
+  private static String className(Path source) {
+    return source.getFileName().toString().replace(JAVA, "");
+  }
+
+  /**
+   * Writes the sources to one folder, and the classes that differ from today's to another. Returns
+   * the compiler's output if there were errors.
+   *
+   * @param solution the class path that today's tests were compiled against
+   */
+  public Optional<String> compile(
+      Path todaysClasses, List<Path> solution, Path sourceFolder, Path classFolder)
+      throws IOException {
+    Map<Path, String> files = users(todaysClasses);
+    files.putAll(sources);
+    List<Path> roots = new ArrayList<>();
+    for (Map.Entry<Path, String> file : files.entrySet()) {
+      Path copy = FileTree.withParents(sourceFolder.resolve(file.getKey()));
+      Files.writeString(copy, file.getValue());
+      if (isCompiled(file.getKey(), todaysClasses)) {
+        roots.add(copy);
+      }
+    }
+    List<Path> classPath = new ArrayList<>(List.of(todaysClasses));
+    classPath.addAll(solution);
+    List<String> options =
+        new ArrayList<>(
+            List.of("-g", "-parameters", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
+    options.addAll(List.of("-d", Files.createDirectories(classFolder).toString(), "-sourcepath"));
+    options.add(sourceFolder + File.pathSeparator + KitFiles.testSourcePath(project.testSources()));
+    Optional<String> errors = Compilation.compileSilently(roots, classPath, options);
+    for (Path file : FileTree.files(classFolder)) {
+      Path todays = todaysClasses.resolve(classFolder.relativize(file));
+      if (Files.exists(todays) && Files.mismatch(file, todays) < 0) {
+        Files.delete(file);
+      }
+    }
+    return errors.map(text -> text.replace(sourceFolder + File.separator, "").strip());
+  }
+
+  /** Today's tests that name a changed class, whose constants and signatures they may contain. */
+  private Map<Path, String> users(Path todaysClasses) {
+    Predicate<String> namesOne =
+        Pattern.compile(
+                sources.keySet().stream()
+                    .map(file -> Pattern.quote(className(file)))
+                    .collect(joining("|", "\\b(", ")\\b")))
+            .asPredicate();
+    Map<Path, String> users = new TreeMap<>();
+    for (Path file : SourceFolder.read(project.testSources()).files()) {
+      if (isCompiled(file, todaysClasses)) {
+        Optional.of(SourceText.of(project.testSources().resolve(file)).text())
+            .filter(namesOne)
+            .ifPresent(text -> users.put(file, text));
+      }
+    }
+    return users;
+  }
+
+  /** Two rules with the same sources can share one compilation. */
+  public boolean hasSameSourcesAs(EarlierTests other) {
+    return sources.equals(other.sources);
+  }
+}
