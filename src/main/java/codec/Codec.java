@@ -10,8 +10,32 @@ import labrpc.json.Json;
  * and Optional. Decoding returns a deep copy that shares nothing with the original.
  *
  * <p>Only the elements of a collection are serialized, and the field's declared type determines the
- * class of the copy. Encoding warns if that drops a comparator, an access order or the like; see
- * docs/students/rpc.md.
+ * class of the copy:
+ *
+ * <pre>
+ * List, Collection       ArrayList
+ * Map, Set               LinkedHashMap, LinkedHashSet
+ * SortedMap, SortedSet   TreeMap, TreeSet, in natural order
+ * Queue, Deque           ArrayDeque
+ * Object                 as for List, Map or Set
+ * a concrete class       that class, with its default settings
+ * </pre>
+ *
+ * <p>You get a note if a field loses a comparator, a queue's order or capacity, an access order,
+ * the identity of its keys, or whatever your subclass adds. To avoid the note, encode a plain copy.
+ * There is no note in these cases:
+ *
+ * <ul>
+ *   <li>A naturally ordered TreeMap or an EnumMap is declared as a Map, so its copy adds new keys
+ *       at the end. The same goes for sets.
+ *   <li>A wrapper such as {@code Collections.synchronizedMap} hides every loss but a comparator.
+ *   <li>A copy is always modifiable, and is thread-safe only if its declared type is.
+ *   <li>Two references to one object become two objects, and an enum constant is sent without its
+ *       fields.
+ * </ul>
+ *
+ * <p>An empty EnumMap or EnumSet can be decoded as one only if its field names the enum, as in
+ * {@code EnumSet<Color>}.
  *
  * <p>If a field's declared type does not determine the value's class ({@code Object}, an interface,
  * an abstract class or a type variable), the value is tagged with its class: {@code

@@ -10,8 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches depth first for a legal order of one partition's operations, and remembers the
- * situations that it has explored. docs/contributors/checker.md explains why its shortcuts are
- * sound.
+ * situations that it has explored. It starts with the operation that returns first. A node holds a
+ * state, the completed operations that may come next, and the pending operations used so far.
+ *
+ * <p>These shortcuts are sound:
+ *
+ * <ul>
+ *   <li>A node lists only the operations that may come next. Every other operation that was called
+ *       before their earliest return has taken effect, and no later one has.
+ *   <li>A node is skipped if an equivalent one used a subset of its pending operations. Those are
+ *       optional, so the earlier node can do whatever this one can.
+ *   <li>A pending operation is used only where it changes the state, since nobody saw its output.
+ *   <li>Pending operations with equal inputs are used in call order, because the earlier one is
+ *       available wherever the later one is.
+ * </ul>
  */
 final class ModelSearch<S, I, O> {
 
@@ -100,7 +112,8 @@ final class ModelSearch<S, I, O> {
   /**
    * Finds the first impossible return, after {@link #advance} has proved that there is one. The
    * search may have stopped earlier, at an innocent read that saw a write whose own output is
-   * wrong.
+   * wrong. This second search therefore lets such a write take effect, and fails only at its
+   * return. If it exceeds the budget, the first search's dead end is shown.
    */
   DeadEnd<S, I, O> findDeadEnd() {
     releaseMemory();
