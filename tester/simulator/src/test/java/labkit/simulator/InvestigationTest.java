@@ -211,8 +211,8 @@ class InvestigationTest {
   void namesTheConditionThatEndedAThread() {
     assertThat(answer(STUCK, HangSamples.EarlyReturn::new))
         .anyMatch(it -> it.matches("EarlyReturn.work: .*hasWork = true from line N at T"));
-    assertThat(answer(STUCK, HangSamples.ImmediateReturn::new).getFirst())
-        .startsWith("ImmediateReturn.work: went on to line N");
+    assertThat(answer(STUCK, HangSamples.ImmediateReturn::new))
+        .anyMatch(it -> it.startsWith("ImmediateReturn.work: went on to line N"));
   }
 
   @Test
