@@ -77,7 +77,7 @@ public final class RecordedControllers {
 
     private void call(String what, Request request, Runnable call) {
       OperationRecorder.Running running = operations.call(client, what, request);
-      livelocks.onCalled(client, what);
+      livelocks.onControllerCalled(client, what);
       call.run();
       livelocks.onReturned(client);
       running.doneWith("done");

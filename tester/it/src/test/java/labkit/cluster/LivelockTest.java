@@ -28,12 +28,17 @@ class LivelockTest {
   /** Refuses every request until it is opened. */
   static final class Store {
     private int index;
-    private boolean isOpen;
+    private long opensAtNanos = Long.MAX_VALUE;
+    private final String refusal;
+
+    Store(String refusal) {
+      this.refusal = refusal;
+    }
 
     public Message get(Message request) throws InterruptedException {
       Thread.sleep(Duration.ofNanos(400_000));
       Probe.installed().applied(++index, request);
-      return new Message(isOpen ? "OK" : "ErrNoKey");
+      return new Message(System.nanoTime() >= opensAtNanos ? "OK" : refusal);
     }
   }
 
@@ -44,7 +49,7 @@ class LivelockTest {
 
   @Test
   void failsAClientThatRetriesACommittedRequest() {
-    Outcome outcome = Outcome.of(() -> startClient(new Store()).get());
+    Outcome outcome = Outcome.of(() -> startClient(new Store("ErrNoKey")).get());
 
     assertThat(outcome.message())
         .startsWith("livelock: client 0 has sent 101 requests")
@@ -56,7 +61,8 @@ class LivelockTest {
     RunSettings settings =
         new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.NONE, Duration.ofSeconds(1));
 
-    Outcome outcome = Outcome.of(settings.with(Rules.V1_2_0), () -> startClient(new Store()).get());
+    Outcome outcome =
+        Outcome.of(settings.with(Rules.V1_2_0), () -> startClient(new Store("ErrNoKey")).get());
 
     assertThat(outcome.message()).startsWith("test took longer");
   }
@@ -64,22 +70,75 @@ class LivelockTest {
   @Test
   void sparesAClientThatTheTestBlocksOnPurpose() {
     Outcome.passes(() -> {
-      Store store = new Store();
+      Store store = new Store("ErrNoKey");
       Future<?> client = startClient(store);
       Thread.sleep(Duration.ofMillis(200));
-      store.isOpen = true;
+      store.opensAtNanos = System.nanoTime();
       client.get();
     });
   }
 
+  @Test
+  void failsAClientThatSpinsWhateverTheReplyIs() {
+    Outcome outcome = Outcome.of(() -> startClient(new Store("Busy")).get());
+
+    assertThat(outcome.message()).startsWith("livelock: client 0 has sent");
+  }
+
+  @Test
+  void sparesASpinningClientUnderEarlierRules() {
+    RunSettings settings =
+        new RunSettings(1, Set.of(), TraceLevel.NONE, ProcessMode.NONE, Duration.ofSeconds(30));
+
+    Outcome outcome =
+        Outcome.of(settings.with(Rules.V1_4_0), () -> startClient(new Store("Busy")).get());
+
+    assertThat(outcome.message()).startsWith("test took longer");
+  }
+
+  @Test
+  void countsNoSpinningFromBeforeTheTestBeganToWait() {
+    Outcome.passes(() -> {
+      Store store = new Store("Busy");
+      store.opensAtNanos = System.nanoTime() + Duration.ofSeconds(25).toNanos();
+      Future<?> client = startClient(store);
+      Thread.sleep(Duration.ofSeconds(20));
+      client.get();
+    });
+  }
+
+  @Test
+  void failsAClientThatAGroupKeepsRejectingWhileNoControllerIsActive() {
+    Outcome outcome = Outcome.of(() -> startClient(new Store("ErrWrongGroup"), 1).get());
+
+    assertThat(outcome.message()).contains("livelock: ", "S100 replied", "no controller is active");
+  }
+
+  @Test
+  void sparesARejectedClientWhileAControllerIsActive() {
+    Outcome.passes(() -> {
+      Store store = new Store("ErrWrongGroup");
+      store.opensAtNanos = System.nanoTime() + Duration.ofSeconds(15).toNanos();
+      TestRun.current().parts().livelocks().onControllerCalled(7, "changeConfigTo");
+      startClient(store, 1).get();
+    });
+  }
+
   private static Future<?> startClient(Store store) {
-    Cluster cluster =
-        Clusters.start(1, (_, _, _) -> new Replica(List.of(Service.of("Store", store)), () -> {}));
+    return startClient(store, 0);
+  }
+
+  private static Future<?> startClient(Store store, int group) {
+    ServerFactory factory = (_, _, _) -> new Replica(List.of(Service.of("Store", store)), () -> {});
+    Cluster cluster = Clusters.start(1, factory);
+    if (group > 0) {
+      cluster.addGroup(group, 1, factory).startAll();
+    }
     KvHistoryRecorder history = new ClientHistory(cluster).recorder();
     return cluster.startClients(
         1,
         client -> {
-          ClientEnd server = cluster.makeClerkEnds(client).ends().getFirst();
+          ClientEnd server = cluster.makeConnections(client).named("server-%d-0".formatted(group));
           KvHistoryRecorder.Call call = history.call(client, new KvInput.Get("k"));
           Message ok = new Message("OK");
           while (!server.call("Store.get", ok, Message.class).orElseThrow().equals(ok)) {

@@ -1,13 +1,18 @@
 package labkit.cluster.environment;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import labkit.RuleChange;
+import labkit.Rules;
 import labkit.events.Caller;
 import labkit.events.EventLog;
 import labkit.events.OneLine;
@@ -20,8 +25,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A correct client may also retry without a pause, during an election or while the test cuts it
  * off. Retries therefore count only while no operation completes and the test does nothing but wait
- * for its clients. Even then, the service must keep committing the requests, and replying with a
- * final result.
+ * for its clients. Even then, one of these must hold:
+ *
+ * <ul>
+ *   <li>The service keeps committing the requests, and replying with a final result.
+ *   <li>A shard's group keeps committing and rejecting them, and no controller is at work.
+ *   <li>The clients have been spinning for longer than any lab lets a call take.
+ * </ul>
  *
  * <p>It needs no events, so a sweep and a replay agree. Threading: simulated threads only, which
  * run one at a time.
@@ -29,6 +39,21 @@ import org.jspecify.annotations.Nullable;
 public final class LivelockDetector {
 
   private static final int MAX_COMMITTED_RETRIES = 100;
+
+  /** Only clients that hardly pause send this many. The others are cheap to simulate. */
+  private static final int MAX_REQUESTS = 20_000;
+
+  private static final Duration MAX_SPINNING = Duration.ofSeconds(20);
+
+  private static final int MAX_REJECTIONS = 500;
+
+  /** The monitors say why a shard is not served only once that has lasted for ten seconds. */
+  private static final Duration MAX_REJECTED = Duration.ofSeconds(11);
+
+  /** Finding out what the test is doing takes a look at each of its threads. */
+  private static final int REQUESTS_PER_CHECK = 100;
+
+  private static final String WRONG_GROUP = "\"ErrWrongGroup\"";
 
   /** The results that end an operation, unlike ErrWrongLeader or a solution's own codes. */
   private static final List<String> FINAL_RESULTS =
@@ -55,6 +80,22 @@ public final class LivelockDetector {
     }
   }
 
+  /** A time in which no operation has completed, and the test has only waited for its clients. */
+  private static final class Standstill {
+    final long completedBefore;
+    final long sinceNanos;
+    int requests;
+
+    // The committed requests that a group has turned away while no controller was at work.
+    int rejections;
+    long firstRejectionNanos;
+
+    Standstill(long completedBefore, long nanos) {
+      this.completedBefore = completedBefore;
+      sinceNanos = nanos;
+    }
+  }
+
   private static final class Rpc {
     final Call call;
     final int server;
@@ -69,13 +110,17 @@ public final class LivelockDetector {
   }
 
   private final boolean isOn;
+  private final boolean endsSpinning;
   private final EventLog events;
   private final Predicate<Collection<Thread>> isTestWaitingFor;
   private final Consumer<String> onLivelock;
   private final Map<Integer, Call> callsByClient = new HashMap<>();
   private final Map<Long, Rpc> rpcs = new HashMap<>();
+  private final Map<Integer, Integer> highestAppliedByGroup = new HashMap<>();
+  private final Set<Integer> busyControllers = new HashSet<>();
   private long completed;
-  private int highestApplied;
+  private int requestsSinceCompletion;
+  private @Nullable Standstill standstill;
 
   /** With shards, a group also commits requests that it turns away while a shard is moving. */
   private boolean isSharded;
@@ -88,10 +133,12 @@ public final class LivelockDetector {
    */
   public LivelockDetector(
       boolean isOn,
+      Rules rules,
       EventLog events,
       Predicate<Collection<Thread>> isTestWaitingFor,
       Consumer<String> onLivelock) {
     this.isOn = isOn;
+    endsSpinning = rules.has(RuleChange.SPINNING_CLIENTS_FAIL);
     this.events = events;
     this.isTestWaitingFor = isTestWaitingFor;
     this.onLivelock = onLivelock;
@@ -105,17 +152,31 @@ public final class LivelockDetector {
     }
   }
 
-  public void onReturned(int client) {
+  /** The same for a call that may move shards. */
+  public void onControllerCalled(int client, Object operation) {
     if (isOn) {
-      callsByClient.remove(client);
-      completed++;
+      onCalled(client, operation);
+      busyControllers.add(client);
     }
   }
 
-  public void onApplied(int index) {
+  public void onReturned(int client) {
     if (isOn) {
-      highestApplied = Math.max(highestApplied, index);
+      callsByClient.remove(client);
+      busyControllers.remove(client);
+      completed++;
+      requestsSinceCompletion = 0;
     }
+  }
+
+  public void onApplied(int server, int index) {
+    if (isOn && index > highestApplied(server)) {
+      highestAppliedByGroup.put(ServerId.groupOf(server), index);
+    }
+  }
+
+  private int highestApplied(int server) {
+    return highestAppliedByGroup.getOrDefault(ServerId.groupOf(server), 0);
   }
 
   private long completed() {
@@ -136,10 +197,37 @@ public final class LivelockDetector {
       callsByClient.put(from.number(), call);
     }
     call.requests++;
-    rpcs.put(rpc, new Rpc(call, to, highestApplied));
+    rpcs.put(rpc, new Rpc(call, to, highestApplied(to)));
     if (isCommittedEndlessly(call)) {
-      onLivelock.accept(describe(from.number(), call));
+      onLivelock.accept(
+          describe(from.number(), call) + "; it retried even after " + lastReply(call));
+    } else if (endsSpinning && ++requestsSinceCompletion % REQUESTS_PER_CHECK == 0) {
+      checkStandstill(from.number(), call);
     }
+  }
+
+  private void checkStandstill(int client, Call call) {
+    Standstill still = standstill;
+    if (!isTestWaiting()) {
+      standstill = null;
+    } else if (still == null || still.completedBefore != completed()) {
+      standstill = new Standstill(completed(), events.nowNanos());
+    } else {
+      still.requests += REQUESTS_PER_CHECK;
+      if (still.rejections >= MAX_REJECTIONS
+          && hasPassed(MAX_REJECTED, still.firstRejectionNanos)
+          && busyControllers.isEmpty()
+          && call.lastReply.length > 0) {
+        onLivelock.accept(
+            describe(client, call) + "; " + lastReply(call) + ", although no controller is active");
+      } else if (still.requests >= MAX_REQUESTS && hasPassed(MAX_SPINNING, still.sinceNanos)) {
+        onLivelock.accept(describe(client, call));
+      }
+    }
+  }
+
+  private boolean hasPassed(Duration time, long sinceNanos) {
+    return events.nowNanos() - sinceNanos >= time.toNanos();
   }
 
   void onAnswered(long rpc, byte[] reply) {
@@ -154,13 +242,25 @@ public final class LivelockDetector {
     if (found == null || found.reply == null) {
       return;
     }
-    boolean isCommitted =
-        highestApplied > found.highestAppliedBefore
-            && FINAL_RESULTS.stream().anyMatch(text(found.reply)::contains);
-    if (isCommitted) {
+    if (highestApplied(found.server) == found.highestAppliedBefore) {
+      return;
+    }
+    String reply = text(found.reply);
+    if (FINAL_RESULTS.stream().anyMatch(reply::contains)) {
       found.call.committedRetries++;
-      found.call.lastServer = found.server;
-      found.call.lastReply = found.reply;
+    } else if (isSharded && reply.contains(WRONG_GROUP)) {
+      countRejection();
+    } else {
+      return;
+    }
+    found.call.lastServer = found.server;
+    found.call.lastReply = found.reply;
+  }
+
+  private void countRejection() {
+    Standstill still = standstill;
+    if (still != null && busyControllers.isEmpty() && still.rejections++ == 0) {
+      still.firstRejectionNanos = events.nowNanos();
     }
   }
 
@@ -181,13 +281,16 @@ public final class LivelockDetector {
   private String describe(int client, Call call) {
     return String.format(
         Locale.ROOT,
-        "livelock: client %d has sent %,d requests in %.1f s for one %s; it retried even after S%d replied %s",
+        "livelock: client %d has sent %,d requests in %.1f s for one %s",
         client,
         call.requests,
         (events.nowNanos() - call.sinceNanos) / 1e9,
-        OneLine.of(call.operation.toString(), MAX_TEXT_LENGTH),
-        call.lastServer,
-        OneLine.of(text(call.lastReply), MAX_TEXT_LENGTH));
+        OneLine.of(call.operation.toString(), MAX_TEXT_LENGTH));
+  }
+
+  private static String lastReply(Call call) {
+    return "S%d replied %s"
+        .formatted(call.lastServer, OneLine.of(text(call.lastReply), MAX_TEXT_LENGTH));
   }
 
   private static String text(byte[] message) {

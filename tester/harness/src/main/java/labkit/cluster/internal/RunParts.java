@@ -43,6 +43,7 @@ public record RunParts(
     LivelockDetector livelocks =
         new LivelockDetector(
             mode.isSimulated && settings.rules().has(RuleChange.LIVELOCKS_FAIL_AT_ONCE),
+            settings.rules(),
             events,
             callers ->
                 threads.areAllWaitingExcept(

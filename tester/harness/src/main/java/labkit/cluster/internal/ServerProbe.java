@@ -156,7 +156,7 @@ final class ServerProbe extends Probe {
   private void recordReceived(int index) {
     if (owner() instanceof ServerInstance server) {
       server.progress.onReceived(index);
-      server.testRun().parts().livelocks().onApplied(index);
+      server.testRun().parts().livelocks().onApplied(server.server(), index);
     }
   }
 
