@@ -115,8 +115,10 @@ class EditSequenceTest {
     COMMENT.change.accept(buggy);
     write(buggy, handout);
     Output again = handout.run(GRADE);
-    assertThat(again.err()).contains("still fails");
-    assertThat(again.out()).anyMatch(row -> row.matches("4B +FAIL +at least 0 .*stopped early"));
+    assertThat(again.out())
+        .contains("TestContractGet4B still fails.")
+        .anyMatch(row -> row.matches("4B +FAIL +- of 4 +stopped early"))
+        .anyMatch(row -> row.matches("total +- of 8"));
     assertThat(Integer.parseInt(clerkLineIn(again))).isEqualTo(Integer.parseInt(line) + 1);
 
     COMMENT.change.accept(files);
@@ -192,7 +194,8 @@ class EditSequenceTest {
 
   private static List<String> gradeToTheEnd(HandoutCopy handout) {
     List<String> report = handout.run(GRADE).out();
-    return report.stream().anyMatch(row -> row.endsWith("stopped early"))
+    // A later part's failure may have been found first, but it is not printed again.
+    return report.stream().anyMatch(row -> row.endsWith("fails.") || row.endsWith("stopped early"))
         ? handout.run(GRADE).out()
         : report;
   }

@@ -32,7 +32,7 @@ class FirstStepsTest {
     ShellCommand.Result first = checkout.run("export AOT=; " + String.join(" && ", commands));
     assertThat(commands).hasSize(3);
     assertThat(first.text())
-        .containsSubsequence(commands.get(1), "Next: TestBasic4A fails", "Done(not executed)");
+        .containsSubsequence(commands.get(1), "Done(not executed)", "Next: TestBasic4A fails");
 
     // Running the tests does not count as a change.
     assertThat(checkout.run(commands.getFirst()).status()).isZero();

@@ -89,10 +89,14 @@ class SelfGradingTest {
 
     assertThat(graded.status()).isEqualTo(1);
     assertThat(rows(graded))
-        .startsWith("code PASS", "4A PASS 4 of 4")
-        .contains("Next: TestContractVersions4B fails.")
+        .containsSequence("code PASS", "4A PASS 4 of 4")
+        .containsSubsequence(
+            "TestContractVersions4B fails.",
+            "code PASS",
+            "Next: TestContractVersions4B fails. Its report is above the table.")
         .anyMatch(
-            row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=1 .*Versions4B.* kvraft1"));
+            row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=. .*Versions4B.* kvraft1"));
+    assertThat(graded.err() + graded.out()).containsOnlyOnce("replay:");
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
     for (Path file : cached(handout, ".class")) {
       Files.write(file, new byte[0]); // as after a power loss
@@ -154,7 +158,8 @@ class SelfGradingTest {
     assertThat(rows(graded))
         .contains("4B PASS 6 of 6 2 notes")
         .anyMatch(row -> row.matches("note in .*: a clerk retries without pausing.*"))
-        .anyMatch(row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=. .* torture4"))
+        .anyMatch(row ->
+            row.matches("replay: ./lab RULES=1.2.0 VIS_ENABLE=always SIM=1 SEED=. .* torture4"))
         .anyMatch(row -> row.startsWith("Next: look into the notes"));
     assertThat(handout.run("./lab J=1 grade").out()).isEqualTo(graded.out());
 
@@ -185,7 +190,7 @@ class SelfGradingTest {
             }
             """);
 
-    assertThat(graded.out().getFirst()).contains("compile error", "kvraft");
+    assertThat(graded.out().getFirst()).contains("kvraft/Clerk.java:1", "expected");
     assertThat(rows(graded))
         .noneMatch(row -> row.endsWith(".jsonl"))
         .containsSequence("code FAIL some of it is missing or does not compile", "4A PASS 4 of 4")

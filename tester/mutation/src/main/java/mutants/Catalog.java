@@ -50,7 +50,9 @@ public final class Catalog {
     return read(List.of(UNFINISHED), bases());
   }
 
-  /** Whether a patch only changes the design or removes a later part, rather than planting a bug. */
+  /**
+   * Whether a patch only changes the design or removes a later part, rather than planting a bug.
+   */
   static synchronized boolean isHarmless(Patch patch) {
     if (harmlessPatches == null) {
       harmlessPatches =

@@ -220,7 +220,8 @@ final class MutantTable {
                     found.report().map(it -> String.valueOf(it.rows())).orElse(""),
                     MutantSearch.seconds(search.cpu())))
         .orElseGet(() ->
-            "| `%s` | not caught | | | %s | | | | | |".formatted(mutant, search.skips().describe()));
+            "| `%s` | not caught | | | %s | | | | | |"
+                .formatted(mutant, search.skips().describe()));
   }
 
   private static String caughtBy(Symptom symptom, String test) {

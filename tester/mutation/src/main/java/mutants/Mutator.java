@@ -111,7 +111,8 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     Mutator mutator = new Mutator(source, mutants);
     mutator.scan(mutator.unit.getTypeDecls(), null);
     return Optional.ofNullable(mutator.plainEdits.get(id))
-        .map(edit -> source.substring(0, edit.start) + edit.replacement + source.substring(edit.end));
+        .map(edit ->
+            source.substring(0, edit.start) + edit.replacement + source.substring(edit.end));
   }
 
   @Override

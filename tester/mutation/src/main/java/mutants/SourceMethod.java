@@ -55,7 +55,8 @@ record SourceMethod(String name, long firstLine, long lastLine, String code) {
   }
 
   static JavacTask parserOf(String source) {
-    var files = List.of(SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), source));
+    var files =
+        List.of(SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), source));
     return (JavacTask)
         ToolProvider.getSystemJavaCompiler()
             .getTask(null, null, null, List.of("-proc:none"), null, files);

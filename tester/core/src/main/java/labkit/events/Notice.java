@@ -1,7 +1,13 @@
 package labkit.events;
 
-/** Something to tell the user about a run, which does not affect its verdict. */
-public record Notice(Level level, String text, Subject subject) {
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something to tell the user about a run, which does not affect its verdict.
+ *
+ * @param scenario the name of the run's script, if the run is one of an exploration's many
+ */
+public record Notice(Level level, String text, Subject subject, @Nullable String scenario) {
 
   /** Decides which notices are shown first. All of them are printed as notes. */
   public enum Level {
@@ -20,6 +26,10 @@ public record Notice(Level level, String text, Subject subject) {
     COVERAGE
   }
 
+  public Notice(Level level, String text, Subject subject) {
+    this(level, text, subject, null);
+  }
+
   public Notice(Level level, String text) {
     this(level, text, Subject.BEHAVIOR);
   }
@@ -33,7 +43,11 @@ public record Notice(Level level, String text, Subject subject) {
   }
 
   public Notice about(Subject newSubject) {
-    return new Notice(level, text, newSubject);
+    return new Notice(level, text, newSubject, scenario);
+  }
+
+  public Notice in(String script) {
+    return new Notice(level, text, subject, script);
   }
 
   public String line() {

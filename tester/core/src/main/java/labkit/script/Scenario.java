@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -121,6 +122,12 @@ public record Scenario(
         .filter(scenario -> scenario.allowsStalls || match.group(3) == null)
         .findFirst()
         .map(scenario -> scenario.script(NumberUtils.toInt(match.group(3), NO_STALL)));
+  }
+
+  /** The seed with which the script of this name is explored; empty if it is not a scenario's. */
+  public static OptionalInt seedOf(String name) {
+    Matcher match = NAME.matcher(name);
+    return match.matches() ? OptionalInt.of(Integer.parseInt(match.group(2))) : OptionalInt.empty();
   }
 
   private static Stream<Scenario> bundled(

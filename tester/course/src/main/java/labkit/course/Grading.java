@@ -124,7 +124,7 @@ final class Grading {
     return runner -> {
       SubmissionGrader grader =
           new SubmissionGrader(
-              settings, submission, order, (_, _) -> progress.countRun(), expectedThreads);
+              settings, submission, order, _ -> progress.countRun(), expectedThreads);
       for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
         System.err.println(submission.id() + ": " + problem);

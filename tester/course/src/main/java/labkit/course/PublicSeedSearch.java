@@ -30,7 +30,6 @@ import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.NotedRuns;
-import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
@@ -223,23 +222,32 @@ final class PublicSeedSearch {
     Lab lab = settings.lab(test.name());
     String classPath = classPath(lab);
     GradingIdentity identity = settings.scorer().gradingIdentity(result.submissionHash());
-    // By grouping key, what makes a replay out of a command.
-    Map<String, Function<String, Replay>> unreproduced = new LinkedHashMap<>();
+    // By grouping key, what makes a replay out of the seed that reproduced it, if any did.
+    Map<String, Function<Optional<Integer>, Replay>> unreproduced = new LinkedHashMap<>();
     List<Replay> found = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
       if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
         found.add(replay(test, failure, "")); // no seed reproduces it reliably
       } else {
-        unreproduced.put(failure.groupingKey(), command -> replay(test, failure, command));
+        unreproduced.put(
+            failure.groupingKey(),
+            seed -> replay(test, failure, seed.map(it -> command(test, it)).orElse("")));
       }
     }
     for (NotedRuns noted : shownNotes(test)) {
       String key = noted.note().groupingKey();
       unreproduced.put(
-          key, command -> new Replay(test.name(), noted.run(), SeedSource.PUBLIC, command, key));
+          key,
+          seed ->
+              new Replay(
+                  test.name(),
+                  noted.run(),
+                  SeedSource.PUBLIC,
+                  seed.map(it -> command(noted, it)).orElse(""),
+                  key));
     }
     if (TestName.of(test.name()).isExploration()) { // it uses no secret seed
-      unreproduced.values().forEach(it -> found.add(it.apply(command(test, 1))));
+      unreproduced.values().forEach(it -> found.add(it.apply(Optional.of(1))));
       unreproduced.clear();
     }
     Duration deadline = AwakeClock.SYSTEM.now().plus(MAX_TIME_PER_TEST);
@@ -256,14 +264,14 @@ final class PublicSeedSearch {
       share.charge(run.cpuMs());
       progress.countRun();
       for (String seen : groupingKeys(run)) {
-        Function<String, Replay> reproduced = unreproduced.remove(seen);
+        Function<Optional<Integer>, Replay> reproduced = unreproduced.remove(seen);
         if (reproduced != null) {
-          found.add(reproduced.apply(command(test, seed)));
+          found.add(reproduced.apply(Optional.of(seed)));
         }
       }
     }
     share.returnRemainder();
-    unreproduced.values().forEach(it -> found.add(it.apply("")));
+    unreproduced.values().forEach(it -> found.add(it.apply(Optional.empty())));
     return found;
   }
 
@@ -274,10 +282,20 @@ final class PublicSeedSearch {
   }
 
   private String command(TestResult test, int seed) {
-    Plan plan = settings.plan();
-    boolean ranOnOwnRaft = settings.rafts().contains(RaftImplementation.OWN);
-    String raft = ranOnOwnRaft ? "" : HiddenSeedReplays.kitRaftVariable(plan, folder).orElse("");
-    return settings.testList().replayCommand(plan.rules(), raft, test.name(), seed);
+    return settings.testList().replayCommand(settings.plan().rules(), raft(), test.name(), seed);
+  }
+
+  private String command(NotedRuns noted, int seed) {
+    return settings
+        .testList()
+        .replayCommand(settings.plan().rules(), raft(), noted.test(), seed, noted.note());
+  }
+
+  /** The variable that selects the kit's Raft, if the command needs it. */
+  private String raft() {
+    return settings.rafts().contains(RaftImplementation.OWN)
+        ? ""
+        : HiddenSeedReplays.kitRaftVariable(settings.plan(), folder).orElse("");
   }
 
   private static Replay replay(TestResult test, FailureGroup failure, String command) {

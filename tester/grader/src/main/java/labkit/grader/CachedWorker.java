@@ -19,6 +19,7 @@ import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerSetup;
+import labkit.runner.workers.WorkerSetup.Tracing;
 import org.apache.commons.lang3.function.FailableFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A worker that is started on demand, and reused for as long as the code stays the same. Runs are
  * retried if the machine, rather than the submission, ends them.
  *
- * <p>Not thread-safe, except for {@link #stop}.
+ * <p>Not thread-safe, except for {@link #stop} and {@link #activity}.
  */
 @InvalidatesStoredRunsIfChanged
 final class CachedWorker implements AutoCloseable {
@@ -34,12 +35,16 @@ final class CachedWorker implements AutoCloseable {
   /** Applies when a worker fails to start, or is killed by something other than the grader. */
   private static final int MAX_WORKER_RETRIES = 5;
 
+  /** For a traced run and the reruns that explain it. A replay has no such limit. */
+  private static final Duration MAX_CPU_TO_EXPLAIN = Duration.ofSeconds(30);
+
   private final RunLimits limits;
   private final Isolation isolation;
   private final String referenceClassPath;
   private FailableFunction<Path, Optional<Process>, IOException> spare = _ -> Optional.empty();
   private volatile boolean isStopped;
 
+  private Tracing tracing = Tracing.FOR_VERDICTS;
   private Jit jit = Jit.QUICK; // for the next start
   private Jit jitInUse = Jit.QUICK;
   private Program loaded = new Program("", "");
@@ -60,12 +65,27 @@ final class CachedWorker implements AutoCloseable {
     spare = booted;
   }
 
-  /** A running worker is replaced if these settings optimize more than its own. */
+  /** Call this before the first run. */
+  void traceWith(Tracing wanted) {
+    tracing = wanted;
+  }
+
+  /** Whether a worker is running, and these settings optimize more than its own. */
+  boolean isOutdoneBy(Jit other) {
+    return worker != null && other.compareTo(jitInUse) > 0;
+  }
+
   void compileWith(Jit wanted) {
-    if (wanted.compareTo(jitInUse) > 0) {
+    if (isOutdoneBy(wanted)) {
       discard();
     }
     jit = wanted;
+  }
+
+  Optional<String> activity() {
+    return Optional.ofNullable(worker)
+        .map(it -> it.worker().activity())
+        .filter(it -> !it.isEmpty());
   }
 
   boolean hasTimedOut() {
@@ -115,13 +135,12 @@ final class CachedWorker implements AutoCloseable {
 
   /**
    * Runs a task that is known to fail, as a replay would. A warm worker saves time, but is not
-   * needed. Empty if the worker dies.
+   * needed. Empty if the worker dies, and skipped if it takes too long.
    */
   Optional<TaskResult> runWithTraces(RunRequest request, InitializerOrders orders)
       throws MachineException {
     Program program = request.program();
-    WorkerSetup traced =
-        SandboxedWorker.setup(program.testClass(), limits).forKnownFailure(limits.timeout());
+    WorkerSetup traced = setupOf(program).forKnownFailure(limits.timeout());
     List<String> order = orders.get(program);
     SandboxedWorker running = worker;
     try {
@@ -133,8 +152,12 @@ final class CachedWorker implements AutoCloseable {
         throwIfStopped();
         running = start(program, traced);
       }
-      Optional<TaskResult> result = running.worker().run(request.task());
+      Duration cpuDeadline = running.worker().cpuTime().plus(MAX_CPU_TO_EXPLAIN);
+      Optional<TaskResult> result = running.worker().run(request.task(), cpuDeadline);
       throwIfStopped();
+      if (result.isEmpty() && running.worker().cpuTime().compareTo(cpuDeadline) > 0) {
+        return Optional.of(TaskResult.of(0, TaskResult.Kind.SKIPPED, "too slow", null, 0));
+      }
       return result.filter(it -> it.kind() != TaskResult.Kind.WORKER_EXITED);
     } catch (Worker.NotStartedException _) {
       return Optional.empty();
@@ -174,7 +197,7 @@ final class CachedWorker implements AutoCloseable {
   void switchOrDiscard(Program program, InitializerOrders orders) {
     List<String> freshOrder = orders.get(program);
     SandboxedWorker warm = worker;
-    WorkerSetup setup = SandboxedWorker.setup(program.testClass(), limits);
+    WorkerSetup setup = setupOf(program);
     // Without an order, an attempt would only repeat a failing or hanging initializer.
     if (warm != null && !freshOrder.isEmpty() && warm.worker().trySwitchTo(setup, freshOrder)) {
       loaded = program;
@@ -220,7 +243,11 @@ final class CachedWorker implements AutoCloseable {
 
   private SandboxedWorker start(Program program)
       throws MachineException, Worker.NotStartedException {
-    return start(program, SandboxedWorker.setup(program.testClass(), limits));
+    return start(program, setupOf(program));
+  }
+
+  private WorkerSetup setupOf(Program program) {
+    return SandboxedWorker.setup(program.testClass(), limits, tracing);
   }
 
   private SandboxedWorker start(Program program, WorkerSetup setup)

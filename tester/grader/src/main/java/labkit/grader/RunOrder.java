@@ -18,9 +18,14 @@ public interface RunOrder {
 
   /**
    * Ranks the tests by name. The lowest rank runs first, and a test without one does not run. A
-   * negative rank means that the test is expected to fail.
+   * negative rank marks a first look for a failure, whose verdict nothing else should delay.
    */
   Map<String, Integer> rank(List<PartProgress> parts);
+
+  /** Within a rank, the lowest position goes first, unless a worker would have to switch labs. */
+  default int position(String test) {
+    return 0;
+  }
 
   /** The seed to try before the test's others, which go in order. */
   default OptionalInt firstSeedNumber(String test) {

@@ -1,6 +1,7 @@
 package labkit.grader;
 
 import java.io.IOException;
+import java.util.Optional;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -14,7 +15,10 @@ public interface RunStore {
 
   GradingIdentity identityOf(RunKey key);
 
-  /** Makes a run that {@link #read} lacked, and keeps it. */
-  CompletedRun runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
+  /**
+   * Makes a run that {@link #read} lacked, and keeps it. Empty if it has made only a part of the
+   * run, without a failure, and is to be asked again when the {@link RunOrder} says so.
+   */
+  Optional<CompletedRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
       throws IOException, MachineException;
 }

@@ -20,6 +20,7 @@ import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
+import labkit.runner.workers.WorkerSetup.Tracing;
 
 /** A worker (a JVM that runs one test after another) inside a sandbox. */
 @InvalidatesStoredRunsIfChanged
@@ -55,8 +56,8 @@ public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
     }
   }
 
-  static WorkerSetup setup(String testClass, RunLimits limits) {
-    return WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()));
+  static WorkerSetup setup(String testClass, RunLimits limits, Tracing tracing) {
+    return WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()), tracing);
   }
 
   /** The folders on a class path, which the sandbox must make readable. */

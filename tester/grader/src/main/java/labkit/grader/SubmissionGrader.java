@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -81,6 +84,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   private RunJournal journal = new RunJournal();
   private final Queue<SeedBatch> waiting = new ArrayDeque<>();
   private final Map<SeedBatch, Claims> running = new LinkedHashMap<>();
+  private final Map<Thread, String> testClassByThread = new HashMap<>();
   private List<PartProgress> progress = List.of();
   private Map<String, Integer> ranks = Map.of();
   private long failedRunNanos;
@@ -110,9 +114,9 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     private final Set<Integer> seedNumbers = new HashSet<>();
   }
 
-  /** Called on the runner's thread, once the run has been recorded. */
+  /** Called on the runner's thread after each run, once that has been recorded. */
   public interface RunListener {
-    void accept(CompletedRun run, SubmissionRunner runner) throws IOException, MachineException;
+    void accept(SubmissionRunner runner) throws IOException, MachineException;
   }
 
   /** The journal in the submission's folder, which counts only runs of exactly the same files. */
@@ -129,11 +133,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     }
 
     @Override
-    public CompletedRun runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
+    public Optional<CompletedRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
         throws IOException, MachineException {
-      CompletedRun run = runner.run(request, key, _ -> {});
+      CompletedRun run = runner.run(request, key);
       Objects.requireNonNull(journalWriter).add(run);
-      return run;
+      return Optional.of(run);
     }
   }
 
@@ -171,7 +175,6 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     if (intake.isRunnable()) {
       store = runs;
       queueMissingRuns();
-      expectPrograms();
     } else {
       updateRanks();
     }
@@ -228,6 +231,10 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     return order.isEmpty() ? 0 : ranks.getOrDefault(batch.test().name(), UNWANTED);
   }
 
+  private int position(SeedBatch batch) {
+    return order.map(it -> it.position(batch.test().name())).orElse(0);
+  }
+
   /** The batches of the lowest rank, in their given order. */
   private List<SeedBatch> mostUrgent(Collection<SeedBatch> batches) {
     int lowest = batches.stream().mapToInt(this::rank).min().orElse(UNWANTED);
@@ -236,17 +243,18 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   // ---- Runs
 
-  /** Prefers a lab that no other thread is testing. */
+  /** Prefers the lab that this thread's worker has loaded, then one that no other is testing. */
   @Override
   public synchronized Optional<Job> claimJob() {
     Set<String> busyTestClasses =
         running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
-    List<SeedBatch> candidates = mostUrgent(waiting);
+    String loaded = testClassByThread.get(Thread.currentThread());
     Optional<SeedBatch> next =
-        candidates.stream()
-            .filter(batch -> !busyTestClasses.contains(testClass(batch)))
-            .findFirst()
-            .or(() -> candidates.stream().findFirst());
+        mostUrgent(waiting).stream()
+            .min(
+                Comparator.comparing((SeedBatch it) -> !testClass(it).equals(loaded))
+                    .thenComparing(it -> busyTestClasses.contains(testClass(it)))
+                    .thenComparingInt(this::position));
     next.ifPresent(waiting::remove);
     return next.map(this::joinBatch);
   }
@@ -267,6 +275,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   private Job joinBatch(SeedBatch batch) {
     running.computeIfAbsent(batch, _ -> new Claims()).threads++;
+    testClassByThread.put(Thread.currentThread(), testClass(batch));
     return runner -> runBatch(batch, runner);
   }
 
@@ -287,25 +296,23 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   private void runBatch(SeedBatch batch, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = batch.test().name();
-    if (rank(batch) < 0) { // grading may end with this test, so prepare for no others
-      runner.tune(Jit.QUICK, new InitializerOrders(List.of(), 1));
-    } else {
-      runner.tune(jitFor(batch), initializerOrders);
-    }
-    Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     int rank = rank(batch);
+    runner.tune(rank < 0 ? Jit.QUICK : jitFor(batch), initializerOrders);
+    Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
       Duration start = AwakeClock.SYSTEM.now();
-      CompletedRun run = store.runAndAdd(request(key, runner), key, runner);
+      Optional<CompletedRun> run = store.runAndAdd(request(key, runner), key, runner);
       synchronized (this) {
-        journal.add(run);
+        run.ifPresent(journal::add);
         claims(batch).seedNumbers.remove(key.seedNumber());
-        failedRunNanos += run.hasFailed() ? AwakeClock.SYSTEM.now().minus(start).toNanos() : 0;
+        if (run.filter(CompletedRun::hasFailed).isPresent()) {
+          failedRunNanos += AwakeClock.SYSTEM.now().minus(start).toNanos();
+        }
         updateRanks(batch.test());
       }
-      onRunFinished.accept(run, runner);
+      onRunFinished.accept(runner);
       seedNumber =
           failedRunTime().compareTo(yieldAtFailedTime) < 0 && rank(batch) == rank
               ? claimSeedNumber(batch)
@@ -351,12 +358,21 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   private synchronized OptionalInt claimSeedNumber(SeedBatch batch) {
-    OptionalInt preferred =
-        order.map(it -> it.firstSeedNumber(batch.test().name())).orElse(OptionalInt.empty());
+    String test = batch.test().name();
+    OptionalInt preferred = order.map(it -> it.firstSeedNumber(test)).orElse(OptionalInt.empty());
+    // A determinism check may have to start a JVM, so a first look leaves those seeds for later.
+    boolean isFirstLook = rank(batch) < 0;
+    IntPredicate isUnchecked =
+        k ->
+            isFirstLook
+                && !SubmissionRunner.needsDeterminismCheck(new RunKey(test, batch.raft(), k));
     OptionalInt next =
-        preferred.isPresent() && seedNumbersLeft(batch).anyMatch(k -> k == preferred.getAsInt())
-            ? preferred
-            : seedNumbersLeft(batch).findFirst();
+        Stream.of(
+                seedNumbersLeft(batch).filter(k -> preferred.equals(OptionalInt.of(k))),
+                seedNumbersLeft(batch).filter(isUnchecked),
+                seedNumbersLeft(batch))
+            .flatMapToInt(Function.identity())
+            .findFirst();
     next.ifPresent(claims(batch).seedNumbers::add);
     return next;
   }
@@ -398,11 +414,6 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   /** Scores the runs so far for some or all of the plan's parts. */
   public synchronized SubmissionResult scoreSoFar(Plan parts) throws IOException {
     return settings.scorer(parts).scoreSoFar(intake(), journal);
-  }
-
-  /** Scores the plan as if every missing run had failed. */
-  public synchronized SubmissionResult scoreWorstCase() throws IOException {
-    return settings.scorer().scoreSoFar(intake(), journal.worstCase(settings.plan()));
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {

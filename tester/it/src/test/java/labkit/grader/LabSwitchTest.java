@@ -160,11 +160,12 @@ class LabSwitchTest {
             SandboxedWorker.connect(
                 sandbox,
                 SandboxedWorker.boot(sandbox, classPath, LIMITS, Jit.QUICK.options()),
-                SandboxedWorker.setup("dice.RedFirst", LIMITS),
+                SandboxedWorker.setup("dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS),
                 LIMITS)) {
       Worker worker = started.worker();
       List<String> order = new ArrayList<>(worker.initializerOrder());
-      WorkerSetup sameLab = SandboxedWorker.setup("dice.RedFirst", LIMITS);
+      WorkerSetup sameLab =
+          SandboxedWorker.setup("dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS);
       assertThat(worker.trySwitchTo(sameLab, order)).isTrue();
 
       assertThat(order.remove("dice.Blue")).isTrue();

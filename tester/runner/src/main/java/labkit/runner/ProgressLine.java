@@ -22,7 +22,7 @@ public final class ProgressLine {
   private int shownLength;
   private long lastOutputNanos = System.nanoTime();
 
-  ProgressLine(OutputStream err, boolean redrawsInPlace, Duration minInterval) {
+  public ProgressLine(OutputStream err, boolean redrawsInPlace, Duration minInterval) {
     this.err = err;
     this.redrawsInPlace = redrawsInPlace;
     this.minInterval = minInterval;

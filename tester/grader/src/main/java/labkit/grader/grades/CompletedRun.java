@@ -98,13 +98,6 @@ public record CompletedRun(
           .thenComparingLong(CompletedRun::operations)
           .thenComparingLong(CompletedRun::cpuMs);
 
-  /** Stands in for a run that has not happened. It must never be stored. */
-  static CompletedRun assumedToFail(RunKey key) {
-    GradingIdentity none = new GradingIdentity("", "", "", "");
-    return new CompletedRun(
-        none, key, Isolation.NONE, Outcome.FAILED, "", "", "", null, "", 0, 0, 0, 0, null);
-  }
-
   public List<RunNote> allNotes() {
     return notes == null ? List.of() : notes;
   }

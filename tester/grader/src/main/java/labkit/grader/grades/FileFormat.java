@@ -46,6 +46,7 @@ public final class FileFormat {
       List.of(
           "kitVersion",
           "decision",
+          "scenario",
           "raft",
           "unusable",
           "violationKind",

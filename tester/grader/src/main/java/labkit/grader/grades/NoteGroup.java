@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import labkit.TestName;
 import labkit.events.Plurals;
 
 /**
@@ -19,11 +18,6 @@ public record NoteGroup(NotedRuns example, List<String> tests, int runs) {
   /** More would not be read, and one bug often causes several. */
   public static final int MAX_SHOWN = 3;
 
-  /** An exploration comes last, because it takes longest to replay. */
-  private static final Comparator<NotedRuns> BEST_TO_REPLAY_FIRST =
-      Comparator.comparing((NotedRuns it) -> TestName.of(it.test()).isExploration())
-          .thenComparingInt(it -> -it.count());
-
   public static List<NoteGroup> worstFirst(List<NotedRuns> all) {
     return all.stream()
         .collect(groupingBy(it -> it.note().groupingKey(), LinkedHashMap::new, toList()))
@@ -31,7 +25,7 @@ public record NoteGroup(NotedRuns example, List<String> tests, int runs) {
         .stream()
         .map(similar ->
             new NoteGroup(
-                similar.stream().min(BEST_TO_REPLAY_FIRST).orElseThrow(),
+                similar.stream().min(Comparator.comparingInt(it -> -it.count())).orElseThrow(),
                 similar.stream().map(NotedRuns::test).toList(),
                 similar.stream().mapToInt(NotedRuns::count).sum()))
         .sorted(

@@ -44,12 +44,10 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
     Plan plan = scorer.plan();
     List<RaftImplementation> rafts = plan.rafts(scorer.testList().lab(test.name()));
     List<CompletedRun> runs =
-        rafts.stream()
-            .flatMap(raft -> journal.countedRuns(test, raft, plan.stops()).runs().stream())
-            .toList();
+        rafts.stream().flatMap(raft -> journal.runsOf(test, raft).stream()).toList();
     Optional<CompletedRun> failure = Optional.empty();
     for (RaftImplementation raft : rafts) {
-      failure = journal.firstFailure(test, raft);
+      failure = runs.stream().filter(it -> it.key().raft() == raft && it.hasFailed()).findFirst();
       if (failure.isEmpty()
           && journal.countedRuns(test, raft, plan.stops()).skipped() < test.seeds()) {
         break; // it has passed on this Raft, or still may
@@ -74,6 +72,12 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
   /** The failures, in the plan's order of tests. */
   public List<CompletedRun> failures() {
     return tests.stream().flatMap(test -> test.failure().stream()).toList();
+  }
+
+  /** A part's first test is its most basic one, so if that never passes, most others will fail. */
+  public boolean failsFromTheStart() {
+    TestProgress first = tests.getFirst();
+    return first.failure.isPresent() && first.runs.stream().noneMatch(CompletedRun::hasPassed);
   }
 
   /** Whether a run has hung or killed its worker, or the failed runs have taken a long time. */

@@ -173,33 +173,12 @@ public final class RunJournal {
     return new CountedRuns(counted, OptionalInt.empty());
   }
 
-  /**
-   * The failed run with the lowest seed number, even if earlier seeds have yet to run. Whatever
-   * they do, the test has failed on this Raft.
-   */
-  Optional<CompletedRun> firstFailure(PlannedTest test, RaftImplementation raft) {
-    for (int seedNumber = 1; seedNumber <= test.seeds(); seedNumber++) {
-      Optional<CompletedRun> run = find(new RunKey(test.name(), raft, seedNumber));
-      if (run.isPresent() && run.get().hasFailed()) {
-        return run;
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** A journal in which each unfinished test fails from its first missing seed on. */
-  public RunJournal worstCase(Plan plan) {
-    RunJournal worst = new RunJournal();
-    for (PlannedTest test : plan.tests().toList()) {
-      for (RaftImplementation raft : RaftImplementation.values()) {
-        CountedRuns counted = countedRuns(test, raft, plan.stops());
-        counted.runs.forEach(worst::add);
-        IntStream.rangeClosed(counted.nextSeedNumber.orElse(test.seeds() + 1), test.seeds())
-            .mapToObj(seedNumber -> new RunKey(test.name(), raft, seedNumber))
-            .forEach(key -> worst.add(CompletedRun.assumedToFail(key)));
-      }
-    }
-    return worst;
+  /** All of a test's runs in seed order, even if earlier seeds have yet to run. */
+  List<CompletedRun> runsOf(PlannedTest test, RaftImplementation raft) {
+    return IntStream.rangeClosed(1, test.seeds())
+        .mapToObj(seedNumber -> find(new RunKey(test.name(), raft, seedNumber)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Messages about lines that were ignored: {@link #corruptLines}, then unusable runs. */

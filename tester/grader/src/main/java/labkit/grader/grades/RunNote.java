@@ -6,9 +6,15 @@ import java.util.List;
 import java.util.Set;
 import labkit.events.Notice;
 import labkit.runner.execution.Failure;
+import labkit.script.Scenario;
+import org.jspecify.annotations.Nullable;
 
-/** What the kit noticed about a run that did not fail. It costs no points. */
-public record RunNote(Severity severity, String text) {
+/**
+ * What the kit noticed about a run that did not fail. It costs no points.
+ *
+ * @param scenario for an exploration, the script of the first scenario that had the note
+ */
+public record RunNote(Severity severity, String text, @Nullable String scenario) {
 
   /** For each run and for each test, because a solution can cause any number of them. */
   public static final int MAX_KEPT = 3;
@@ -29,11 +35,20 @@ public record RunNote(Severity severity, String text) {
   public static List<RunNote> of(List<Notice> notices) {
     Set<String> seen = new HashSet<>();
     return notices.stream()
-        .map(it -> new RunNote(severityOf(it), PlainText.sanitizeLine(it.text(), MAX_TEXT_LENGTH)))
+        .map(RunNote::of)
         .sorted(Comparator.comparing(RunNote::severity))
         .filter(note -> seen.add(note.groupingKey()))
         .limit(MAX_KEPT)
         .toList();
+  }
+
+  private static RunNote of(Notice notice) {
+    String scenario = notice.scenario();
+    return new RunNote(
+        severityOf(notice),
+        PlainText.sanitizeLine(notice.text(), MAX_TEXT_LENGTH),
+        // It becomes part of a command, and comes from a process that runs the submission.
+        scenario != null && Scenario.seedOf(scenario).isPresent() ? scenario : null);
   }
 
   private static Severity severityOf(Notice notice) {

@@ -25,6 +25,8 @@ import labkit.grader.grades.CompiledTests.LabTests;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.runner.UsageException;
 import labkit.runner.execution.TestFinder.Found;
+import labkit.runner.workers.ReplayLine;
+import labkit.script.Scenario;
 import labkit.solution.KitFiles;
 import org.apache.commons.lang3.StringUtils;
 
@@ -263,6 +265,23 @@ public final class TestList {
     }
     return "make %sSIM=1 SEED=%d RUN=\"-run '^%s$'\" %s"
         .formatted(variables, seed, methodName(test), lab(test).name());
+  }
+
+  /** The same for the run that has a note. It passes, so the command has to ask for its log. */
+  public String replayCommand(Rules rules, String solution, String test, long seed, RunNote note) {
+    String variables = solution + ReplayLine.WRITE_LOG + " ";
+    String scenario = note.scenario();
+    if (scenario == null) { // an earlier version did not store an exploration's scenario
+      return replayCommand(
+          rules, TestName.of(test).isExploration() ? solution : variables, test, seed);
+    }
+    return "make %s%sSCRIPT=%s SEED=%d %s"
+        .formatted(
+            rules.makeVariable(),
+            variables,
+            scenario,
+            Scenario.seedOf(scenario).orElse(1),
+            lab(test).name());
   }
 
   /** Why a grading plan cannot use this test name; empty if it can. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import labkit.CacheFolder;
 import labkit.FileTree;
@@ -76,16 +77,16 @@ public abstract sealed class Sandbox implements AutoCloseable
   /** No isolation: runs commands directly. */
   static final class None extends Sandbox {
 
-    private final boolean runsToolsInProcess;
+    private final Optional<InProcessTools> tools;
 
-    None(boolean runsToolsInProcess) throws IOException {
+    None(Optional<InProcessTools> tools) throws IOException {
       super(Isolation.NONE, newHome(), Optional.empty());
-      this.runsToolsInProcess = runsToolsInProcess;
+      this.tools = tools;
     }
 
     @Override
-    boolean runsToolsInProcess() {
-      return runsToolsInProcess;
+    Optional<InProcessTools> inProcessTools() {
+      return tools;
     }
 
     @Override
@@ -103,17 +104,22 @@ public abstract sealed class Sandbox implements AutoCloseable
     return switch (isolation) {
       case BOX -> probeOrClose(BubblewrapSandbox.open(BubblewrapSandbox.BWRAP));
       case UID -> probeOrClose(OtherUserSandbox.open());
-      case NONE -> new None(/* runsToolsInProcess= */ false);
+      case NONE -> new None(Optional.empty());
     };
   }
 
   /** For the user's own code: no isolation, and the compiler and the verifier run in this JVM. */
   public static Sandbox forOwnCode() throws IOException {
-    return new None(/* runsToolsInProcess= */ true);
+    return forOwnCode(_ -> {});
   }
 
-  boolean runsToolsInProcess() {
-    return false;
+  /** The same, for a user who wants to see the compiler's errors as soon as it has found them. */
+  public static Sandbox forOwnCode(Consumer<String> onCompileErrors) throws IOException {
+    return new None(Optional.of(new InProcessTools(onCompileErrors)));
+  }
+
+  Optional<InProcessTools> inProcessTools() {
+    return Optional.empty();
   }
 
   static Path newHome() throws IOException {

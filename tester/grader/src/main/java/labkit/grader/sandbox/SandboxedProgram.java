@@ -1,7 +1,5 @@
 package labkit.grader.sandbox;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import labkit.FileTree;
@@ -76,11 +75,9 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
   /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
   public Result run(List<String> arguments, List<Path> readOnly, Path strippedPath)
       throws IOException {
-    if (sandbox.runsToolsInProcess()) {
-      ByteArrayOutputStream output = new ByteArrayOutputStream();
-      int status = InProcessTools.run(arguments, output);
-      return new Result(
-          status, readOutput(new ByteArrayInputStream(output.toByteArray()), strippedPath));
+    Optional<InProcessTools> tools = sandbox.inProcessTools();
+    if (tools.isPresent()) {
+      return tools.get().run(arguments, strippedPath);
     }
     List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
     // A sandbox can always read kit.jar, but not a folder of classes that stands in for it.
@@ -129,7 +126,7 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
    * Keeps the start of the output and drains the rest, so that the program never blocks. Replaces
    * control characters, because javac quotes lines from the submission.
    */
-  private static String readOutput(InputStream in, Path strippedPath) {
+  static String readOutput(InputStream in, Path strippedPath) {
     try {
       byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
       boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;

@@ -5,6 +5,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import labkit.CacheFolder;
 import labkit.Lab;
 import labkit.TestName;
@@ -23,6 +26,7 @@ import labkit.grader.student.CodeFingerprints.Fingerprint;
 import labkit.grader.student.RunCache.Place;
 import labkit.grader.submissions.Submission;
 import labkit.runner.execution.TestFinder.Found;
+import labkit.solution.CompilerErrors;
 
 /** A student's code as one command compiles it, and the fingerprints of its parts. Thread-safe. */
 final class CompiledSolution implements RunCache.Code {
@@ -30,6 +34,7 @@ final class CompiledSolution implements RunCache.Code {
   private final GradingSettings settings;
   private final Submission submission;
   private final Path folder;
+  private final Map<Lab, Boolean> compiledLabs = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Map<RaftImplementation, CodeFingerprints> codeByRaft = new HashMap<>();
@@ -40,9 +45,15 @@ final class CompiledSolution implements RunCache.Code {
     folder = settings.resultsFolder().submissionFolder(submission.id());
   }
 
-  /** Call this before any other method. */
-  Prepared compile() throws IOException {
-    try (Sandbox tools = Sandbox.forOwnCode()) {
+  /**
+   * Call this before any other method. After an error it takes seconds to find the labs that still
+   * compile, so the listener hears of each error at once.
+   */
+  Prepared compile(Consumer<String> onError) throws IOException {
+    Set<String> packages = Lab.allPackages(settings.kit().project());
+    try (Sandbox tools =
+        Sandbox.forOwnCode(
+            errors -> onError.accept(CompilerErrors.summarizeForSolution(errors, packages)))) {
       Prepared prepared =
           new SubmissionPreparation(settings.kit(), tools, settings.rafts())
               .build(submission, folder, /* allowed= */ List.of(), settings.labs());
@@ -64,6 +75,15 @@ final class CompiledSolution implements RunCache.Code {
   /** Whether the packages that the run needs have compiled. */
   boolean isCompiled(CompletedRun run) {
     return KitClasses.isCompiled(folder, run.key().raft(), settings.lab(run.key().test()));
+  }
+
+  /** The same for any of the Rafts that the test may run on. */
+  boolean isCompiled(String test) {
+    return compiledLabs.computeIfAbsent(
+        settings.lab(test),
+        lab ->
+            settings.plan().rafts(lab).stream()
+                .anyMatch(raft -> KitClasses.isCompiled(folder, raft, lab)));
   }
 
   @Override

@@ -1,10 +1,8 @@
 package labkit.grader.student;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -20,41 +18,25 @@ record FailureLines(ReplayCommands replays, RunCache cache) {
   private static final int MAX_DETAIL_LENGTH = 400;
   private static final int MAX_NOTES = 2;
 
-  List<CompletedRun> mostUsefulFirst(List<CompletedRun> failures) {
-    return failures.stream()
-        .sorted(Comparator.comparing(cache::reportOn, FailureReport.MOST_USEFUL_FIRST))
-        .toList();
+  /** What went wrong, which is known before the run has been repeated with full traces. */
+  List<String> verdict(CompletedRun failure) {
+    return detail(cache.reportOn(failure).lines().getFirst());
   }
 
-  /** Indented rows, the last of which is the replay command. Details are dropped to fit. */
-  List<String> describe(CompletedRun failure, int maxRows) {
+  /** The rows that follow the {@link #verdict}, the last of which is the replay command. */
+  List<String> explanation(CompletedRun failure) {
     RunKey key = failure.key();
     FailureReport report = cache.reportOn(failure);
     Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
-    List<String> details =
-        Stream.concat(
-                report.lines().stream(),
-                scenario
-                    .map(FailedScenario::description)
-                    .filter(it -> !it.isEmpty())
-                    .map("scenario: "::concat)
-                    .stream())
-            .toList();
-    List<String> ending = new ArrayList<>();
-    report.notes().stream().limit(MAX_NOTES).forEach(note -> ending.addAll(detail(note)));
-    String replay = scenario.map(it -> replays.forScenario(key, it)).orElse(replays.forRun(key));
-    ending.add(INDENT + "replay: " + replay);
-
     List<String> rows = new ArrayList<>();
-    for (int i = 0; i < details.size(); i++) {
-      List<String> next = detail(details.get(i));
-      // The first two lines are the failure and its cause.
-      if (i >= 2 && rows.size() + next.size() + Screen.rows(ending) > maxRows) {
-        break;
-      }
-      rows.addAll(next);
-    }
-    rows.addAll(ending);
+    report.lines().stream().skip(1).limit(Screen.ROWS).forEach(line -> rows.addAll(detail(line)));
+    scenario
+        .map(FailedScenario::description)
+        .filter(it -> !it.isEmpty())
+        .ifPresent(it -> rows.addAll(detail("scenario: " + it)));
+    report.notes().stream().limit(MAX_NOTES).forEach(note -> rows.addAll(detail(note)));
+    String replay = scenario.map(it -> replays.forScenario(key, it)).orElse(replays.forRun(key));
+    rows.add(INDENT + "replay: " + replay);
     return rows;
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Consumer;
 import labkit.CacheFolder;
 import labkit.ProjectLayout;
 import labkit.grader.compilation.KitClasses;
@@ -68,19 +69,19 @@ final class GradingFolder implements AutoCloseable {
     return own.getFileName().toString();
   }
 
-  Path lastFailures() {
+  Path history() {
     return home.resolve("last-failures.json");
   }
 
   /** Waits for other commands, if the file system can tell, since they would compete for cores. */
-  void awaitTurn() {
+  void awaitTurn(Consumer<String> onWaiting) {
     try {
       FileChannel file =
           FileChannel.open(
               home.resolve("own.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       lock = file;
       if (file.tryLock() == null) {
-        System.err.println("waiting for another grade command in this folder to finish");
+        onWaiting.accept("waiting for another grade command in this folder to finish");
         file.lock();
       }
     } catch (IOException _) {

@@ -1,149 +1,200 @@
 package labkit.grader.student;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import labkit.TestName;
-import labkit.events.Screen;
+import java.util.stream.Stream;
+import labkit.events.Plurals;
 import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
-import labkit.runner.ProgressLine;
+import labkit.grader.student.GradingHistory.Failed;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code make grade} prints on stderr while it runs: compile errors, whether the last failure
- * is fixed, the first new failure, and a progress line. Thread-safe.
+ * What {@code make grade} prints above its table, as soon as it is known: compile errors, whether
+ * the last failure is fixed, and the failure to fix next. Only a failure in an earlier part can
+ * follow that one. Thread-safe.
  */
 final class LiveReport {
 
-  private final PartByPart order;
+  private final LikeliestFirst order;
   private final FailureLines failureLines;
 
-  /** A test also fails if its lab does not compile, but the table explains that better. */
+  /** A test also fails if its lab does not compile, but the compiler's message says why. */
   private final Predicate<CompletedRun> isCompiled;
 
+  private final StatusLine status;
+  private final Consumer<String> out; // for results
+  private final Consumer<String> err; // for remarks that depend on what was cached
+
   // Guarded by this.
-  private final Consumer<String> out;
-  private final ProgressLine progress;
+  private final List<String> compileErrors = new ArrayList<>();
+  private final Map<String, CompletedRun> shownByPart = new HashMap<>();
+  private @Nullable CompletedRun unexplained;
   private boolean hasReportedSuspect;
-  private boolean hasReportedCleared;
-  private boolean hasReportedFailure;
 
   LiveReport(
-      PartByPart order,
+      LikeliestFirst order,
       FailureLines failureLines,
       Predicate<CompletedRun> isCompiled,
-      ProgressLine progress,
-      Consumer<String> out) {
-    this.isCompiled = isCompiled;
+      StatusLine status,
+      Consumer<String> out,
+      Consumer<String> err) {
     this.order = order;
     this.failureLines = failureLines;
-    this.progress = progress;
+    this.isCompiled = isCompiled;
+    this.status = status;
     this.out = out;
+    this.err = err;
   }
 
-  synchronized void show(String activity) {
-    progress.showNow(activity);
-  }
-
-  synchronized void clear() {
-    progress.clear();
+  /** The later errors come from attempts to compile only some of the labs. */
+  synchronized void reportFirstCompileError(String error) {
+    if (compileErrors.isEmpty()) {
+      reportCompileErrors(List.of(error));
+    }
   }
 
   /** The other parts are still graded, which can take minutes. */
   synchronized void reportCompileErrors(List<String> errors) {
-    if (!errors.isEmpty()) {
-      print("Some of your code is missing or does not compile.");
-      errors.forEach(error -> FailureLines.detail(error).forEach(this::print));
+    List<String> lines = new ArrayList<>();
+    if (compileErrors.isEmpty()) {
+      lines.add("Some of your code is missing or does not compile.");
+    }
+    List<String> news = errors.stream().filter(error -> !hasShown(error)).toList();
+    news.forEach(error -> lines.addAll(FailureLines.detail(error)));
+    lines.add("");
+    if (!news.isEmpty()) {
+      compileErrors.addAll(news);
+      status.print(out, lines);
     }
   }
 
-  /** Says whether what failed last time is fixed, as soon as that is known. */
-  synchronized void reportOnLastFailure(Optional<CompletedRun> latest, List<PartProgress> parts) {
-    Optional<TestProgress> suspect = undecidedSuspect(parts);
-    if (suspect.isEmpty()) {
-      return;
-    }
-    TestProgress test = suspect.get();
-    RunKey failed = order.suspects().getFirst();
-    hasReportedSuspect = test.failure().isPresent() || test.isFinished();
-    if (test.failure().isPresent()) {
-      if (order.stopsEarly() && isCompiled.test(test.failure().get())) {
-        print(test.name() + " still fails.");
-      }
-    } else if (test.isFinished()) {
-      if (test.runs().stream().anyMatch(CompletedRun::hasPassed)) {
-        print(test.name() + " now passes.");
-      }
-    } else if (!hasReportedCleared
-        && latest.filter(run -> run.key().equals(failed) && run.hasPassed()).isPresent()) {
-      print(
-          "%s now passes with seed %d, which failed last time. Trying its other seeds."
-              .formatted(test.name(), failed.seedNumber()));
-    }
+  /** Whether a message is about a compile error that has been printed. */
+  synchronized boolean hasShown(String message) {
+    return compileErrors.stream().anyMatch(message::contains);
   }
 
-  /** Says that what failed last time has passed, although its test has no verdict yet. */
-  synchronized void reportCleared(RunKey key) {
-    if (hasReportedSuspect
-        || hasReportedCleared
-        || !order.suspects().stream().limit(1).toList().contains(key)) {
-      return;
-    }
-    hasReportedCleared = true;
-    print(
-        TestName.of(key.test()).isExploration()
-            ? key.test() + " now passes the scenario that failed last time. Trying its others."
-            : "%s now passes with seed %d, which failed last time. Checking it further."
-                .formatted(key.test(), key.seedNumber()));
-  }
-
-  private Optional<TestProgress> undecidedSuspect(List<PartProgress> parts) {
-    return hasReportedSuspect ? Optional.empty() : order.suspectTests(parts).stream().findFirst();
-  }
-
-  /** Shows the first failure, unless the table is about to, and the progress. */
+  /** Counts the runs, and says so once what failed last time has passed. */
   synchronized void update(List<PartProgress> parts) {
-    Optional<PartProgress> current = order.current(parts);
-    if (current.isPresent()) {
-      // A failure in a later part can wait, because the current one may yet fail.
-      reportFailure(order.stopsEarly() ? List.of(current.get()) : parts);
-      progress.show(
-          undecidedSuspect(parts)
-              .map(test -> "trying " + test.name() + ", which failed last time")
-              .orElseGet(() -> describe(current.get())));
+    List<TestProgress> tests =
+        order.unfinished(parts).stream().flatMap(part -> part.tests().stream()).toList();
+    int runsLeft =
+        tests.stream()
+            .filter(test -> !test.isFinished())
+            .mapToInt(test -> Math.max(1, test.test().seeds() - test.runs().size()))
+            .sum();
+    status.summarize(Plurals.of(runsLeft, "run", "runs") + " left");
+    if (!hasReportedSuspect) {
+      order.suspectTests(parts).stream()
+          .findFirst()
+          .filter(order::isRetried)
+          .ifPresent(this::reportIfCleared);
     }
   }
 
-  private void reportFailure(List<PartProgress> parts) {
-    Optional<PartProgress> failing =
-        parts.stream()
-            .filter(part -> order.selection().includes(part) && !part.failures().isEmpty())
-            .findFirst();
-    if (failing.isPresent() && !hasReportedFailure) {
-      hasReportedFailure = true;
-      CompletedRun failure = failureLines.mostUsefulFirst(failing.get().failures()).getFirst();
-      if (isCompiled.test(failure)) {
-        print(failure.key().test() + " fails.");
-        failureLines.describe(failure, Screen.ROWS / 2).forEach(this::print);
-      } else {
-        print(failure.key().test() + " needs code that is missing or does not compile.");
-      }
-      print("Still grading, to count the points. Press Ctrl-C to stop.");
+  private void reportIfCleared(TestProgress test) {
+    if (test.failure().isPresent()
+        || (!test.isFinished() && test.runs().stream().anyMatch(CompletedRun::hasFailed))) {
+      return; // it fails, at least on one of two Rafts
+    }
+    hasReportedSuspect = true;
+    Failed suspect = order.suspectFor(test.name()).orElseThrow();
+    boolean hasPassed = test.runs().stream().anyMatch(CompletedRun::hasPassed);
+    if (test.isFinished() && hasPassed) {
+      remark(test.name() + " now passes.");
+    } else if (hasPassed) {
+      remark(
+          "%s now passes with seed %d, which failed last time."
+              .formatted(test.name(), suspect.key().seedNumber()));
+    } else if (test.runs().isEmpty() && suspect.scenario() != null && order.stopsEarly()) {
+      remark(test.name() + " now passes the scenario that failed last time.");
     }
   }
 
-  private static String describe(PartProgress part) {
-    long finished = part.tests().stream().filter(TestProgress::isFinished).count();
-    int runs = part.tests().stream().mapToInt(test -> test.runs().size()).sum();
-    return "%s: %d runs, %d of %d tests finished"
-        .formatted(part.part().name(), runs, finished, part.tests().size());
+  /**
+   * Prints the verdict of the failure that is due, if any, and returns it. No other is due until
+   * the caller has called {@link #explain}.
+   */
+  synchronized Optional<CompletedRun> announce(List<PartProgress> parts) {
+    return due(parts).map(this::announce);
   }
 
-  private void print(String line) {
-    progress.clear();
-    out.accept(line);
+  private Optional<PartProgress> due(List<PartProgress> parts) {
+    return order.partToShow(parts).filter(part -> unexplained == null && needsReport(part));
+  }
+
+  private boolean needsReport(PartProgress part) {
+    return !shownByPart.containsKey(part.part().name())
+        && isCompiled.test(order.failuresOf(part).getFirst());
+  }
+
+  private CompletedRun announce(PartProgress part) {
+    CompletedRun failure = order.failuresOf(part).getFirst();
+    shownByPart.put(part.part().name(), failure);
+    unexplained = failure;
+    boolean failsAgain = order.isSuspect(failure) && order.stopsEarly();
+    status.print(out, List.of(failure.key().test() + (failsAgain ? " still fails." : " fails.")));
+    status.print(out, failureLines.verdict(failure));
+    return failure;
+  }
+
+  /** Prints the rest of the announced failure's report, and why grading goes on if it does. */
+  synchronized void explain(List<PartProgress> parts) {
+    printExplanation();
+    List<PartProgress> unfinished = order.unfinished(parts);
+    List<String> earlier =
+        unfinished.stream()
+            .takeWhile(part -> part.failures().isEmpty())
+            .map(part -> part.part().name())
+            .toList();
+    if (!unfinished.isEmpty() && due(parts).isEmpty()) {
+      remark(
+          earlier.isEmpty()
+              ? "Still grading, to count the points. Press Ctrl-C to stop."
+              : "Still grading %s, where a failure would come first. Press Ctrl-C to stop."
+                  .formatted(Plurals.list(earlier)));
+    }
+  }
+
+  private void printExplanation() {
+    if (unexplained != null) {
+      status.print(out, failureLines.explanation(unexplained));
+      status.print(out, List.of(""));
+      unexplained = null;
+    }
+  }
+
+  /** Whether there is nothing left to run or to print. */
+  synchronized boolean isSettled(List<PartProgress> parts) {
+    return unexplained == null && due(parts).isEmpty() && order.unfinished(parts).isEmpty();
+  }
+
+  /** Prints what is known of the failure to fix next, unless it has all been printed. */
+  synchronized void finish(List<PartProgress> parts) {
+    printExplanation();
+    order.selection().firstFailing(parts).filter(this::needsReport).ifPresent(this::announce);
+    printExplanation();
+  }
+
+  /** One for each failing test, starting with the one that has been printed. */
+  synchronized List<CompletedRun> failuresOf(PartProgress part) {
+    List<CompletedRun> all = order.failuresOf(part);
+    CompletedRun shown = shownByPart.get(part.part().name());
+    return shown == null
+        ? all
+        : Stream.concat(
+                Stream.of(shown),
+                all.stream().filter(it -> !it.key().test().equals(shown.key().test())))
+            .toList();
+  }
+
+  private void remark(String line) {
+    status.print(err, List.of(line));
   }
 }

@@ -70,7 +70,7 @@ record NoteLines(Standing standing, ReplayCommands replays) {
 
   private List<String> describe(NoteGroup group) {
     List<String> rows = new ArrayList<>(wrap(group.line()));
-    rows.add(INDENT + "replay: " + replays.forRun(keyOf(group.example())));
+    rows.add(INDENT + "replay: " + replays.forNote(keyOf(group.example()), group.note()));
     return rows;
   }
 

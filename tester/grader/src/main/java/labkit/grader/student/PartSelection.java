@@ -2,6 +2,7 @@ package labkit.grader.student;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +42,16 @@ record PartSelection(Set<String> asked, Set<String> included) {
       }
     }
     return new PartSelection(asked, included);
+  }
+
+  /** The earliest failing part that was asked for, or else the earliest that those depend on. */
+  Optional<PartProgress> firstFailing(List<PartProgress> parts) {
+    List<PartProgress> failing =
+        parts.stream().filter(part -> includes(part) && !part.failures().isEmpty()).toList();
+    return failing.stream()
+        .filter(this::wasAskedFor)
+        .findFirst()
+        .or(() -> failing.stream().findFirst());
   }
 
   boolean wasAskedFor(PartProgress part) {

@@ -4,6 +4,7 @@ import labkit.Rules;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.RunNote;
 import labkit.grader.grades.TestList;
 import labkit.runner.workers.FailedScenario;
 import org.apache.commons.lang3.Strings;
@@ -17,6 +18,12 @@ record ReplayCommands(HandoutCourse course, Request request) {
     return withSettings(
         key.raft(),
         course.testList().replayCommand(Rules.LATEST, "", key.test(), key.seedNumber()));
+  }
+
+  String forNote(RunKey key, RunNote note) {
+    return withSettings(
+        key.raft(),
+        course.testList().replayCommand(Rules.LATEST, "", key.test(), key.seedNumber(), note));
   }
 
   String forScenario(RunKey key, FailedScenario scenario) {

@@ -5,15 +5,13 @@ import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
@@ -29,21 +27,19 @@ import labkit.grader.WorkQueue.Job;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.sandbox.MachineException;
-import labkit.grader.student.LastFailures.Failed;
+import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
 import labkit.runner.UsageException;
-import labkit.runner.workers.Search;
 import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.WorkerPreloader;
 import labkit.solution.InputFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -65,23 +61,21 @@ final class SelfGrading {
   private final GradingFolder folder;
   private final CompiledSolution code;
   private final GradingSettings settings;
-  private final PartByPart order;
+  private final GradingHistory history;
+  private final LikeliestFirst order;
   private final int threads;
   private final RunCache cache;
   private final SubmissionGrader grader;
+  private final StatusLine status;
   private final LiveReport live;
   private final AtomicReference<@Nullable Exception> error = new AtomicReference<>();
-  private final Map<RunKey, Search.Run> failedScenarios = new ConcurrentHashMap<>();
-  private final AtomicBoolean hasSeenFailure = new AtomicBoolean();
   private volatile @Nullable Prepared build;
-  private Optional<AuditFile> audited = Optional.empty();
+  private volatile Optional<AuditFile> audited = Optional.empty();
 
-  /**
-   * Separate, because stopping a queue is final, and a rerun or the audit may follow an early stop.
-   */
+  /** Separate, because stopping a queue is final, and the audit follows the runs. */
   private final WorkQueue runQueue;
 
-  private final WorkQueue lastQueue;
+  private final WorkQueue auditQueue;
 
   private volatile boolean isCanceled;
 
@@ -111,28 +105,27 @@ final class SelfGrading {
             plan, course.testList(), folder.kit(), SeedKey.PUBLIC, Isolation.NONE, results);
     List<LabPart> parts =
         plan.parts().stream().filter(it -> selection.included().contains(it.name())).toList();
-    List<Failed> suspects = LastFailures.read(folder.lastFailures()).in(parts);
-    for (Failed suspect : suspects) {
-      Optional.ofNullable(suspect.scenario())
-          .ifPresent(it -> failedScenarios.put(suspect.key(), it));
-    }
+    history = GradingHistory.read(folder.history());
     // A student who asks again without an edit has seen the failure, and wants the points.
     boolean isRepeated =
-        !request.isWatching() && suspects.stream().anyMatch(it -> it.version().equals(version));
-    order = new PartByPart(selection, suspects.stream().map(Failed::key).toList(), !isRepeated);
-    threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
+        !request.isWatching()
+            && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
     code = new CompiledSolution(settings, submission);
+    order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
+    threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
-    grader = new SubmissionGrader(settings, submission, Optional.of(order), this::onRun, threads);
+    grader = new SubmissionGrader(settings, submission, Optional.of(order), this::report, threads);
+    status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
     live =
         new LiveReport(
             order,
             new FailureLines(new ReplayCommands(course, request), cache),
             code::isCompiled,
-            ProgressLine.onStderr(request.isTerminal()),
+            status,
+            System.out::println,
             System.err::println);
     runQueue = new WorkQueue(this::newRunner, this::abort);
-    lastQueue = new WorkQueue(this::newRunner, this::abort);
+    auditQueue = new WorkQueue(this::newRunner, this::abort);
   }
 
   private List<RunCache.Subject> subjectsOf(List<LabPart> parts) {
@@ -150,7 +143,7 @@ final class SelfGrading {
     for (int i = 0; i < 2; i++) {
       try (SpareWorker spare = new SpareWorker()) {
         SelfGrading grading = new SelfGrading(request, spare, HandoutCourse::withOneRun, scratch);
-        grading.lastQueue.stop(); // an audit would take long
+        grading.auditQueue.stop(); // an audit would take long
         grading.run();
       }
     }
@@ -160,85 +153,106 @@ final class SelfGrading {
     return settings
         .newRunner(code.referenceClassPath())
         .resumingAnywhere()
+        .withBareVerdicts()
         .startingWith(classes -> spare.take(settings, classes));
-  }
-
-  private Optional<Search.Run> failedScenarioOf(RunKey key) {
-    return Optional.ofNullable(failedScenarios.get(key)).filter(_ -> order.stopsEarly());
   }
 
   /** Prints the table, and returns the exit status. */
   int run() throws IOException, InterruptedException {
     try (folder;
         cache) {
-      folder.awaitTurn();
-      boolean isComplete = Signals.runInterruptibly(this::stop, this::runAndAudit);
-      live.clear();
+      boolean isComplete;
+      try (status) {
+        status.start();
+        folder.awaitTurn(status::begin);
+        isComplete = Signals.runInterruptibly(this::stop, this::runAndAudit);
+      }
       Exception cause = error.get();
       if (cause != null && isComplete) {
         throw new UsageException("Grading stopped: " + cause.getMessage());
       }
       boolean hasResults = !grader.progress().isEmpty() && build().intake().isRunnable();
+      if (hasResults && !isCanceled) {
+        live.finish(grader.progress());
+      }
       if (hasResults) {
-        LastFailures.read(folder.lastFailures())
-            .updated(grader.progress(), version, cache::reportOn)
-            .write(folder.lastFailures());
+        updateHistory(grader.progress());
       }
       if (isCanceled || (!isComplete && !hasResults)) {
         return EXIT_INTERRUPTED;
       }
       Standing standing = standing();
       System.out.print(
-          new StandingReport(standing, course, request, cache)
+          new StandingReport(standing, course, request, live)
               .format(gradedInputs, inputs.fingerprint()));
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
     }
   }
 
+  private void updateHistory(List<PartProgress> parts) {
+    int end = order.selection().firstFailing(parts).map(parts::indexOf).orElse(-1) + 1;
+    List<Failed> found =
+        parts.subList(0, end).stream()
+            .flatMap(part -> live.failuresOf(part).stream())
+            .map(cache::reportOn)
+            .map(report -> new Failed(report.key(), version, report.failedScenario().orElse(null)))
+            .toList();
+    Set<String> retried =
+        parts.stream()
+            .flatMap(part -> part.tests().stream())
+            .filter(test -> test.failure().isPresent() || order.isRetried(test))
+            .map(TestProgress::name)
+            .collect(Collectors.toSet());
+    // Another command may have added to it while this one waited for its turn.
+    GradingHistory.read(folder.history())
+        .updated(version, parts, found, retried)
+        .write(folder.history());
+  }
+
   private void runAndAudit() throws IOException, InterruptedException {
-    live.show("compiling");
-    if (!order.suspects().isEmpty() && order.stopsEarly()) {
-      spare.start(settings, List.of()); // it boots while the code is being compiled
+    status.begin("compiling");
+    if (!history.version().equals(version)) {
+      startSpareWorker();
     }
-    Job prepare =
-        runner -> {
-          build = code.compile();
-          if (build().intake().isRunnable()) {
-            live.reportCompileErrors(build().compileErrors());
-          }
-          grader.prepare(
-              build().intake(),
-              new SuspectsFirst(cache, this::failedScenarioOf, live::reportCleared));
-          live.reportOnLastFailure(Optional.empty(), grader.progress());
-          live.update(grader.progress());
-          // A JVM that is warming up keeps two cores busy, so the first verdict comes sooner if
-          // the other workers wait for it.
-          Optional<Job> first = grader.claimJob();
-          if (first.isPresent()) {
-            first.get().run(runner);
-          }
-          runQueue.add(grader, _ -> {});
-        };
-    runQueue.run(List.of(prepare), threads);
-    if (lastQueue.isStopped()) {
+    runQueue.run(List.of(this::compileAndQueueRuns), threads);
+    if (auditQueue.isStopped()) {
       return;
     }
     Standing standing = standing();
-    Optional<PartProgress> open = standing.firstPartNotPassed();
-    if (open.isPresent()) {
-      explain(open.get());
-    } else if (standing.isRunnable()) {
-      audit(new SubmissionAudit(settings, build().intake(), standing.audits(), _ -> {}));
+    if (standing.isRunnable() && standing.firstPartNotPassed().isEmpty()) {
+      audit(new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited));
     }
   }
 
-  /** Completes the report on the failure that will be shown, which may not be the first found. */
-  private void explain(PartProgress part) throws InterruptedException {
-    Optional<CompletedRun> shown =
-        part.failures().stream()
-            .min(Comparator.comparing(cache::reportOn, FailureReport.MOST_USEFUL_FIRST));
-    if (shown.isPresent()) {
-      lastQueue.run(List.of(runner -> addTraces(shown.get(), runner)), /* threads= */ 1);
+  private void compileAndQueueRuns(SubmissionRunner runner) throws IOException, MachineException {
+    build = code.compile(live::reportFirstCompileError);
+    if (build().intake().isRunnable()) {
+      live.reportCompileErrors(build().compileErrors());
+    }
+    grader.prepare(build().intake(), new PreviewingStore(cache, order, status));
+    report(runner);
+    // A JVM that is warming up keeps two cores busy, so the verdict on the last failure comes
+    // sooner if the other workers wait for it.
+    if (!order.suspectTests(grader.progress()).isEmpty()) {
+      Optional<Job> first = grader.claimJob();
+      if (first.isPresent()) {
+        first.get().run(runner);
+      }
+    }
+    runQueue.add(grader, _ -> {});
+  }
+
+  /** Prints whatever has become known, and explains a failure with this thread's worker. */
+  private void report(SubmissionRunner runner) throws MachineException {
+    live.update(grader.progress());
+    for (Optional<CompletedRun> due = live.announce(grader.progress());
+        due.isPresent();
+        due = live.announce(grader.progress())) {
+      addTraces(due.get(), runner);
+      live.explain(grader.progress());
+    }
+    if (live.isSettled(grader.progress())) {
+      runQueue.stop(); // another thread may be running a test that no longer matters
     }
   }
 
@@ -247,7 +261,9 @@ final class SelfGrading {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
       Optional<TaskResult> rerun =
-          grader.repeatWithTraces(failure, report.failedScenario(), runner);
+          status.whileDoing(
+              () -> "explaining " + failure.key().test(),
+              () -> grader.repeatWithTraces(failure, report.failedScenario(), runner));
       if (rerun.isPresent() && code.isIntact()) {
         Optional<TaskResult> same =
             rerun.filter(it -> failure.hash().equals(Objects.requireNonNullElse(it.hash(), "")));
@@ -262,33 +278,27 @@ final class SelfGrading {
         audit.recordPass(test);
       }
     }
+    audited = Optional.of(audit.file());
     if (!audit.pendingTests().isEmpty()) {
-      live.show("audit: running the servers as separate processes");
-      new AuditRounds(List.of(audit), _ -> {}).run(lastQueue, threads);
-      for (AuditFile.Finding finding : audit.file().findings()) {
-        if (finding.hasPassed()) { // a busy machine can fail an audit
-          cache.addPassedAudit(finding.test());
-        }
+      status.begin("audit: running the servers as separate processes");
+      new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads);
+    }
+  }
+
+  /** Keeps each pass at once, so that an interrupted audit resumes. */
+  private void onAudited(AuditFile file) throws IOException {
+    audited = Optional.of(file);
+    for (AuditFile.Finding finding : file.findings()) {
+      // A busy machine can fail an audit.
+      if (finding.hasPassed() && !cache.hasPassedAudit(finding.test())) {
+        cache.addPassedAudit(finding.test());
       }
     }
-    audited = Optional.of(audit.file());
   }
 
-  /** Lets a JVM boot and load the kit while the code is being edited. */
+  /** Lets a JVM boot and load the kit while the code is being edited or compiled. */
   void startSpareWorker() throws IOException {
-    spare.start(settings, List.of(WorkerPreloader.JVM_OPTION));
-  }
-
-  private void onRun(CompletedRun run, SubmissionRunner runner) throws MachineException {
-    live.reportOnLastFailure(Optional.of(run), grader.progress());
-    // The first failure is shown at once. Of the others, at most one will be.
-    if (run.hasFailed() && !hasSeenFailure.getAndSet(true)) {
-      addTraces(run, runner);
-    }
-    live.update(grader.progress());
-    if (order.current(grader.progress()).isEmpty()) {
-      runQueue.stop(); // another thread may have gone ahead to a part that no longer matters
-    }
+    spare.start(settings);
   }
 
   /** Makes {@link #run} return soon, without printing a table. Finished runs are kept. */
@@ -298,12 +308,12 @@ final class SelfGrading {
   }
 
   private void stop() {
-    lastQueue.stop();
+    auditQueue.stop();
     runQueue.stop();
   }
 
   private void abort(Exception cause) {
-    if (!runQueue.isStopped() || !lastQueue.isStopped()) {
+    if (!runQueue.isStopped() || !auditQueue.isStopped()) {
       error.compareAndSet(null, cause);
     }
     stop();

@@ -14,6 +14,7 @@ import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.sandbox.Sandbox;
+import labkit.runner.workers.WorkerPreloader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ final class SpareWorker implements AutoCloseable {
   private boolean isClosed;
 
   /** Replaces the previous worker, unless that is still waiting and fits these settings. */
-  synchronized void start(GradingSettings settings, List<String> jvmOptions) throws IOException {
+  synchronized void start(GradingSettings settings) throws IOException {
     if (isClosed || fits(settings)) {
       return;
     }
@@ -41,7 +42,8 @@ final class SpareWorker implements AutoCloseable {
         Files.createDirectories(KitClasses.classesFolder(folder, RaftImplementation.OWN));
     RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
     String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
-    Process process = SandboxedWorker.boot(sandbox, classPath, limits, jvmOptions);
+    Process process =
+        SandboxedWorker.boot(sandbox, classPath, limits, List.of(WorkerPreloader.JVM_OPTION));
     booted = new Booted(sandbox, process, classes, identityOf(settings));
     isTaken = false;
   }

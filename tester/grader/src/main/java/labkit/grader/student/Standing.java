@@ -27,15 +27,15 @@ import labkit.grader.grades.SubmissionResult.Status;
  * What is known about a student's working copy.
  *
  * @param result the points of the parts that are finished or have a failure
- * @param worstCase the points if every missing run fails
  * @param audits the audit of the parts that have passed
+ * @param hasAuditBegun false if it is still waiting for a part to pass
  */
 record Standing(
     List<PartProgress> parts,
     PartSelection selection,
     SubmissionResult result,
-    SubmissionResult worstCase,
     Audits audits,
+    boolean hasAuditBegun,
     Prepared build,
     GradingSettings settings) {
 
@@ -57,12 +57,12 @@ record Standing(
         parts,
         selection,
         result,
-        parts.stream().allMatch(PartProgress::isFinished) ? result : grader.scoreWorstCase(),
         new Audits(
             passed,
             settings.testList(),
             passed.equals(decided) ? result : grader.scoreSoFar(passed),
             audited.orElse(AuditFile.empty(result, passed))),
+        audited.isPresent(),
         build,
         settings);
   }
@@ -97,7 +97,7 @@ record Standing(
 
   /**
    * Whether the table shows a verdict for the part. Grading ends at the first selected part that
-   * fails. How far another thread had got beyond it is a matter of chance, so that does not count.
+   * fails. How far the later ones had got by then is a matter of chance, so that does not count.
    */
   boolean isGraded(PartProgress part) {
     boolean isBeyondFailure =
@@ -106,14 +106,32 @@ record Standing(
     return isRunnable() && !isBeyondFailure && (part.isFinished() || !part.failures().isEmpty());
   }
 
-  /** Exact if the part is finished, and otherwise a lower bound. */
-  double points(PartProgress part) {
-    if (part.isFinished()) {
-      return score(part).map(PartResult::points).orElse(0.0);
+  /** Empty unless they are exact, because a bound would make a good edit look like a bad one. */
+  Optional<Double> points(PartProgress part) {
+    boolean isExact =
+        isGraded(part)
+            && part.isFinished()
+            && (part.failures().isEmpty() || !dependsOnUnfinishedPart(part));
+    return score(part).filter(_ -> isExact).map(PartResult::points);
+  }
+
+  /** Empty unless the points of the selected parts are known, up to the first that fails. */
+  Optional<Double> totalPoints() {
+    if (!isRunnable()) {
+      return Optional.of(0.0);
     }
-    return dependsOnUnfinishedPart(part)
-        ? 0
-        : scoreIn(worstCase, part).map(PartResult::points).orElse(0.0);
+    double total = 0;
+    for (PartProgress part : parts.stream().filter(selection::includes).toList()) {
+      Optional<Double> points = points(part);
+      if (points.isEmpty()) {
+        return Optional.empty();
+      }
+      total += points.get();
+      if (selection.wasAskedFor(part) && !part.failures().isEmpty()) {
+        break;
+      }
+    }
+    return Optional.of(total);
   }
 
   /** A failure there can change which of this part's tests count, for better or worse. */
@@ -129,11 +147,7 @@ record Standing(
   }
 
   Optional<PartResult> score(PartProgress part) {
-    return scoreIn(result, part);
-  }
-
-  private static Optional<PartResult> scoreIn(SubmissionResult scores, PartProgress part) {
-    return scores.parts().stream().filter(it -> it.name().equals(part.part().name())).findFirst();
+    return result.parts().stream().filter(it -> it.name().equals(part.part().name())).findFirst();
   }
 
   /** A part can lose points without a failure, for example if none of its tests applied. */
@@ -145,13 +159,10 @@ record Standing(
 
   /** The selected part to work on next, preferably one that was asked for and has a failure. */
   Optional<PartProgress> firstPartNotPassed() {
-    List<PartProgress> open =
-        parts.stream().filter(it -> selection.includes(it) && !hasPassed(it)).toList();
-    return open.stream()
-        .filter(part -> selection.wasAskedFor(part) && !part.failures().isEmpty())
-        .findFirst()
-        .or(() -> open.stream().filter(part -> !part.failures().isEmpty()).findFirst())
-        .or(() -> open.stream().findFirst());
+    return selection
+        .firstFailing(parts)
+        .or(() ->
+            parts.stream().filter(it -> selection.includes(it) && !hasPassed(it)).findFirst());
   }
 
   Optional<Finding> failedAudit() {

@@ -26,7 +26,8 @@ import labkit.solution.InputFiles;
 import org.apache.commons.lang3.Strings;
 
 /**
- * What {@code make grade} prints in a handout: a row for each part, and the one thing to do next.
+ * What {@code make grade} prints last: a row for each part, and the one thing to do next. A failure
+ * is only named here, because the {@link LiveReport} has described it.
  */
 final class StandingReport {
 
@@ -41,16 +42,16 @@ final class StandingReport {
   private final HandoutCourse course;
   private final Request request;
   private final ReplayCommands replays;
-  private final FailureLines failureLines;
+  private final LiveReport live;
   private final NoteLines noteLines;
   private final List<String> lines = new ArrayList<>();
 
-  StandingReport(Standing standing, HandoutCourse course, Request request, RunCache cache) {
+  StandingReport(Standing standing, HandoutCourse course, Request request, LiveReport live) {
     this.standing = standing;
     this.course = course;
     this.request = request;
     replays = new ReplayCommands(course, request);
-    failureLines = new FailureLines(replays, cache);
+    this.live = live;
     noteLines = new NoteLines(standing, replays);
   }
 
@@ -87,23 +88,25 @@ final class StandingReport {
     if (standing.failedAudit().isPresent()) {
       addRow("total", "", "", "no grade while the audit fails");
     } else {
-      double points =
-          standing.parts().stream().filter(standing::isGraded).mapToDouble(standing::points).sum();
-      addRow("total", "", score(points, course.plan().maxPoints()), isWhole ? "" : "so far");
+      Optional<Double> total = standing.totalPoints();
+      addRow(
+          "total",
+          "",
+          score(total, course.plan().maxPoints()),
+          isWhole || total.isEmpty() ? "" : "so far");
     }
   }
 
   private void addRow(PartProgress part) {
     String name = part.part().name();
     if (!standing.isGraded(part)) {
-      addRow(name, NOT_GRADED, "- of " + PlainText.formatNumber(part.part().maxPoints(), 2), "");
+      addRow(name, NOT_GRADED, score(Optional.empty(), part.part().maxPoints()), "");
       return;
     }
     addRow(
         name,
         standing.hasPassed(part) ? "PASS" : "FAIL",
-        (part.isFinished() ? "" : "at least ")
-            + score(standing.points(part), part.part().maxPoints()),
+        score(standing.points(part), part.part().maxPoints()),
         part.isFinished() ? remarkOn(part) : "stopped early");
   }
 
@@ -135,7 +138,11 @@ final class StandingReport {
     switch (verdict) {
       case AGREES -> addRow("audit", "PASS", "", scope);
       case DIFFERS -> addRow("audit", "FAIL", "", "");
-      case NOT_RUN -> addRow("audit", "not run", "", howToAudit());
+      case NOT_RUN -> {
+        boolean wasInterrupted =
+            standing.hasAuditBegun() && !standing.audits().pendingTests().isEmpty();
+        addRow("audit", wasInterrupted ? "unfinished" : "not run", "", howToAudit());
+      }
     }
   }
 
@@ -158,14 +165,16 @@ final class StandingReport {
     return part.matches("\\w+") ? part : "'" + part.replaceAll("\\W", ".") + "'";
   }
 
-  private static String score(double points, double maxPoints) {
-    return PlainText.formatScore(points, maxPoints);
+  private static String score(Optional<Double> points, double maxPoints) {
+    return points
+        .map(it -> PlainText.formatScore(it, maxPoints))
+        .orElse("- of " + PlainText.formatNumber(maxPoints, 2));
   }
 
   private void addRow(String name, String verdict, String points, String remark) {
     int width =
         standing.parts().stream().mapToInt(it -> it.part().name().length()).reduce(5, Math::max);
-    String row = "%-" + width + "s  %-10s  %20s  %s";
+    String row = "%-" + width + "s  %-10s  %14s  %s";
     lines.add(row.formatted(name, verdict, points, remark).stripTrailing());
   }
 
@@ -181,10 +190,12 @@ final class StandingReport {
     if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
       caveats += " Your course may also run some tests on the kit's Raft instead of yours.";
     }
-    addWrapped(caveats);
+    if (standing.parts().stream().anyMatch(part -> standing.points(part).isPresent())) {
+      addWrapped(caveats);
+    }
     if (standing.parts().stream().anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
       lines.add(
-          "To finish a part that stopped early, run the same command "
+          "For the points of a part that stopped early, run the same command "
               + (request.isWatching() ? "without WATCH." : "again without changing your code."));
     }
   }
@@ -195,8 +206,13 @@ final class StandingReport {
     Optional<PartProgress> part = standing.firstPartNotPassed();
     if (!standing.isRunnable()) {
       boolean isRefused = standing.result().status() != Status.NOT_COMPILED;
-      lines.add(isRefused ? "Next: follow the submission policy." : "Next: fix the compile error.");
-      addDetails(standing.result().why());
+      List<String> why = standing.result().why().stream().filter(it -> !live.hasShown(it)).toList();
+      lines.add(
+          isRefused
+              ? "Next: follow the submission policy."
+              : "Next: fix the compile error%s."
+                  .formatted(why.isEmpty() ? " above the table" : ""));
+      addDetails(why);
       lines.add(INDENT + "details: " + command("check-submission"));
     } else if (standing.failedAudit().isPresent()) {
       addAuditFailure(standing.failedAudit().get());
@@ -213,21 +229,19 @@ final class StandingReport {
   }
 
   private void addFailures(PartProgress part) {
-    List<CompletedRun> failures = failureLines.mostUsefulFirst(part.failures());
-    List<String> others = new ArrayList<>();
+    List<CompletedRun> failures = live.failuresOf(part);
+    addFailure(failures.getFirst());
     if (failures.size() > 1) {
-      others.add(INDENT + "also failing: " + names(failures.subList(1, failures.size())));
+      lines.add(INDENT + "also failing: " + names(failures.subList(1, failures.size())));
     }
     standing.parts().subList(0, standing.parts().indexOf(part)).stream()
         .filter(earlier -> !earlier.failures().isEmpty())
         .limit(1)
         .map(earlier -> earlier.part().name())
         .forEach(name ->
-            others.add(
+            lines.add(
                 "%s still fails too, and may be the cause. To see why: %s"
                     .formatted(name, gradeCommand(name))));
-    addFailure(failures.getFirst(), MAX_ROWS - lines.size() - others.size());
-    lines.addAll(others);
   }
 
   /** As many as fit on one line. */
@@ -244,20 +258,20 @@ final class StandingReport {
     return String.join(", ", names);
   }
 
-  private void addFailure(CompletedRun run, int maxRows) {
+  private void addFailure(CompletedRun run) {
     String test = run.key().test();
     Lab lab = course.testList().lab(test);
     if (!standing.isCompiled(lab, run.key().raft())) {
-      List<String> errors = standing.build().compileErrors();
       lines.add(
           "Next: %s cannot run, because code that it needs is missing or does not compile."
               .formatted(test));
-      addDetails(errors.isEmpty() ? standing.build().about().notes() : errors);
+      if (standing.build().compileErrors().isEmpty()) { // otherwise they have been printed
+        addDetails(standing.build().about().notes());
+      }
       lines.add(INDENT + "details: " + command("check-submission"));
       return;
     }
-    lines.add("Next: %s fails.".formatted(test));
-    lines.addAll(failureLines.describe(run, maxRows - 1));
+    lines.add("Next: %s fails. Its report is above the table.".formatted(test));
   }
 
   private void addAuditFailure(Finding finding) {

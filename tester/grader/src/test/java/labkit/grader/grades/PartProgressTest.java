@@ -6,16 +6,12 @@ import static labkit.grader.grades.RunFixtures.passed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import labkit.ProjectLayout;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RaftSetting;
-import labkit.grader.grades.SubmissionResult.Status;
 import org.junit.jupiter.api.Test;
 
 /** What can be said about a part whose runs have come in any order, and not all of them. */
@@ -53,35 +49,20 @@ class PartProgressTest {
   }
 
   @Test
-  void theWorstCaseIsNeverAboveTheFinalPoints() throws IOException {
-    Random random = new Random(1);
-    for (int i = 0; i < 50; i++) {
-      List<CompletedRun> runs = new ArrayList<>();
-      for (PlannedTest test : PLAN.tests().toList()) {
-        for (int seed = 1; seed <= SEEDS; seed++) {
-          runs.add(
-              random.nextInt(4) == 0 ? failed(test.name(), seed, "no") : passed(test.name(), seed));
-        }
-      }
-      Collections.shuffle(runs, random);
-      double points = points(journalOf(runs));
+  void aPartFailsFromTheStartUntilItsFirstTestHasPassedWithSomeSeed() throws IOException {
+    CompletedRun failure = failed(BASIC, 1, "no");
 
-      for (int known = 0; known < runs.size(); known++) {
-        assertThat(points(journalOf(runs.subList(0, known)).worstCase(PLAN)))
-            .isLessThanOrEqualTo(points);
-      }
-      assertThat(points(journalOf(runs).worstCase(PLAN))).isEqualTo(points);
-    }
-  }
-
-  private static double points(RunJournal journal) throws IOException {
-    IntakeFile intake = new IntakeFile("ada", "", "files", "kit", Status.GRADED, List.of());
-    return scorer(PLAN).scoreSoFar(intake, journal).points().orElseThrow();
+    assertThat(firstPart(PLAN, List.of(failure)).failsFromTheStart()).isTrue();
+    assertThat(firstPart(PLAN, List.of(failure, passed(BASIC, 3))).failsFromTheStart()).isFalse();
   }
 
   private static List<CompletedRun> failures(Plan plan, List<CompletedRun> runs)
       throws IOException {
-    return PartProgress.of(scorer(plan), journalOf(runs)).getFirst().failures();
+    return firstPart(plan, runs).failures();
+  }
+
+  private static PartProgress firstPart(Plan plan, List<CompletedRun> runs) throws IOException {
+    return PartProgress.of(scorer(plan), journalOf(runs)).getFirst();
   }
 
   private static Scorer scorer(Plan plan) throws IOException {

@@ -3,35 +3,26 @@ package labkit.grader.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import labkit.cluster.CheckFailedError.Cause;
-import labkit.events.Harm;
-import labkit.events.Violation.Certainty;
+import java.util.Optional;
 import labkit.grader.grades.RunFixtures;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.Failure.Kind;
 import labkit.runner.workers.TaskResult;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FailureReportTest {
 
   @Test
-  void aWrongResultComesBeforeAHangAndAHangBeforeAWrongCount() {
-    List<FailureReport> best =
-        List.of(
-            report("TestExplained", Kind.FATAL, Harm.DATA, Certainty.SURE),
-            report("TestWrong", Kind.FATAL, Harm.DATA, null),
-            report("TestExploreCalls4A", Kind.FATAL, Harm.DATA, null),
-            report("TestSuspected", Kind.FATAL, Harm.PROGRESS, Certainty.SUSPECTED),
-            report("TestStuck", Kind.ASSERTION, Harm.PROGRESS, Certainty.OBSERVED),
-            report("TestDeadlock", Kind.STANDSTILL, null, null),
-            report("TestMiscounted", Kind.ASSERTION, null, null));
+  void aRerunAddsToTheVerdictButNeitherRepeatsNorReplacesIt() {
+    FailureReport report = report("Fatal: no");
 
-    assertThat(best.reversed().stream().sorted(FailureReport.MOST_USEFUL_FIRST))
-        .containsExactlyElementsOf(best);
+    assertThat(report.withTraces(Optional.of(failure("Fatal: no", "at A.java:1"))).lines())
+        .containsExactly("Fatal: no", "at A.java:1");
+    assertThat(report.withTraces(Optional.of(failure("Fatal: no; S1 is stuck"))).lines())
+        .containsExactly("Fatal: no", "S1 is stuck");
+    assertThat(report.withTraces(Optional.empty()).lines()).containsExactly("Fatal: no");
   }
 
   @Test
@@ -48,19 +39,17 @@ class FailureReportTest {
   @Test
   void aStoredReportReadsBackWhole(@TempDir Path folder) {
     Path file = folder.resolve("report.json");
-    for (Certainty cause : Arrays.asList(null, Certainty.SURE)) {
-      FailureReport report = report("TestWrong", Kind.FATAL, Harm.DATA, cause);
-      CachedRecord.write(file, report);
-      assertThat(CachedRecord.read(file, FailureReport.class)).contains(report);
-    }
+    FailureReport report = report("Fatal: no");
+    CachedRecord.write(file, report);
+    assertThat(CachedRecord.read(file, FailureReport.class)).contains(report);
   }
 
-  private static FailureReport report(
-      String test, Kind kind, @Nullable Harm harm, @Nullable Certainty cause) {
-    List<String> lines = List.of("no");
-    Failure failure = new Failure(kind, "no", "", lines, lines, "", null, cause, Cause.OTHER, harm);
-    return FailureReport.of(
-        RunFixtures.failed(test, 1, "no"),
-        TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0));
+  private static FailureReport report(String line) {
+    return FailureReport.of(RunFixtures.failed("TestA", 1, "no"), failure(line));
+  }
+
+  private static TaskResult failure(String... lines) {
+    Failure failure = Failure.of(Kind.FATAL, "no").withLines(List.of(lines));
+    return TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0);
   }
 }

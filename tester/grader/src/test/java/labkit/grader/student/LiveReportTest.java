@@ -1,12 +1,17 @@
 package labkit.grader.student;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.grader.grades.CompletedRun;
@@ -17,69 +22,141 @@ import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.TestList;
+import labkit.grader.student.GradingHistory.Failed;
 import labkit.runner.ProgressLine;
+import labkit.runner.workers.Search;
 import org.junit.jupiter.api.Test;
 
 class LiveReportTest {
 
-  private static final CompletedRun SUSPECT = RunFixtures.passed("TestBasic4A", 2);
+  private static final CompletedRun FAILS_4A = RunFixtures.failed("TestBasic4A", 2, "early");
+  private static final CompletedRun FAILS_4B = RunFixtures.failed("TestBasic4B", 1, "late");
 
   private final List<String> printed = new ArrayList<>();
   private final RunJournal journal = new RunJournal();
+  private final ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+  private final StatusLine status =
+      new StatusLine(new ProgressLine(terminal, /* redrawsInPlace= */ true, Duration.ZERO));
 
   @Test
-  void saysThatTheFailedSeedPassesBeforeTryingTheOthers() throws IOException {
-    LiveReport live = after(SUSPECT.key());
+  void saysOnceThatTheFailedSeedPasses() throws IOException {
+    LiveReport live = report(orderAfter(new Failed(FAILS_4A.key(), "", null)));
 
-    finish(live, SUSPECT);
+    finish(live, RunFixtures.passed("TestBasic4A", 2));
     finish(live, RunFixtures.passed("TestBasic4A", 1));
 
     assertThat(printed)
-        .containsExactly(
-            "TestBasic4A now passes with seed 2, which failed last time. Trying its other seeds.",
-            "TestBasic4A now passes.");
-  }
-
-  @Test
-  void saysSoOnlyOnceIfADeterminismCheckComesBetween() throws IOException {
-    LiveReport live = after(SUSPECT.key());
-
-    live.reportCleared(new RunKey("TestBasic4A", RaftImplementation.OWN, 1));
-    assertThat(printed).isEmpty();
-    live.reportCleared(SUSPECT.key());
-    finish(live, SUSPECT);
-
-    assertThat(printed)
-        .containsExactly(
-            "TestBasic4A now passes with seed 2, which failed last time. Checking it further.");
+        .containsExactly("TestBasic4A now passes with seed 2, which failed last time.");
   }
 
   @Test
   void saysThatTheFailedScenarioPassesBeforeExploringTheOthers() throws IOException {
-    RunKey exploration = new RunKey("TestExploreCalls4A", RaftImplementation.OWN, 1);
+    RunKey key = new RunKey("TestExploreCalls4A", RaftImplementation.OWN, 1);
+    LikeliestFirst order = orderAfter(new Failed(key, "", new Search.Run(3, 0)));
 
-    after(exploration).reportCleared(exploration);
+    order.onPreviewPassed(key.test());
+    report(order).update(parts());
 
     assertThat(printed)
-        .containsExactly(
-            "TestExploreCalls4A now passes the scenario that failed last time. Trying its others.");
+        .containsExactly("TestExploreCalls4A now passes the scenario that failed last time.");
   }
 
-  private LiveReport after(RunKey lastFailure) throws IOException {
-    PartSelection all = PartSelection.of(SampleHandout.PLAN, Pattern.compile(""));
+  @Test
+  void printsAVerdictAtOnceAndTheRestEvenAfterAnInterrupt() throws IOException {
+    LiveReport live = report(orderAfter(new Failed(FAILS_4B.key(), "", null)));
+    journal.add(FAILS_4B);
+
+    assertThat(live.announce(parts())).contains(FAILS_4B);
+    assertThat(printed).containsExactly("TestBasic4B still fails.", "    Fatal: late");
+    live.finish(parts());
+
+    assertThat(printed).hasSize(4).element(2, STRING).startsWith("    replay: ");
+  }
+
+  @Test
+  void aLaterPartsFailureWaitsForTheQuickTestsOfEarlierParts() throws IOException {
+    LiveReport live = report(orderAfter());
+
+    finish(live, FAILS_4B);
+    assertThat(printed).isEmpty();
+    finish(live, RunFixtures.passed("TestBasic4A", 1));
+
+    assertThat(printed)
+        .startsWith("TestBasic4B fails.")
+        .endsWith("Still grading 4A, where a failure would come first. Press Ctrl-C to stop.");
+  }
+
+  @Test
+  void onlyAFailureInAnEarlierPartFollowsTheFirst() throws IOException {
+    LiveReport live = report(orderAfter());
+    CompletedRun explored = RunFixtures.failed("TestExploreCalls4A", 1, "explored");
+
+    for (CompletedRun run :
+        List.of(RunFixtures.passed("TestBasic4A", 1), FAILS_4B, explored, FAILS_4A)) {
+      finish(live, run);
+    }
+    live.finish(parts());
+
+    assertThat(printed)
+        .filteredOn(line -> line.contains("Fatal"))
+        .containsExactly("    Fatal: late", "    Fatal: explored");
+    assertThat(live.failuresOf(parts().getFirst())).containsExactly(explored, FAILS_4A);
+  }
+
+  @Test
+  void printsACompileErrorOnlyOnce() throws IOException {
+    LiveReport live = report(orderAfter());
+
+    live.reportFirstCompileError("A.java:1: error");
+    live.reportFirstCompileError("B.java:1: missing A");
+    live.reportCompileErrors(List.of("kvraft cannot be tested: A.java:1: error"));
+
+    assertThat(printed)
+        .filteredOn(line -> line.contains(".java"))
+        .containsExactly("    A.java:1: error");
+  }
+
+  @Test
+  void theStatusLineMovesWhileARunDoesNot() {
+    try (status) {
+      status.start();
+      status.begin("3 runs left");
+      status.whileDoing(
+          () -> "TestA 7/9",
+          () -> {
+            await().until(() -> terminal.toString(UTF_8).contains(" s, 3 runs left: TestA 7/9"));
+            return true;
+          });
+    }
+
+    assertThat(terminal.toString(UTF_8)).endsWith(" \r");
+  }
+
+  private static LikeliestFirst orderAfter(Failed... lastFailures) {
+    return new LikeliestFirst(
+        SampleHandout.PLAN.parts(),
+        PartSelection.of(SampleHandout.PLAN, Pattern.compile("")),
+        new GradingHistory("", List.of(lastFailures), Set.of(), Set.of()),
+        /* stopsEarly= */ true,
+        _ -> true);
+  }
+
+  private LiveReport report(LikeliestFirst order) throws IOException {
     RunCache unused = new RunCache(Path.of(""), new RunCacheTest.Lines("", true), List.of());
-    return new LiveReport(
-        new PartByPart(all, List.of(lastFailure), /* stopsEarly= */ true),
-        new FailureLines(SampleHandout.replays(), unused),
-        _ -> true,
-        ProgressLine.onStderr(/* isTerminal= */ false),
-        printed::add);
+    FailureLines lines = new FailureLines(SampleHandout.replays(), unused);
+    return new LiveReport(order, lines, _ -> true, status, printed::add, printed::add);
   }
 
   private void finish(LiveReport live, CompletedRun run) throws IOException {
     journal.add(run);
-    Scorer scorer =
-        new Scorer(SampleHandout.PLAN, TestList.read(ProjectLayout.CURRENT), "kit", "key");
-    live.reportOnLastFailure(Optional.of(run), PartProgress.of(scorer, journal));
+    live.update(parts());
+    if (live.announce(parts()).isPresent()) {
+      live.explain(parts());
+    }
+  }
+
+  private List<PartProgress> parts() throws IOException {
+    TestList tests = TestList.read(ProjectLayout.CURRENT);
+    return PartProgress.of(new Scorer(SampleHandout.PLAN, tests, "kit", "key"), journal);
   }
 }

@@ -6,12 +6,14 @@ import static labkit.grader.grades.RunFixtures.passed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -36,6 +38,7 @@ import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.TestList;
+import labkit.grader.student.GradingHistory.Failed;
 import org.junit.jupiter.api.Test;
 
 class RunOrderTest {
@@ -50,16 +53,17 @@ class RunOrderTest {
           StopRules.DEFAULT,
           List.of(
               part("4A", "TestBasic4A", "TestExploreCalls4A", "TestConcurrent4A"),
-              part("4B", "TestBasic4B", "TestSpeed4B")));
+              part("4B", "TestBasic4B", "TestTorturePuts4B")));
 
-  private static final RunOrder STUDENT = student("", true);
+  private static final PartSelection ALL = PartSelection.of(PLAN, Pattern.compile(""));
+  private static final RunKey PUTS = new RunKey("TestTorturePuts4B", RaftImplementation.OWN, 2);
   private static final RunOrder HOSTED = RunOrder::mostInformativeFirst;
 
   @Test
   void aHostedGraderTriesEveryTestBeforeMoreSeedsAndExplorations() throws IOException {
     assertThat(runs(HOSTED, RunFixtures::passed))
         .isEqualTo(
-            "Basic4A Concurrent4A Basic4B Speed4B Basic4A Concurrent4A Basic4B Speed4B ExploreCalls4A");
+            "Basic4A Concurrent4A Basic4B TorturePuts4B Basic4A Concurrent4A Basic4B TorturePuts4B ExploreCalls4A");
   }
 
   @Test
@@ -70,58 +74,80 @@ class RunOrderTest {
                 (test, seed) ->
                     test.equals("TestBasic4A") ? crashed(test, seed, "hung") : passed(test, seed)))
         .isEqualTo(
-            "Basic4A Basic4B Speed4B Basic4B Speed4B ExploreCalls4A Concurrent4A Concurrent4A Basic4A");
+            "Basic4A Basic4B TorturePuts4B Basic4B TorturePuts4B ExploreCalls4A Concurrent4A Concurrent4A Basic4A");
   }
 
   @Test
-  void aStudentGetsThePartsInOrder() throws IOException {
-    assertThat(runs(STUDENT, RunFixtures::passed))
+  void aStudentGetsOneSeedOfEverythingBeforeMoreOfAnything() throws IOException {
+    assertThat(runs(student(GradingHistory.EMPTY), RunFixtures::passed))
         .isEqualTo(
-            "Basic4A Concurrent4A Basic4A Concurrent4A ExploreCalls4A Basic4B Speed4B Basic4B Speed4B");
-    assertThat(runs(student("4B", true), RunFixtures::passed))
-        .isEqualTo("Basic4B Speed4B Basic4B Speed4B");
+            "Basic4A Concurrent4A Basic4B (ExploreCalls4A) TorturePuts4B"
+                + " ExploreCalls4A Basic4A Concurrent4A Basic4B TorturePuts4B");
   }
 
   @Test
-  void aRareFailureEndsGradingOnceItsPartIsFinished() throws IOException {
-    assertThat(
-            runs(
-                STUDENT, (test, seed) -> seed == 2 ? failed(test, seed, "no") : passed(test, seed)))
-        .isEqualTo("Basic4A Concurrent4A Basic4A Concurrent4A ExploreCalls4A");
+  void aPartThatHasPassedTakesEachStepAfterThoseThatHaveNot() throws IOException {
+    assertThat(runs(student(passedBefore("4A")), RunFixtures::passed))
+        .isEqualTo(
+            "Basic4B Basic4A Concurrent4A TorturePuts4B (ExploreCalls4A)"
+                + " ExploreCalls4A Basic4B TorturePuts4B Basic4A Concurrent4A");
   }
 
   @Test
-  void aBasicFailureOrAHangEndsGradingAtOnce() throws IOException {
-    assertThat(runs(STUDENT, (test, seed) -> failed(test, seed, "no"))).isEqualTo("Basic4A");
+  void aFailureDropsTheLaterPartsButNotTheEarlierOnes() throws IOException {
+    assertThat(runs(student(GradingHistory.EMPTY), failing("TestConcurrent4A")))
+        .isEqualTo("Basic4A Concurrent4A (ExploreCalls4A) ExploreCalls4A Basic4A Concurrent4A");
+    assertThat(runs(student(GradingHistory.EMPTY), failing("TestBasic4B")))
+        .isEqualTo(
+            "Basic4A Concurrent4A Basic4B (ExploreCalls4A) ExploreCalls4A Basic4A Concurrent4A");
+  }
+
+  @Test
+  void aBasicFailureOrAHangEndsItsPartAtOnce() throws IOException {
+    assertThat(runs(student(GradingHistory.EMPTY), failing("TestBasic4A"))).isEqualTo("Basic4A");
     assertThat(
             runs(
-                STUDENT,
+                student(GradingHistory.EMPTY),
                 (test, seed) ->
                     test.equals("TestBasic4A") ? passed(test, seed) : crashed(test, seed, "hung")))
         .isEqualTo("Basic4A Concurrent4A");
   }
 
   @Test
-  void theLastFailureGoesFirstAndEndsGradingIfItFailsAgain() throws IOException {
-    RunOrder order = student("", true, new RunKey("TestSpeed4B", RaftImplementation.OWN, 2));
+  void theLastFailureGoesFirstAndItsOtherSeedsAfterTheQuickTests() throws IOException {
+    assertThat(runs(student(passedBefore("4A", PUTS)), RunFixtures::passed))
+        .startsWith("TorturePuts4B Basic4B Basic4A Concurrent4A TorturePuts4B (ExploreCalls4A)");
+  }
 
-    assertThat(
-            runs(order, (test, seed) -> seed == 2 ? failed(test, seed, "no") : passed(test, seed)))
-        .isEqualTo("Speed4B");
-    assertThat(
-            runs(order, (test, seed) -> seed == 1 ? failed(test, seed, "no") : passed(test, seed)))
-        .isEqualTo("Speed4B Speed4B");
-    assertThat(runs(order, RunFixtures::passed))
+  @Test
+  void ifItFailsAgainOnlyEarlierPartsThatNeverPassedAreGraded() throws IOException {
+    assertThat(runs(student(passedBefore("4A", PUTS)), failing(PUTS.test())))
+        .isEqualTo("TorturePuts4B");
+    assertThat(runs(student(passedBefore("", PUTS)), failing(PUTS.test())))
         .isEqualTo(
-            "Speed4B Speed4B Basic4A Concurrent4A Basic4A Concurrent4A ExploreCalls4A Basic4B Basic4B");
+            "TorturePuts4B Basic4A Concurrent4A (ExploreCalls4A) ExploreCalls4A Basic4A Concurrent4A");
+  }
+
+  @Test
+  void aPartThatIsNotStartedOrDoesNotCompileWaitsForTheEarlierOnes() throws IOException {
+    GradingHistory unstarted = new GradingHistory("", List.of(), Set.of(), Set.of("4B"));
+    RunOrder uncompiled =
+        new LikeliestFirst(PLAN.parts(), ALL, GradingHistory.EMPTY, true, it -> it.endsWith("4A"));
+
+    for (RunOrder order : List.of(student(unstarted), uncompiled)) {
+      assertThat(runs(order, failing("TestBasic4B")))
+          .isEqualTo(
+              "Basic4A Concurrent4A (ExploreCalls4A) ExploreCalls4A Basic4A Concurrent4A Basic4B");
+    }
   }
 
   @Test
   void aRepeatedCommandFinishesTheFailingPart() throws IOException {
-    RunOrder order = student("", false, new RunKey("TestBasic4A", RaftImplementation.OWN, 1));
+    GradingHistory history = passedBefore("", new RunKey("TestBasic4A", RaftImplementation.OWN, 1));
+    RunOrder order = new LikeliestFirst(PLAN.parts(), ALL, history, false, _ -> true);
 
-    assertThat(runs(order, (test, seed) -> failed(test, seed, "no")))
-        .isEqualTo("Basic4A Basic4A Concurrent4A Concurrent4A ExploreCalls4A");
+    assertThat(runs(order, failing("TestBasic4A")))
+        .isEqualTo("Basic4A Concurrent4A Basic4A (ExploreCalls4A) ExploreCalls4A Concurrent4A");
   }
 
   @Test
@@ -130,20 +156,60 @@ class RunOrderTest {
 
     assertThat(
             runs(
-                new PartByPart(selection, List.of(), true),
+                new LikeliestFirst(PLAN.parts(), selection, GradingHistory.EMPTY, true, _ -> true),
                 (test, seed) -> failed(test, seed, "no")))
         .isEqualTo("Basic4A Basic4B");
   }
 
-  private static RunOrder student(String run, boolean stopsEarly, RunKey... suspects) {
-    return new PartByPart(
-        PartSelection.of(PLAN, Pattern.compile(run)), List.of(suspects), stopsEarly);
+  @Test
+  void theHistoryKnowsWhichPartsHavePassedAndWhichAreNotStarted() throws IOException {
+    RunJournal journal = new RunJournal();
+    CompletedRun first = failed("TestConcurrent4A", 1, "no");
+    journal.add(first);
+    journal.add(failed("TestBasic4B", 1, "no"));
+    List<Failed> found = List.of(new Failed(first.key(), "new", null));
+
+    GradingHistory updated =
+        passedBefore("4A", PUTS)
+            .updated("new", PartProgress.of(scorer(), journal), found, Set.of(PUTS.test()));
+
+    assertThat(updated).isEqualTo(new GradingHistory("new", found, Set.of(), Set.of("4B")));
   }
 
-  /** The tests that one thread would run, in order. Ties go to the earlier test in the plan. */
+  @Test
+  void theTableOfYieldsHasOnlyTestsThatExist() throws IOException {
+    Properties yields = new Properties();
+    try (InputStream file = TestYields.class.getResourceAsStream("yields.properties")) {
+      yields.load(Objects.requireNonNull(file));
+    }
+
+    assertThat(yields.stringPropertyNames()).isNotEmpty().allMatch(scorer().testList()::has);
+  }
+
+  private static RunOrder student(GradingHistory history) {
+    return new LikeliestFirst(PLAN.parts(), ALL, history, /* stopsEarly= */ true, _ -> true);
+  }
+
+  private static GradingHistory passedBefore(String part, RunKey... failures) {
+    return new GradingHistory(
+        "",
+        Stream.of(failures).map(key -> new Failed(key, "", null)).toList(),
+        Set.of(part),
+        Set.of());
+  }
+
+  private static BiFunction<String, Integer, CompletedRun> failing(String failingTest) {
+    return (test, seed) -> test.equals(failingTest) ? failed(test, seed, "no") : passed(test, seed);
+  }
+
+  private static Scorer scorer() throws IOException {
+    return new Scorer(PLAN, TestList.read(ProjectLayout.CURRENT), "kit", "key");
+  }
+
+  /** The tests that one thread would run, in order. A preview is in parentheses. */
   private static String runs(RunOrder order, BiFunction<String, Integer, CompletedRun> solution)
       throws IOException {
-    Scorer scorer = new Scorer(PLAN, TestList.read(ProjectLayout.CURRENT), "kit", "key");
+    Scorer scorer = scorer();
     RunJournal journal = new RunJournal();
     List<String> names = new ArrayList<>();
     while (true) {
@@ -155,11 +221,17 @@ class RunOrderTest {
               .filter(test -> !test.isFinished() && ranks.containsKey(test.test().name()))
               .min(
                   Comparator.comparing(
-                      test -> Objects.requireNonNull(ranks.get(test.test().name()))));
+                          (TestProgress test) -> Objects.requireNonNull(ranks.get(test.name())))
+                      .thenComparingInt(test -> order.position(test.name())));
       if (next.isEmpty()) {
         return String.join(" ", names);
       }
       String name = next.get().test().name();
+      if (order instanceof LikeliestFirst student && student.previewOf(name).isPresent()) {
+        student.onPreviewPassed(name);
+        names.add("(" + name.substring("Test".length()) + ")");
+        continue;
+      }
       int seed =
           IntStream.concat(order.firstSeedNumber(name).stream(), IntStream.of(1, 2))
               .filter(k -> journal.find(new RunKey(name, RaftImplementation.OWN, k)).isEmpty())

@@ -18,7 +18,7 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 
-/** A handout that grades two tests of Part 4A, under the earliest rules. */
+/** A handout that grades two tests of Part 4A and one of 4B, under the earliest rules. */
 final class SampleHandout {
 
   static final Plan PLAN =
@@ -36,7 +36,8 @@ final class SampleHandout {
                   0.9,
                   List.of(
                       new PlannedTest("TestBasic4A", 1, 2, 0),
-                      new PlannedTest("TestExploreCalls4A", 1, 1, 0)))));
+                      new PlannedTest("TestExploreCalls4A", 1, 1, 0))),
+              new LabPart("4B", List.of(), 0.9, List.of(new PlannedTest("TestBasic4B", 1, 2, 0)))));
 
   private SampleHandout() {}
 

@@ -44,7 +44,7 @@ class GradingFolderTest {
   @Test
   void worksIfAnyOfItsPathsHasTheWrongType() throws IOException {
     try (GradingFolder folder = open()) {
-      folder.awaitTurn();
+      folder.awaitTurn(_ -> {});
     }
     List<Path> paths;
     try (Stream<Path> all = Files.walk(handout.graderTarget())) {
@@ -59,7 +59,7 @@ class GradingFolderTest {
         Files.createDirectories(path); // in place of the lock, this makes locking fail
       }
       try (GradingFolder folder = open()) {
-        folder.awaitTurn();
+        folder.awaitTurn(_ -> {});
         assertUsable(folder);
       }
     }

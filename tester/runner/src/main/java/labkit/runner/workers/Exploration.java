@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import labkit.RuleChange;
 import labkit.Rules;
 import labkit.TestName;
+import labkit.events.Notice;
 import labkit.events.Plurals;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
@@ -40,6 +41,9 @@ final class Exploration {
   private static final int MAX_FAILED_RUNS = 10;
 
   private static final int MAX_FAILURES_SHOWN = 3;
+
+  /** Together they take about as long as a torture test. */
+  private static final int FIRST_SCENARIOS = 10;
 
   /** A few runs are unreachable by chance. A larger share of them needs an explanation. */
   private static final double NOTABLE_UNREACHABLE_SHARE = 0.25;
@@ -95,6 +99,7 @@ final class Exploration {
   TaskResult run() {
     return switch (task.search().scope()) {
       case THOROUGH, UNTIL_FAILURE -> runAll();
+      case FIRST_SCENARIOS -> runFirstScenarios();
       case AROUND_SUSPECT -> runAround(Objects.requireNonNull(task.search().suspect()));
       case SUSPECT -> runOnly(Objects.requireNonNull(task.search().suspect()));
     };
@@ -120,6 +125,11 @@ final class Exploration {
     while (!queue.isEmpty() && failed < MAX_FAILED_RUNS && verdict == null) {
       queue.remove().run();
     }
+    return verdict == null ? result() : verdict;
+  }
+
+  private TaskResult runFirstScenarios() {
+    scenarios.stream().limit(FIRST_SCENARIOS).forEach(it -> runUnlessFailed(it, Scenario.NO_STALL));
     return verdict == null ? result() : verdict;
   }
 
@@ -222,7 +232,7 @@ final class Exploration {
       unreachableScenarios += stallPoint == Scenario.NO_STALL ? 1 : 0;
     }
     if (!result.isFailure()) {
-      allNotices.collect(scenario, trial, replayOf(next));
+      allNotices.collect(scenario, script.name(), trial);
     }
     nanos += result.nanos();
     hash = 31 * hash + Objects.hashCode(result.hash());
@@ -260,6 +270,10 @@ final class Exploration {
 
   private static String replayOf(Task run) {
     return run.replay().forScript(Objects.requireNonNull(run.script()).name(), run.seed());
+  }
+
+  private String replayOf(Notice notice) {
+    return task.replay().forNotedScenario(Objects.requireNonNull(notice.scenario()));
   }
 
   private static Failure describe(Task run, Trial trial) {
@@ -310,7 +324,8 @@ final class Exploration {
                 Stream.of(coverage()),
                 Stream.ofNullable(skipReason).map(reason -> "skipped: " + reason),
                 notices.stream()
-                    .flatMap(it -> Stream.of(it.line(), INDENT + "replay: " + it.replay())))
+                    .flatMap(
+                        it -> Stream.of(it.line(), INDENT + "replay: " + replayOf(it.first()))))
             .flatMap(Function.identity())
             .toList();
     return new TaskResult(

@@ -21,10 +21,10 @@ final class ExplorationNotices {
   private static final int MAX_NOTICES_SHOWN = 3;
 
   /** The first run that had a kind of notice, and how many runs had it. */
-  record Noticed(Notice first, String replay, int runs) {
+  record Noticed(Notice first, int runs) {
 
     Noticed plus(Noticed later) {
-      return new Noticed(first, replay, runs + later.runs);
+      return new Noticed(first, runs + later.runs);
     }
 
     String line() {
@@ -36,11 +36,11 @@ final class ExplorationNotices {
   private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
   private final Map<String, Noticed> violationsByKind = new LinkedHashMap<>();
 
-  void collect(Scenario scenario, Trial trial, String replay) {
+  void collect(Scenario scenario, String script, Trial trial) {
     String obstacle = trial.result().skipReason();
     if (obstacle != null) {
       Notice gap = Notice.warning("unreachable: " + obstacle).about(Notice.Subject.COVERAGE);
-      count(obstaclesByKind, gap, replay);
+      count(obstaclesByKind, gap, script);
     }
     boolean mustPersist = TestName.requiresPersistence(scenario.part());
     Optional<String> violation =
@@ -54,19 +54,20 @@ final class ExplorationNotices {
               ? "targeted fault injection did not turn this into a failure"
               : "this violation did not fail the run";
       Notice warning = Notice.warning(violation.get() + ", but " + outcome);
-      count(violationsByKind, warning.about(Notice.Subject.VIOLATION), replay);
+      count(violationsByKind, warning.about(Notice.Subject.VIOLATION), script);
     }
     Set<String> kinds = new HashSet<>();
     for (Notice notice : trial.result().warnings()) {
       boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
       if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
-        count(noticesByKind, notice, replay);
+        count(noticesByKind, notice, script);
       }
     }
   }
 
-  private static void count(Map<String, Noticed> byKind, Notice notice, String replay) {
-    byKind.merge(Failure.groupingKey(notice.line()), new Noticed(notice, replay, 1), Noticed::plus);
+  private static void count(Map<String, Noticed> byKind, Notice notice, String script) {
+    byKind.merge(
+        Failure.groupingKey(notice.line()), new Noticed(notice.in(script), 1), Noticed::plus);
   }
 
   /** Warnings come first, so that no number of notes can hide one. */

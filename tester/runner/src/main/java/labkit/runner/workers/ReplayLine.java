@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import labkit.script.Scenario;
 import labkit.timeline.ScriptCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ public record ReplayLine(
     List<String> variables,
     String runFlags) {
 
+  /** The variable that makes a run write its log and timeline even if it passes. */
+  public static final String WRITE_LOG = "VIS_ENABLE=always";
+
   public ReplayLine {
     variables = List.copyOf(variables);
   }
@@ -43,9 +47,20 @@ public record ReplayLine(
 
   /** The command that runs a script instead of the test. */
   String forScript(String script, long seed) {
+    return withoutTest().withVariables(List.of("SCRIPT=" + script, "SEED=" + seed));
+  }
+
+  /** The same for an explored scenario that passes, and so writes no log unless asked to. */
+  String forNotedScenario(String script) {
+    return withoutTest()
+        .withVariables(
+            List.of(
+                "SCRIPT=" + script, "SEED=" + Scenario.seedOf(script).orElseThrow(), WRITE_LOG));
+  }
+
+  private ReplayLine withoutTest() {
     List<String> kept = variables.stream().filter(variable -> !variable.equals("SIM=1")).toList();
-    return new ReplayLine(program, target, null, testClass, kept, "")
-        .withVariables(List.of("SCRIPT=" + script, "SEED=" + seed));
+    return new ReplayLine(program, target, null, testClass, kept, "");
   }
 
   /** The command with these extra variables instead of a seed. */
@@ -65,6 +80,7 @@ public record ReplayLine(
         .map(variable -> variable.split("=", 2))
         .map(parts -> " -" + parts[0].toLowerCase(Locale.ROOT) + " " + parts[1])
         .collect(Collectors.joining())
-        .replaceAll(" -(sim|race) 1", " -$1");
+        .replaceAll(" -(sim|race) 1", " -$1")
+        .replace(" -vis_enable ", " -vis ");
   }
 }

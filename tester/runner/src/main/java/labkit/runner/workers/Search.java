@@ -11,6 +11,7 @@ public record Search(Scope scope, @Nullable Run suspect) {
 
   public static final Search THOROUGH = new Search(Scope.THOROUGH, null);
   public static final Search UNTIL_FAILURE = new Search(Scope.UNTIL_FAILURE, null);
+  public static final Search FIRST_SCENARIOS = new Search(Scope.FIRST_SCENARIOS, null);
 
   /** One run of an exploration: a scenario, and the point at which a thread stalls. */
   public record Run(int scenario, int stallPoint) {}
@@ -20,6 +21,8 @@ public record Search(Scope scope, @Nullable Run suspect) {
     THOROUGH,
     /** Stops at the first failure, which is all that a verdict needs. */
     UNTIL_FAILURE,
+    /** The beginning of {@link #UNTIL_FAILURE}, so a failure is the same. A pass is no verdict. */
+    FIRST_SCENARIOS,
     /**
      * The suspect, and its scenario's other stalls, since an edit can renumber them. It makes only
      * runs that the whole exploration would make, so a failure is a verdict. A pass is not.
@@ -27,6 +30,11 @@ public record Search(Scope scope, @Nullable Run suspect) {
     AROUND_SUSPECT,
     /** Only the suspect, reported like any script. */
     SUSPECT
+  }
+
+  /** Whether the whole exploration may still fail if this search does not. */
+  public boolean isPartial() {
+    return scope != Scope.THOROUGH && scope != Scope.UNTIL_FAILURE;
   }
 
   public static Search around(Run suspect) {

@@ -79,7 +79,8 @@ record VerdictExplainer(
     if (recorded != TraceLevel.NONE && recorded != TraceLevel.INVARIANTS_ONLY) {
       return report.evidence().describeFailure(thrown);
     }
-    if (outcome.hash() == null) { // real time or nondeterministic, so it cannot be repeated
+    // Without a hash, the run was in real time or nondeterministic, so it cannot be repeated.
+    if (outcome.hash() == null || setup.tracing() == WorkerSetup.Tracing.FOR_BARE_VERDICTS) {
       return FailureText.of(thrown);
     }
     TestOutcome again =

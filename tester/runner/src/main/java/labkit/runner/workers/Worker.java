@@ -108,8 +108,7 @@ public final class Worker implements AutoCloseable {
   private volatile Duration cpuTime = Duration.ZERO;
   private boolean hasEnded;
 
-  /** A progress line while the worker analyzes a failure; empty while the test runs. */
-  private String activity = "";
+  private volatile String activity = "";
 
   /**
    * Waits until the worker is ready for a task. The process must have stderr redirected to stdout,
@@ -225,6 +224,14 @@ public final class Worker implements AutoCloseable {
     return cpuTime;
   }
 
+  /**
+   * A progress line while the worker explores or analyzes a failure; empty while a test runs. Any
+   * thread may call this.
+   */
+  public String activity() {
+    return activity;
+  }
+
   /** Whether a user or the kernel sent the worker SIGKILL. */
   public boolean wasKilled() {
     return !watchdog.hasTimedOut && awaitExitStatus() == SIGKILL_STATUS;
@@ -232,6 +239,11 @@ public final class Worker implements AutoCloseable {
 
   /** Runs a task and waits for its result; empty if the worker has died without one. */
   public Optional<TaskResult> run(Task task) {
+    return run(task, NO_LIMIT);
+  }
+
+  /** The same, but kills the worker once its {@link #cpuTime} has passed the deadline. */
+  public Optional<TaskResult> run(Task task, Duration cpuDeadline) {
     strayLines.clear();
     activity = "";
     output.resetLimit();
@@ -241,6 +253,10 @@ public final class Worker implements AutoCloseable {
       if (message.result() != null) {
         watchdog.pause();
         return Optional.of(validate(task, message.result()));
+      }
+      if (cpuTime.compareTo(cpuDeadline) > 0) {
+        close();
+        break;
       }
     }
     hasEnded = true;

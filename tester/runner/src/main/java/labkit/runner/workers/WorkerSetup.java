@@ -62,6 +62,8 @@ public record WorkerSetup(
   public enum Tracing {
     /** Nothing, and no monitor runs. */
     NONE,
+    /** Like {@link #FOR_VERDICTS}, but a failure is not repeated to find its first violation. */
+    FOR_BARE_VERDICTS,
     /** What a verdict needs. That is enough for a sweep, since any seed can be rerun in full. */
     FOR_VERDICTS,
     /** Everything about a run that fails, for which the run may have to be repeated. */
@@ -136,10 +138,15 @@ public record WorkerSetup(
 
   /** For a worker that simulates many runs and reports only their results. */
   public static WorkerSetup forSweep(String testClass, SimulationSetup simulation) {
+    return forSweep(testClass, simulation, Tracing.FOR_VERDICTS);
+  }
+
+  public static WorkerSetup forSweep(
+      String testClass, SimulationSetup simulation, Tracing tracing) {
     return new WorkerSetup(
         testClass,
         /* monitorMode= */ null,
-        Tracing.FOR_VERDICTS,
+        tracing,
         Set.of(),
         FailureArtifacts.NO_FILES,
         ProcessMode.NONE,
@@ -283,7 +290,7 @@ public record WorkerSetup(
   TraceLevel traces(Task task) {
     return switch (tracing) {
       case NONE -> TraceLevel.NONE;
-      case FOR_VERDICTS ->
+      case FOR_BARE_VERDICTS, FOR_VERDICTS ->
           monitorMode(task) == MonitorMode.EXPLAIN ? TraceLevel.NONE : TraceLevel.MONITORS_ONLY;
       case FOR_FAILURES, ALWAYS -> TraceLevel.FULL;
     };

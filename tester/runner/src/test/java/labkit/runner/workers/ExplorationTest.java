@@ -115,6 +115,17 @@ class ExplorationTest {
   }
 
   @Test
+  void theFirstScenariosFailAsTheWholeExplorationWould() {
+    Function<Task, Trial> runner =
+        task -> trial(task, task.seed() % 7 == 0 ? Kind.FAILED : Kind.PASSED, List.of());
+
+    assertThat(runsOf(Search.FIRST_SCENARIOS, "1:1")).containsExactly("1", "2", "3", "4");
+    assertThat(explore(20, TASK.searching(Search.FIRST_SCENARIOS), runner))
+        .matches(TaskResult::isFailure)
+        .isEqualTo(explore(20, TASK.searching(Search.UNTIL_FAILURE), runner));
+  }
+
+  @Test
   void triesASuspectBeforeItsScenariosOtherStalls() {
     Search search = Search.around(new Search.Run(4, 3));
 
@@ -157,10 +168,11 @@ class ExplorationTest {
             });
 
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
-    assertThat(result.warnings()).containsExactly(Notice.note("gave up after 1 s"));
+    assertThat(result.warnings()).containsExactly(Notice.note("gave up after 1 s").in("sample-1"));
     assertThat(result.details().notes())
         .endsWith(
-            "note in 2 runs: gave up after 1 s", "    replay: make SCRIPT=sample-1 SEED=1 rsm1");
+            "note in 2 runs: gave up after 1 s",
+            "    replay: make SCRIPT=sample-1 SEED=1 VIS_ENABLE=always rsm1");
   }
 
   @Test
@@ -185,7 +197,7 @@ class ExplorationTest {
     assertThat(result.details().notes())
         .endsWith(
             "note in 1 run: S0 goes back a term, but this violation did not fail the run",
-            "    replay: make SCRIPT=sample-2 SEED=2 rsm1");
+            "    replay: make SCRIPT=sample-2 SEED=2 VIS_ENABLE=always rsm1");
   }
 
   @Test
@@ -194,7 +206,7 @@ class ExplorationTest {
     assertThat(result.details().notes())
         .endsWith(
             "note in 1 run: unreachable: could not elect S1",
-            "    replay: make SCRIPT=sample-2 SEED=2 rsm1");
+            "    replay: make SCRIPT=sample-2 SEED=2 VIS_ENABLE=always rsm1");
   }
 
   @Test

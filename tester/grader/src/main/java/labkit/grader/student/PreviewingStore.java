@@ -1,0 +1,44 @@
+package labkit.grader.student;
+
+import java.io.IOException;
+import java.util.Optional;
+import labkit.grader.RunRequest;
+import labkit.grader.RunStore;
+import labkit.grader.SubmissionRunner;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.GradingIdentity;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.RunJournal;
+import labkit.grader.sandbox.MachineException;
+import labkit.runner.workers.Search;
+
+/** Makes a student's runs. An exploration first gets a preview: only its likeliest scenarios. */
+record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status)
+    implements RunStore {
+
+  @Override
+  public RunJournal read() throws IOException {
+    return cache.read();
+  }
+
+  @Override
+  public GradingIdentity identityOf(RunKey key) {
+    return cache.identityOf(key);
+  }
+
+  @Override
+  public Optional<CompletedRun> runAndAdd(RunRequest whole, RunKey key, SubmissionRunner runner)
+      throws IOException, MachineException {
+    Optional<Search> preview = order.previewOf(key.test());
+    RunRequest request = preview.map(whole::searching).orElse(whole);
+    CompletedRun run =
+        status.whileDoing(
+            () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
+    if (preview.isPresent() && !run.hasFailed()) {
+      order.onPreviewPassed(key.test());
+      return Optional.empty();
+    }
+    cache.add(run, runner, request.task().search().scope());
+    return Optional.of(run);
+  }
+}

@@ -1,0 +1,97 @@
+package labkit.grader.student;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import labkit.runner.ProgressLine;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.function.FailableSupplier;
+
+/**
+ * The progress line of {@code make grade}. A thread of its own redraws it, so it keeps moving
+ * however long a run takes. All other output must go through {@link #print}. Thread-safe.
+ */
+final class StatusLine implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofMillis(250);
+
+  /** A line that wraps cannot be redrawn, and this fits the narrowest common terminal. */
+  private static final int MAX_LENGTH = 79;
+
+  private final long startNanos = System.nanoTime();
+  private final Thread ticker = Thread.ofPlatform().daemon().name("status").unstarted(this::tick);
+
+  // Guarded by this.
+  private final ProgressLine line;
+  private final List<Supplier<String>> activities = new ArrayList<>();
+  private String summary = "";
+
+  StatusLine(ProgressLine line) {
+    this.line = line;
+  }
+
+  void start() {
+    ticker.start();
+  }
+
+  /** Ends when interrupted. */
+  private void tick() {
+    try {
+      while (true) {
+        Thread.sleep(INTERVAL);
+        redraw();
+      }
+    } catch (InterruptedException _) {
+      // Grading is over.
+    }
+  }
+
+  /** Shows the start of a phase at once, even if the output is not a terminal. */
+  synchronized void begin(String phase) {
+    summary = phase;
+    line.showNow(phase);
+  }
+
+  synchronized void summarize(String text) {
+    summary = text;
+  }
+
+  /** Shows an activity, whose text may change, for as long as the work takes. */
+  <T, E extends Exception> T whileDoing(Supplier<String> activity, FailableSupplier<T, E> work)
+      throws E {
+    synchronized (this) {
+      activities.add(activity);
+    }
+    try {
+      return work.get();
+    } finally {
+      synchronized (this) {
+        activities.remove(activity);
+      }
+    }
+  }
+
+  private synchronized void redraw() {
+    if (!summary.isEmpty()) {
+      long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+      String doing = activities.stream().map(Supplier::get).collect(Collectors.joining(", "));
+      String text = "%d s, %s%s".formatted(seconds, summary, doing.isEmpty() ? "" : ": " + doing);
+      line.show(StringUtils.abbreviate(text, MAX_LENGTH));
+    }
+  }
+
+  synchronized void print(Consumer<String> stream, List<String> lines) {
+    line.clear();
+    lines.forEach(stream);
+  }
+
+  @Override
+  public synchronized void close() {
+    ticker.interrupt();
+    summary = "";
+    line.clear();
+  }
+}
