@@ -28,10 +28,11 @@ targets-bench:
 	@$(BENCH) bench.TargetsBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)') \
 	  $(N:%=-rounds %) $(if $(WITH),-only '$(WITH)')
 
-# A student's make grade after various edits, with the reference or with STUDENT=DIR. BASELINE=DIR first grades Lab 4
-# with another checkout.
+# How long a student waits for make grade, with the reference or with STUDENT=DIR. BASELINE=DIR alternates with another
+# checkout. N is the number of mutants, and WITH selects some of "lab3 lab4 lab5 mutants".
 grade-bench:
-	@$(BENCH) bench.GradeBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)')
+	@$(BENCH) bench.GradeBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)') \
+	  $(N:%=-mutants %) $(if $(WITH),-only '$(WITH)')
 
 # How long students wait for the first line of output. HANDOUTS lists the zips to compare, such as earlier releases.
 HANDOUTS ?= target/handout/raft-labs.zip

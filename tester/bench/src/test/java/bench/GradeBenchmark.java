@@ -1,56 +1,68 @@
 package bench;
 
-import com.google.gson.JsonParser;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import labkit.FileTree;
-import labkit.solution.KitFiles;
+import mutants.GradeSample;
+import mutants.PatchedSolution;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code make grade-bench}: how long a student waits for {@code make grade} in the default handout.
- * It grades a correct solution, edits it, and then plants and fixes a bug in Part 4C.
+ * {@code make grade-bench}: how long a student waits for {@code make grade}. Each step runs with
+ * this checkout and then with the baseline, if there is one, so that both see a similar load.
  */
 @Command(name = "grade-bench")
 public final class GradeBenchmark implements Callable<Integer> {
 
   private static final Path OUTPUT = Path.of("target", "grade-bench").toAbsolutePath();
-  private static final String GRADE = "exec make J=2 grade";
-  private static final String GRADE_LAB_4 = "exec make J=2 RUN='-run 4' grade";
-  private static final String WATCH = "exec make J=2 WATCH=1 grade";
+  private static final Path REFERENCE = Path.of("src", "main", "java");
+  private static final List<String> LABS = List.of("3", "4", "5");
+  private static final String VERDICT = "Test\\w+ (still )?fails\\.";
   private static final String REPLAY = "    replay: ";
-  private static final String STILL_FAILS = "still fails";
   private static final String NOW_PASSES = "now passes";
-  private static final int ROUNDS = 3;
+  private static final String SERVER = "kvraft/KvServer.java";
 
   /** Roughly the time it takes to read a failure. */
   private static final Duration READING_TIME = Duration.ofSeconds(3);
+
+  // The CPU time after which a command is given up on.
+  private static final Duration MAX_CPU = Duration.ofMinutes(10);
+  private static final Duration MAX_CPU_PER_MUTANT = Duration.ofSeconds(45);
 
   /** With a limit this high, the planted bug has no effect. */
   private static final int HARMLESS_LIMIT = 2_000_000_000;
 
   @Option(names = "-solution")
-  private Path solution = Path.of("src", "main", "java");
+  private Path solution = REFERENCE;
 
   @Option(names = "-baseline")
   private @Nullable Path baseline;
 
-  private Path handout = OUTPUT;
+  @Option(names = "-mutants")
+  private int mutants = 30;
+
+  /** Some of the words lab3, lab4, lab5 and mutants. */
+  @Option(names = "-only")
+  private String only = "lab3 lab4 lab5 mutants";
+
+  private final List<BenchHandout> handouts = new ArrayList<>();
   private int edits;
+
+  /** Measures something in one handout, with a cost for each of the row's labels. */
+  private interface Step {
+    List<ProcessCost> measure(BenchHandout handout) throws IOException, InterruptedException;
+  }
 
   private GradeBenchmark() {}
 
@@ -61,191 +73,212 @@ public final class GradeBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     FileTree.delete(OUTPUT);
-    System.out.println("| What | Elapsed s | CPU s | Runs |\n| --- | ---: | ---: | ---: |");
-    double baselineCpu = 0;
+    handouts.add(BenchHandout.build(Path.of(""), OUTPUT.resolve("current")));
     if (baseline != null) {
-      setUp(baseline, "baseline");
-      baselineCpu = measure("Lab 4 from scratch, baseline", GRADE_LAB_4).cpuSeconds();
+      handouts.add(BenchHandout.build(baseline, OUTPUT.resolve("baseline")));
     }
-    setUp(Path.of(""), "current");
-    double cpu = measure("Lab 4 from scratch", GRADE_LAB_4).cpuSeconds();
-    measure("Then Lab 3", GRADE);
-    measure("No edit", GRADE);
-    for (int i = 0; i < ROUNDS; i++) {
-      edit("raft/Raft.java", "\\A", "// A comment.\n");
-      measure("A comment in Raft", GRADE);
+    System.out.println(
+        baseline == null
+            ? "| What | Elapsed s | CPU s |\n| --- | ---: | ---: |"
+            : "| What | Elapsed s | CPU s | Baseline, elapsed s | CPU s | Ratio, elapsed | CPU |\n| --- |"
+                + " ---: |".repeat(6));
+    for (String lab : LABS.stream().filter(it -> only.contains("lab" + it)).toList()) {
+      measurePass(lab);
     }
-    List<String> before = storedRuns();
-    edit("kvraft/Clerk.java", "class Clerk\\b[^{]*\\{", "$0 private long benchmarkEdit = 1;");
-    measure("An edit to Clerk", GRADE);
-    List<String> repeated = storedRuns();
-    before.forEach(repeated::remove);
-    repeated.removeIf(test -> test.matches(".*4[BC]"));
-    measureBugFixing();
-    System.out.println("\nRuns of Lab 3 and Part 4A after the edit to Clerk: " + repeated.size());
-    if (baseline != null) {
-      System.out.printf(
-          Locale.ROOT, "Lab 4's CPU time, as a share of the baseline's: %.2f%n", cpu / baselineCpu);
+    Files.write(OUTPUT.resolve("yields.properties"), YieldTable.of(handouts.getFirst()));
+    if (only.contains("lab4")) {
+      measureBugFixing();
+    }
+    if (only.contains("lab5")) {
+      measureHang();
+    }
+    if (only.contains("mutants")) {
+      measureMutants();
     }
     return 0;
   }
 
+  private static String grade(String lab) {
+    return "make J=2 RUN='-run %s' grade".formatted(lab);
+  }
+
+  // ---- Steps
+
+  private void measurePass(String lab) throws IOException, InterruptedException {
+    measure(
+        handout -> {
+          handout.use(solution);
+          return List.of(handout.run(grade(lab)));
+        },
+        "Lab %s passes, with its audit".formatted(lab));
+  }
+
   private void measureBugFixing() throws IOException, InterruptedException {
-    edit(
-        "kvraft/KvServer.java",
-        "void restore\\(byte\\[] (\\w+)\\) *\\{",
-        "$0 if ($1.length > /* limit */ 0) { return; }");
-    timeUntil("A new bug in 4C, to its first failure", REPLAY);
-    for (int i = 0; i < ROUNDS; i++) {
-      setLimit(0);
-      timeUntil("An edit that does not fix it", STILL_FAILS, REPLAY);
-    }
-    Path lastFailures = handout.resolve("target/grader/last-failures.json");
-    byte[] failing = Files.readAllBytes(lastFailures);
-    setLimit(0);
-    Process watch = start(WATCH);
-    try {
-      BufferedReader out = watch.inputReader(StandardCharsets.UTF_8);
-      for (int i = 0; i <= ROUNDS; i++) {
-        awaitLine(out, "Waiting for the next save");
+    measure(
+        handout -> {
+          handout.edit("raft/Raft.java", "\\A", "// A comment.\n");
+          return List.of(handout.run(grade("4")));
+        },
+        "A comment in Raft");
+    measure(
+        handout -> {
+          handout.edit("kvraft/Clerk.java", "package kvraft;", "package kvraft");
+          List<ProcessCost> cost = until(handout, "4", MAX_CPU, "';' expected");
+          handout.edit("kvraft/Clerk.java", "package kvraft", "package kvraft;");
+          return cost;
+        },
+        "A compile error in Clerk");
+    measure(
+        handout -> {
+          handout.edit(
+              SERVER,
+              "void restore\\(byte\\[] (\\w+)\\) *\\{",
+              "$0 if ($1.length > /* limit */ 0) { return; }");
+          return until(handout, "4", MAX_CPU, VERDICT, REPLAY);
+        },
+        "A new bug in restore: the verdict",
+        "Its report");
+    measure(
+        handout -> {
+          setLimit(handout, 0);
+          return until(handout, "4", MAX_CPU, VERDICT, REPLAY);
+        },
+        "An edit that does not fix it: the verdict",
+        "Its report");
+    measure(this::watchAFix, "With WATCH=1, an edit that does not fix it", "One that does");
+  }
+
+  private List<ProcessCost> watchAFix(BenchHandout handout)
+      throws IOException, InterruptedException {
+    List<ProcessCost> costs = new ArrayList<>();
+    setLimit(handout, 0);
+    try (BenchHandout.Command watch = handout.start(grade("4") + " WATCH=1")) {
+      for (int limit : List.of(0, HARMLESS_LIMIT)) {
+        watch.await("Waiting for the next save", MAX_CPU);
         Thread.sleep(READING_TIME);
-        boolean isFix = i == ROUNDS;
-        setLimit(isFix ? HARMLESS_LIMIT : 0);
-        long startNanos = System.nanoTime();
-        if (isFix) {
-          printTimes("WATCH=1: an edit that fixes it", out, startNanos, NOW_PASSES);
-        } else {
-          printTimes("WATCH=1: an edit that does not fix it", out, startNanos, STILL_FAILS, REPLAY);
-        }
+        setLimit(handout, limit);
+        ProcessCost before = watch.costSoFar();
+        costs.add(watch.await(limit == 0 ? VERDICT : NOW_PASSES, MAX_CPU).since(before));
       }
-    } finally {
-      terminate(watch);
     }
-    setLimit(HARMLESS_LIMIT);
-    Files.write(lastFailures, failing); // as if the watch had not fixed it
-    timeUntil("An edit that fixes it", NOW_PASSES);
+    return costs;
   }
 
   /** Each edit gets its own number, because undoing one would only bring its results back. */
-  private void setLimit(int limit) throws IOException {
-    edit("kvraft/KvServer.java", "(?<=/\\* limit \\*/ )\\d+", Integer.toString(limit + ++edits));
+  private void setLimit(BenchHandout handout, int limit) throws IOException {
+    handout.edit(SERVER, "(?<=/\\* limit \\*/ )\\d+", Integer.toString(limit + ++edits));
   }
 
-  private void setUp(Path checkout, String name) throws IOException, InterruptedException {
-    handout = checkout.toAbsolutePath();
-    run("exec make handout OUT='%s'".formatted(OUTPUT.resolve(name)));
-    handout = OUTPUT.resolve(name).resolve("raft-labs");
-    for (String folder : List.of("raft", "rsm", "kvraft")) {
-      for (Path file : FileTree.files(solution.resolve(folder))) {
-        Path relative = solution.relativize(file);
-        if (!KitFiles.isContract(relative)) {
-          FileTree.copy(file, source(relative.toString()), StandardCopyOption.REPLACE_EXISTING);
-          boolean _ = source(relative.toString()).toFile().setWritable(true);
-        }
+  /** A group serves nothing after a restart, and the clerk never pauses. */
+  private void measureHang() throws IOException, InterruptedException {
+    measure(
+        handout -> {
+          startAfresh(handout);
+          handout.edit("shardkv/Clerk.java", "LockSupport.parkNanos\\(\\w+\\);", "");
+          handout.edit(
+              "shardkv/ShardServer.java",
+              "initial\\(group\\)",
+              "initial(persister.raftStateSize() == 0 ? group : 0)");
+          return until(handout, "5A", MAX_CPU, VERDICT, REPLAY);
+        },
+        "A clerk that spins in Lab 5: the verdict",
+        "Its report");
+  }
+
+  private void measureMutants() throws IOException, InterruptedException {
+    List<List<ProcessCost>> verdicts = new ArrayList<>();
+    List<List<ProcessCost>> reports = new ArrayList<>();
+    for (int i = 0; i * LABS.size() < mutants; i++) {
+      for (String lab : LABS) {
+        PatchedSolution mutant = GradeSample.of(lab).get(i);
+        Path sources = OUTPUT.resolve("mutants").resolve(mutant.title());
+        mutant.write(sources);
+        List<List<ProcessCost>> rows =
+            measure(
+                handout -> {
+                  startAfresh(handout);
+                  handout.use(sources);
+                  return until(handout, lab, MAX_CPU_PER_MUTANT, VERDICT, REPLAY);
+                },
+                "Lab %s, %s: the verdict".formatted(lab, mutant),
+                "Its report");
+        verdicts.add(rows.getFirst());
+        reports.add(rows.getLast());
       }
     }
-    run("exec sh lab record-caches");
+    printRow("The median of %d mutants: the verdict".formatted(verdicts.size()), medians(verdicts));
+    printRow("Its report", medians(reports));
   }
 
-  private Path source(String name) {
-    return handout.resolve("src/main/java").resolve(name);
+  private static void startAfresh(BenchHandout handout) throws IOException {
+    FileTree.delete(handout.graderFolder());
+    handout.use(REFERENCE);
   }
 
-  private void edit(String name, String regex, String replacement) throws IOException {
-    String text = Files.readString(source(name));
-    if (!Pattern.compile(regex).matcher(text).find()) {
-      throw new IOException(name + " has nothing that matches " + regex);
-    }
-    Files.writeString(source(name), text.replaceFirst(regex, replacement));
-  }
-
-  /** The test of each run in the handout's journals. */
-  private List<String> storedRuns() throws IOException {
-    List<String> tests = new ArrayList<>();
-    for (Path file : FileTree.files(handout.resolve("target"))) {
-      if (file.toString().endsWith(".jsonl")) {
-        for (String line : Files.readAllLines(file)) {
-          var run = JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("run");
-          tests.add(run.getAsJsonObject("key").get("test").getAsString());
-        }
-      }
-    }
-    return tests;
-  }
-
-  private ProcessCost measure(String label, String command)
+  /** Grades a lab until it has printed each of these, and returns the cost up to each. */
+  private static List<ProcessCost> until(
+      BenchHandout handout, String lab, Duration maxCpu, String... regexes)
       throws IOException, InterruptedException {
-    int before = storedRuns().size();
-    ProcessCost cost = run(command);
-    System.out.printf(
-        Locale.ROOT,
-        "| %s | %.1f | %.1f | %d |%n",
-        label,
-        cost.elapsedSeconds(),
-        cost.cpuSeconds(),
-        storedRuns().size() - before);
-    return cost;
-  }
-
-  private ProcessCost run(String command) throws IOException, InterruptedException {
-    Path log = FileTree.withParents(OUTPUT.resolve("last-command.log"));
-    Process process = builder(command).redirectOutput(log.toFile()).start();
-    ProcessCost cost = ProcessCost.awaitExit(process);
-    if (process.exitValue() != 0) {
-      throw new IOException(command + " failed; see " + log);
-    }
-    return cost;
-  }
-
-  private void timeUntil(String label, String... texts) throws IOException, InterruptedException {
-    long startNanos = System.nanoTime();
-    Process process = start(GRADE);
-    try {
-      printTimes(label, process.inputReader(StandardCharsets.UTF_8), startNanos, texts);
-    } finally {
-      terminate(process);
-    }
-  }
-
-  /** Prints when each text appears, such as a verdict and then the end of its report. */
-  private static void printTimes(String label, BufferedReader out, long startNanos, String... texts)
-      throws IOException {
-    StringJoiner times = new StringJoiner(", then ");
-    for (String text : texts) {
-      awaitLine(out, text);
-      times.add(String.format(Locale.ROOT, "%.1f", (System.nanoTime() - startNanos) / 1e9));
-    }
-    System.out.printf("| %s | %s | | |%n", label, times);
-  }
-
-  private static void awaitLine(BufferedReader out, String text) throws IOException {
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.contains(text)) {
-        return;
+    List<ProcessCost> costs = new ArrayList<>();
+    try (BenchHandout.Command command = handout.start(grade(lab))) {
+      for (String regex : regexes) {
+        costs.add(command.await(regex, maxCpu));
       }
     }
-    throw new IOException("make grade printed no line with " + text);
+    return costs;
   }
 
-  private Process start(String command) throws IOException {
-    return builder(command).start();
+  // ---- The table
+
+  /** Prints and returns a row for each label, with a cost for each handout. */
+  private List<List<ProcessCost>> measure(Step step, String... labels)
+      throws IOException, InterruptedException {
+    List<List<ProcessCost>> byHandout = new ArrayList<>();
+    for (BenchHandout handout : handouts) {
+      byHandout.add(step.measure(handout));
+    }
+    List<List<ProcessCost>> rows = transposed(byHandout);
+    IntStream.range(0, labels.length).forEach(i -> printRow(labels[i], rows.get(i)));
+    return rows;
   }
 
-  private ProcessBuilder builder(String command) {
-    ProcessBuilder builder =
-        new ProcessBuilder("sh", "-c", command)
-            .directory(handout.toFile())
-            .redirectErrorStream(true);
-    // Otherwise the variables given to this benchmark would apply to the command too.
-    builder.environment().keySet().retainAll(List.of("PATH", "HOME", "JAVA_HOME", "LANG"));
-    return builder;
+  private static List<List<ProcessCost>> transposed(List<List<ProcessCost>> rows) {
+    return IntStream.range(0, rows.getFirst().size())
+        .mapToObj(i -> rows.stream().map(row -> row.get(i)).toList())
+        .toList();
   }
 
-  /** Like Ctrl-C, which lets the grader note what has failed. */
-  private static void terminate(Process process) {
-    List<ProcessHandle> all = process.descendants().toList();
-    all.forEach(ProcessHandle::destroy);
-    all.forEach(it -> it.onExit().join());
-    process.destroy();
+  /** A median is a lower bound if one of the costs up to it is. */
+  private static List<ProcessCost> medians(List<List<ProcessCost>> rows) {
+    List<ProcessCost> medians = new ArrayList<>();
+    for (List<ProcessCost> column : transposed(rows)) {
+      double cpu = median(column.stream().map(ProcessCost::cpuSeconds).toList());
+      double elapsed = median(column.stream().map(ProcessCost::elapsedSeconds).toList());
+      long exactBelow =
+          column.stream().filter(it -> !it.isLowerBound() && it.cpuSeconds() <= cpu).count();
+      medians.add(new ProcessCost(cpu, elapsed, 2 * exactBelow < column.size()));
+    }
+    return medians;
+  }
+
+  static double median(List<Double> values) {
+    List<Double> sorted = values.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+  }
+
+  private static void printRow(String label, List<ProcessCost> costs) {
+    StringJoiner row = new StringJoiner(" | ", "| ", " |").add(label);
+    for (ProcessCost cost : costs) {
+      String format = cost.isLowerBound() ? "over %.1f" : "%.1f";
+      row.add(String.format(Locale.ROOT, format, cost.elapsedSeconds()));
+      row.add(String.format(Locale.ROOT, format, cost.cpuSeconds()));
+    }
+    if (costs.size() > 1) {
+      ProcessCost ours = costs.getFirst();
+      ProcessCost theirs = costs.getLast();
+      row.add(String.format(Locale.ROOT, "%.2f", ours.elapsedSeconds() / theirs.elapsedSeconds()));
+      row.add(String.format(Locale.ROOT, "%.2f", ours.cpuSeconds() / theirs.cpuSeconds()));
+    }
+    System.out.println(row);
   }
 }
