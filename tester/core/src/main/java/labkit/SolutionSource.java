@@ -57,7 +57,8 @@ public final class SolutionSource {
     try (InputStream in = ClassLoader.getSystemResourceAsStream(FOLDER + "/" + name)) {
       return in == null
           ? Optional.empty()
-          : statementAt(new String(in.readAllBytes(), StandardCharsets.UTF_8), frame.getLineNumber());
+          : statementAt(
+              new String(in.readAllBytes(), StandardCharsets.UTF_8), frame.getLineNumber());
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -36,8 +36,7 @@ class ReportsTest {
     List<String> log = probedLog(mutant(base, bug, "rsm1", "TestScriptSkippedIndex4C"));
 
     assertThat(causeIn(log)).isEqualTo(ViolationKind.SNAPSHOT_INDEX_BEHIND);
-    assertThat(log)
-        .anyMatch(it -> it.matches("#.* ScriptTest.java:\\d+"));
+    assertThat(log).anyMatch(it -> it.matches("#.* ScriptTest.java:\\d+"));
     assertThat(RealState.verify(log)).containsExactly("commit", "executed", "snapshot", "time");
     for (String claim :
         List.of(

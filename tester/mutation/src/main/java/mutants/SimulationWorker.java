@@ -207,7 +207,8 @@ final class SimulationWorker implements AutoCloseable {
   TaskResult exploreUntilFailure(String test, ReplayLine replay) {
     Task task = new Task(++lastTaskNumber, test, 1, replay);
     TaskResult result;
-    try (SimulationWorker search = new SimulationWorker(latestCommand, setup.resultsOnly(), rules)) {
+    try (SimulationWorker search =
+        new SimulationWorker(latestCommand, setup.resultsOnly(), rules)) {
       result = search.run(task.searching(Search.UNTIL_FAILURE));
       cpuOffset = cpuOffset.plus(search.cpu());
     }

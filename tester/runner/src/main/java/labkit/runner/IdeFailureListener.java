@@ -50,9 +50,7 @@ public final class IdeFailureListener implements TestExecutionListener {
     Failure failure =
         FailureText.of(
             result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
-    FailureArtifacts.DEFAULT
-        .serverStateLines(evidence)
-        .forEach(System.out::println);
+    FailureArtifacts.DEFAULT.serverStateLines(evidence).forEach(System.out::println);
     String replay = "";
     Optional<RecordedRun> run = evidence.recording();
     Optional<SuggestedCommands> commands =

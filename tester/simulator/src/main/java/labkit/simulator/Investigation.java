@@ -164,7 +164,10 @@ public final class Investigation {
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
     return new Answer(
-        proof, heldLocks.isEmpty() ? Suspects.leads(recording, symptom, question.hints, showsTimes) : heldLocks);
+        proof,
+        heldLocks.isEmpty()
+            ? Suspects.leads(recording, symptom, question.hints, showsTimes)
+            : heldLocks);
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */

@@ -5,7 +5,9 @@ import java.util.function.UnaryOperator;
 import labkit.simulator.slicing.Program;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the solution's classes the hooks that record steps, for one run. A passing run has none. */
+/**
+ * Gives the solution's classes the hooks that record steps, for one run. A passing run has none.
+ */
 final class StepRecording {
 
   private static volatile @Nullable Program program;
@@ -40,8 +42,7 @@ final class StepRecording {
   }
 
   /** Adds the hooks, if any, and then rewrites the class for simulation. */
-  static byte[] instrument(
-      String name, byte[] original, UnaryOperator<byte[]> rewriter) {
+  static byte[] instrument(String name, byte[] original, UnaryOperator<byte[]> rewriter) {
     Program solution = program;
     if (solution != null && solution.contains(name)) {
       try {

@@ -138,9 +138,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   public Map<T, List<Wait<T>>> waitsByHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {
-      if (wait.resource.isHeldByOwner()
-          && wait.owner != null
-          && !wait.owner.equals(wait.waiter)) {
+      if (wait.resource.isHeldByOwner() && wait.owner != null && !wait.owner.equals(wait.waiter)) {
         byHolder.computeIfAbsent(wait.owner, _ -> new ArrayList<>()).add(wait);
       }
     }

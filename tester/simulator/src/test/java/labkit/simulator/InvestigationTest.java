@@ -33,7 +33,6 @@ class InvestigationTest {
 
   private static final OpenQuestion SLOW = new OpenQuestion.Slow(Optional.of(ACCOUNT), _ -> true);
 
-
   static {
     Simulation.prepare("simulated.HangSamples");
   }
@@ -129,7 +128,10 @@ class InvestigationTest {
   static List<String> describe(Investigation.Answer answer) {
     Stream<String> leads =
         answer.leads().stream()
-            .map(it -> UserCode.methodName(it.place()) + ": " + it.fact().replaceFirst("^(on|at) [^:]*: ", ""));
+            .map(it ->
+                UserCode.methodName(it.place())
+                    + ": "
+                    + it.fact().replaceFirst("^(on|at) [^:]*: ", ""));
     return Stream.concat(answer.proof().stream(), leads)
         .map(it -> it.replaceAll("(HangSamples|WrongResults)\\.", ""))
         .map(it -> it.replaceAll("\\d\\.\\d+ s", "T").replaceAll("line \\d+", "line N"))

@@ -54,12 +54,13 @@ class SuspectLinesTest {
     private static int call(EventLog log, IntSupplier handler) throws InterruptedException {
       AtomicInteger reply = new AtomicInteger();
       log.add(new Event.Sent(1, Caller.client(0), 0, "handle", MessageJson.NONE));
-      Thread.startVirtualThread(() -> {
-            log.add(new Event.Delivered(1, 0));
-            reply.set(handler.getAsInt());
-            log.add(new Event.Answered(1, 0, MessageJson.NONE));
-            log.add(new Event.Arrived(1, Caller.client(0)));
-          })
+      Thread.startVirtualThread(
+              () -> {
+                log.add(new Event.Delivered(1, 0));
+                reply.set(handler.getAsInt());
+                log.add(new Event.Answered(1, 0, MessageJson.NONE));
+                log.add(new Event.Arrived(1, Caller.client(0)));
+              })
           .join();
       return reply.get();
     }
@@ -114,7 +115,8 @@ class SuspectLinesTest {
   @Test
   void findsTheBranchThatSkippedAnUpdate() {
     assertThat(leads(WrongResults.NeverUpdated::new))
-        .contains("NeverUpdated.observe: skipped a change to term on line N; term = 1 from line N at T");
+        .contains(
+            "NeverUpdated.observe: skipped a change to term on line N; term = 1 from line N at T");
   }
 
   @Test

@@ -51,13 +51,22 @@ final class FailureInvestigation {
   }
 
   /** {@code replay} repeats the run that produced the log, and returns its failure. */
-  static Failure explain(Failure failure, String testClass, String test, EventLog log, Supplier<Optional<Throwable>> replay) {
+  static Failure explain(
+      Failure failure,
+      String testClass,
+      String test,
+      EventLog log,
+      Supplier<Optional<Throwable>> replay) {
     List<String> classes =
         ClassList.SOLUTION.read().stream()
             .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
             .toList();
     Investigation.Answer answer =
-        Investigation.answer(questionAbout(failure, log, hints(failure, testClass, test, log)), classes, CPU_LIMIT, replay);
+        Investigation.answer(
+            questionAbout(failure, log, hints(failure, testClass, test, log)),
+            classes,
+            CPU_LIMIT,
+            replay);
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
     if (!answer.leads().isEmpty()) {
       lines.add(HEADING);
@@ -95,7 +104,10 @@ final class FailureInvestigation {
     return new Hints(
         text,
         test,
-        name -> isInRaft ? name.startsWith("raft.") : !earlier.contains(StringUtils.substringBefore(name, ".")));
+        name ->
+            isInRaft
+                ? name.startsWith("raft.")
+                : !earlier.contains(StringUtils.substringBefore(name, ".")));
   }
 
   /** The result that has made the history illegal, if it is not linearizable. */
@@ -105,7 +117,8 @@ final class FailureInvestigation {
           && !verdict.operations().isEmpty()) {
         int operation = verdict.operations().getLast();
         return find(
-            entries, it -> it.event() instanceof Event.Returned end && end.operation() == operation);
+            entries,
+            it -> it.event() instanceof Event.Returned end && end.operation() == operation);
       }
     }
     return Optional.empty();
@@ -119,7 +132,8 @@ final class FailureInvestigation {
   private static List<String> describe(Lead lead) {
     List<String> lines = new ArrayList<>();
     lines.add("  " + UserCode.describeMethod(lead.place()) + " " + lead.fact());
-    SolutionSource.statementAt(lead.place()).ifPresent(text -> lines.add("    | " + OneLine.of(text, MAX_SOURCE_LENGTH)));
+    SolutionSource.statementAt(lead.place())
+        .ifPresent(text -> lines.add("    | " + OneLine.of(text, MAX_SOURCE_LENGTH)));
     return lines;
   }
 }

@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Collects information about the running task (one test with one seed), then builds its result and,
  * if the settings call for one, writes its timeline (an HTML visualization).
  *
- * <p>Confined to the task's thread, except for {@link #immediateLines} and
- * {@link #abort}.
+ * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
  */
 final class TaskReport {
 
@@ -245,16 +244,13 @@ final class TaskReport {
   private TaskResult abortedResult(Failure cause, Result result, Failure shown, RunEvidence run) {
     List<String> files = writeArtifacts(run, result, shown.reason(), shown.linesForLog());
     return TaskResult.workerExited(task.number(), cause)
-        .withDetails(
-            new Details(run.notes(), null, serverStateLines(run), files, false));
+        .withDetails(new Details(run.notes(), null, serverStateLines(run), files, false));
   }
 
   // ---- Artifacts
 
   private List<String> serverStateLines(RunEvidence run) {
-    return setup.reportsInFull()
-        ? setup.artifacts().serverStateLines(run)
-        : List.of();
+    return setup.reportsInFull() ? setup.artifacts().serverStateLines(run) : List.of();
   }
 
   /** Writes the timeline, if this result gets one, and returns lines that say where it is. */

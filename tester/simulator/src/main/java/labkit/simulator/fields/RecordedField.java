@@ -26,7 +26,6 @@ final class RecordedField {
   private final Field field;
   private Mirror value;
 
-
   /** Starts with the field's default value, whatever it holds now. */
   RecordedField(
       Mirrors mirrors,

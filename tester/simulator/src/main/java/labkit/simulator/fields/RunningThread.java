@@ -8,5 +8,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host identifies the simulated machine, which is a new one after each restart
  */
-public record RunningThread(
-    int number, OptionalInt server, @Nullable Object host) {}
+public record RunningThread(int number, OptionalInt server, @Nullable Object host) {}

@@ -248,7 +248,9 @@ final class Activation implements StepHooks.Frame {
     thread.latest = current;
     link(Link.RESULT, thread.reply);
     thread.reply = null;
-    if (receiver != null && call.changed().isEmpty() && receiver.contents.latest != receiverBefore) {
+    if (receiver != null
+        && call.changed().isEmpty()
+        && receiver.contents.latest != receiverBefore) {
       read(receiver.contents); // another thread has ended the wait
     }
     if (result != null && Heap.hasIdentity(result)) {

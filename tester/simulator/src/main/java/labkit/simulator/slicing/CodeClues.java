@@ -31,7 +31,8 @@ final class CodeClues {
   private static final Pattern ENDING = Pattern.compile("(?<=...)(ing|ed|es|e|s|y|ies|ied|er)$");
   private static final int MAX_STEM_LENGTH = 6;
   private static final Set<String> FILLERS =
-      Set.of("and", "but", "for", "has", "init", "its", "not", "test", "that", "the", "was", "with");
+      Set.of(
+          "and", "but", "for", "has", "init", "its", "not", "test", "that", "the", "was", "with");
 
   private final Hints hints;
   private final Set<String> failureWords;
@@ -143,7 +144,8 @@ final class CodeClues {
     double total = Math.log(Math.max(2, methodNames.size()));
     return stems.stream()
         .filter(wanted::contains)
-        .mapToDouble(stem -> 1 - Math.log(methodsByWord.getOrDefault(stem, methodNames).size()) / total)
+        .mapToDouble(
+            stem -> 1 - Math.log(methodsByWord.getOrDefault(stem, methodNames).size()) / total)
         .sum();
   }
 }

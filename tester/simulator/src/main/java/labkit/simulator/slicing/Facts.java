@@ -46,7 +46,9 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
     } else if (write != null && (visit.write() != null || !step.site.isBranch())) {
       return describe(write);
     } else if (step.site.isBranch() && step.exit != null) {
-      return (step.exit.to.line == step.site.line ? "tested this" : "went on to line " + step.exit.to.line)
+      return (step.exit.to.line == step.site.line
+              ? "tested this"
+              : "went on to line " + step.exit.to.line)
           + values(step);
     } else if (step.created != null && step.created.getClassLoader() != null) {
       return "built the " + nameOf(step.created) + values(step);
@@ -76,7 +78,9 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
     Cell cell = write.cell();
     String change;
     if (!write.method().isEmpty()) {
-      change = "called %s()".formatted(write.method()) + (cell.variable == null ? "" : " on " + nameOf(cell));
+      change =
+          "called %s()".formatted(write.method())
+              + (cell.variable == null ? "" : " on " + nameOf(cell));
     } else if (write.effect() == Cell.Effect.DISCARDS && write.earlier() != null) {
       Step before = write.earlier().step();
       change =
@@ -107,11 +111,13 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
         Cell.Write write = input.write();
         if (write != null && isWorthShowing(write) && values.size() < MAX_VALUES) {
           Site writer = write.step().site;
-          String file = writer.method.file.equals(last.site.method.file) ? "" : writer.method.file + " ";
+          String file =
+              writer.method.file.equals(last.site.method.file) ? "" : writer.method.file + " ";
           values.putIfAbsent(
               nameOf(write.cell()),
               "%s = %s from %sline %d%s"
-                  .formatted(nameOf(write.cell()), valueOf(write), file, writer.line, when(write.step())));
+                  .formatted(
+                      nameOf(write.cell()), valueOf(write), file, writer.line, when(write.step())));
         }
       }
     }

@@ -36,7 +36,8 @@ record ForeignCall(
   private static final Pattern SENDS =
       Pattern.compile("call|send|close|save|append|write|rename|start|snapshot|submit|put");
   private static final Pattern VIEW =
-      Pattern.compile("(sub|head|tail|descending)[A-Z].*|.*[iI]terator|keySet|values|entrySet|reversed");
+      Pattern.compile(
+          "(sub|head|tail|descending)[A-Z].*|.*[iI]terator|keySet|values|entrySet|reversed");
 
   ForeignCall {
     changed = List.copyOf(changed);

@@ -49,7 +49,8 @@ final class Lambdas {
   private static boolean areSame(@Nullable Object[] first, @Nullable Object[] second) {
     for (int i = 0; i < first.length; i++) {
       Object value = first[i];
-      boolean isBoxed = value instanceof Integer || value instanceof Long || value instanceof Double;
+      boolean isBoxed =
+          value instanceof Integer || value instanceof Long || value instanceof Double;
       if (value != null && isBoxed ? !value.equals(second[i]) : value != second[i]) {
         return false;
       }

@@ -66,7 +66,10 @@ final class Method {
 
   private static Shape shapeOf(MethodModel model) {
     List<Instruction> code =
-        model.code().orElseThrow().elementStream()
+        model
+            .code()
+            .orElseThrow()
+            .elementStream()
             .filter(Instruction.class::isInstance)
             .map(Instruction.class::cast)
             .toList();

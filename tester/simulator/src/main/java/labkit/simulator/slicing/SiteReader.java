@@ -204,7 +204,9 @@ final class SiteReader {
 
   private void noteCall(Site site, ForeignCall call) {
     if (!call.changed().isEmpty()) {
-      Stream.of(call.isOutput() ? null : subject, call.channel()).filter(Objects::nonNull).forEach(site.effects::add);
+      Stream.of(call.isOutput() ? null : subject, call.channel())
+          .filter(Objects::nonNull)
+          .forEach(site.effects::add);
     }
   }
 

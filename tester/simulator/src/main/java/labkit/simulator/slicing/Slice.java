@@ -140,12 +140,16 @@ final class Slice {
     boolean isCollection = input.write() != null && input.write().value() == null;
     for (Cell.Write write = input.write(); write != null; write = write.earlier()) {
       add(new Visit(write.step(), next * (write.isChange() ? 1 : SAME_VALUE), write, null));
-      next *= isCollection || !isLatest ? EACH_STILL_EARLIER_WRITE : write.isChange() ? EARLIER_WRITE : 1;
+      next *=
+          isCollection || !isLatest
+              ? EACH_STILL_EARLIER_WRITE
+              : write.isChange() ? EARLIER_WRITE : 1;
       isLatest = false;
     }
     if (variable != null) {
       Step source = input.source();
-      addSkips(variable, reader.server, source == null ? -1 : source.number, reader.number, closeness);
+      addSkips(
+          variable, reader.server, source == null ? -1 : source.number, reader.number, closeness);
     }
   }
 

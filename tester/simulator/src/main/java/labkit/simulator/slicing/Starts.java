@@ -57,8 +57,7 @@ record Starts(Recording recording, Symptom symptom) {
   /** The waiting threads, the last output of each kind, and in a hang, what was not sent. */
   void addWider(Slice slice) {
     boolean isHang = symptom.stuckSinceNanos.isPresent();
-    boolean hasExact =
-        symptom.blamed != null || symptom.unwoken != null || thrower().isPresent();
+    boolean hasExact = symptom.blamed != null || symptom.unwoken != null || thrower().isPresent();
     double scale = hasExact ? BESIDE_EXACT : 1;
     symptom.stuckThreads.forEach(step -> slice.add(step, scale * (isHang ? 1 : OTHER_THREAD)));
     symptom.otherThreads.stream()

@@ -104,7 +104,9 @@ final class Step {
     return parts;
   }
 
-  /** If it has built an object out of another method's object of that type, the step behind that. */
+  /**
+   * If it has built an object out of another method's object of that type, the step behind that.
+   */
   Optional<Step> rebuilt() {
     if (created == null || created.getClassLoader() == null) {
       return Optional.empty();

@@ -18,7 +18,10 @@ public final class Suspects {
   private static final int MAX_METHODS = 3;
   private static final int MAX_LINES = 4;
 
-  /** A method's second line with less than this share of the likeliest line's odds is not worth reading. */
+  /**
+   * A method's second line with less than this share of the likeliest line's odds is not worth
+   * reading.
+   */
   private static final double MIN_SHARE = 0.25;
 
   private static final int MIN_COUNT_FOR_HABIT = 3;
@@ -124,7 +127,9 @@ public final class Suspects {
     }
   }
 
-  /** Of a line's executions, the one that is closest and has written or skipped something is told. */
+  /**
+   * Of a line's executions, the one that is closest and has written or skipped something is told.
+   */
   private Line addVisit(Visit visit, Clue slice, double merit) {
     Line line = lineOf(visit.step().site);
     line.add(slice, visit.closeness());
@@ -183,7 +188,9 @@ public final class Suspects {
     }
   }
 
-  /** The best line of each of the likeliest methods, and then their next best, grouped by method. */
+  /**
+   * The best line of each of the likeliest methods, and then their next best, grouped by method.
+   */
   private List<Line> choose() {
     List<Line> all =
         lines.values().stream()
@@ -203,7 +210,10 @@ public final class Suspects {
             .toList();
     List<Line> chosen = new ArrayList<>();
     for (String method : methods) {
-      Stream.concat(origins.stream(), all.stream()).filter(line -> line.method().equals(method)).limit(1).forEach(chosen::add);
+      Stream.concat(origins.stream(), all.stream())
+          .filter(line -> line.method().equals(method))
+          .limit(1)
+          .forEach(chosen::add);
     }
     all.stream()
         .filter(line -> methods.contains(line.method()) && !chosen.contains(line))
