@@ -69,7 +69,7 @@ class MainTest {
 
   @Test
   void testWithoutServersHasNoTimeline() {
-    assertThat(ALL_VERDICTS.get().out()).doesNotContain("visualization", "server  role");
+    assertThat(ALL_VERDICTS.get().out()).doesNotContain("visualization");
   }
 
   @Test

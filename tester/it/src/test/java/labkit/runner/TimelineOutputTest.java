@@ -90,7 +90,7 @@ class TimelineOutputTest {
     Map<String, String> never = Map.of("VIS_ENABLE", "never", "VIS_FILE", timeline().toString());
 
     assertThat(run(never, "-run", "Fails").out())
-        .contains("server  role")
+        .contains("--- FAIL")
         .doesNotContain("visualization");
     assertThat(timeline()).doesNotExist();
   }

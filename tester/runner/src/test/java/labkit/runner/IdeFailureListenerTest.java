@@ -51,11 +51,13 @@ class IdeFailureListenerTest {
   }
 
   @Test
-  void writesTimelineAndPrintsServerState() {
+  void writesTheTimelineAndALogWithTheServersState() {
     assertThat(run("TestFailsWithServers"))
-        .contains("server  role", "S2      down", "crashed")
         .contains("info: wrote history visualization to " + PAGE);
     assertThat(PAGE).exists();
+    assertThat(Path.of(PAGE.toString().replace(".html", ".log")))
+        .content(StandardCharsets.UTF_8)
+        .contains("server  role", "S2      down", "crashed");
   }
 
   @Test

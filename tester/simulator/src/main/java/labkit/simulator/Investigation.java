@@ -3,6 +3,7 @@ package labkit.simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,7 +27,6 @@ import labkit.simulator.slicing.Recording;
 import labkit.simulator.slicing.Suspects;
 import labkit.simulator.slicing.Symptom;
 import labkit.simulator.slicing.ThreadSteps;
-import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +53,8 @@ public final class Investigation {
       long failureNanos) {}
 
   /**
+   * What the rerun has found.
+   *
    * @param proof what an experiment has shown, if anything
    * @param leads the likeliest first
    */
@@ -65,6 +67,9 @@ public final class Investigation {
 
   /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
   private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Causes can form a cycle. */
+  private static final int MAX_CAUSES = 8;
 
   private static volatile @Nullable Investigation current;
 
@@ -150,7 +155,11 @@ public final class Investigation {
   }
 
   private static List<StackTraceElement> solutionFramesOf(Throwable thrown) {
-    return ExceptionUtils.getThrowableList(thrown).reversed().stream()
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .toList()
+        .reversed()
+        .stream()
         .map(it -> UserCode.solutionFrames(it.getStackTrace()))
         .filter(frames -> !frames.isEmpty())
         .findFirst()

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import labkit.UserCode;
 import labkit.simulator.slicing.Slice.Visit;
 import labkit.simulator.slicing.Step.Input;
-import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Says what a suspected line did. Which lines are suspected is a guess, but these are facts. */
@@ -21,7 +20,7 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
     Step step = visit.step();
     String where = step.server < 0 ? "" : " on S" + step.server;
     return Stream.of(where + when(step), action(visit))
-        .map(part -> StringUtils.stripStart(part, "; "))
+        .map(part -> part.replaceFirst("^[; ]+", ""))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(": "));
   }

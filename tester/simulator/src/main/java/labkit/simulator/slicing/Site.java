@@ -85,7 +85,7 @@ final class Site {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof Site site && site.number == number;
   }
 }

@@ -134,7 +134,7 @@ final class Step {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof Step step && step.number == number;
   }
 }

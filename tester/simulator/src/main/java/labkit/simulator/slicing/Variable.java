@@ -1,5 +1,7 @@
 package labkit.simulator.slicing;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Something that code can change, as far as its text shows: a field of any object, or any object of
  * a type through which threads and servers communicate, such as a future or the Persister.
@@ -29,7 +31,7 @@ record Variable(int number, String name, Kind kind, boolean isBoolean) {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof Variable variable && variable.number == number;
   }
 }
