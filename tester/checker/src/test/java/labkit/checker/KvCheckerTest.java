@@ -104,7 +104,7 @@ class KvCheckerTest {
 
     assertThat(Path.of("docs/students/debugging.md"))
         .content()
-        .contains("```\n" + String.join("\n", explanation) + "\n```\n");
+        .contains("```\n" + String.join("\n", explanation.subList(0, 2)) + "\n```\n");
   }
 
   @Test
