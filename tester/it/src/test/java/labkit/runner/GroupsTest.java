@@ -51,9 +51,9 @@ class GroupsTest {
 
     assertThat(child.rawOut())
         .contains("Fatal: group 2 has lost a key")
-        .containsPattern("first wrong: \\d\\.\\d+ s S20[0-2] ")
-        .contains("group 2 starts with 3 servers, numbered from S200");
+        .containsPattern("first wrong: \\d\\.\\d+ s S20[0-2] ");
     assertThat(Files.readString(Path.of("target/timeline/TestGroupForgets-1.log")))
+        .contains("group 2 starts with 3 servers, numbered from S200")
         .containsPattern("(?m)^# +S2 .*\\R# +S200 .*\\R# +S201 .*\\R# +S202 ");
     assertThat(child.status()).isEqualTo(1);
   }

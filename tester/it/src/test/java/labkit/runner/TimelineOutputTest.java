@@ -34,25 +34,22 @@ class TimelineOutputTest {
   }
 
   @Test
-  void failureShowsServerStatesAndLastEventsAndWritesALog() throws IOException {
+  void failureWritesALogWithServerStatesAndLastEvents() throws IOException {
     run("-run", "Fails", "-seed", "7")
         .assertFails()
         .containsSubsequence(
             "=== RUN   TestFailsWithServers\n",
             "Fatal: it had to fail\n",
             "Pictured.java:50\n",
-            "S0      running\n",
-            "S1      running\n",
-            "S2      down\n",
-            "heard hello\n",
-            "crashed\n",
-            "FAILED\n",
             "replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'\n",
             "to search for a failing seed: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
             "info: wrote history visualization to " + timeline(),
             "--- FAIL: TestFailsWithServers (#s)\nFAIL\n")
-        .hasLineCount(21);
+        .hasLineCount(10);
 
+    assertThat(Files.readString(log()))
+        .containsSubsequence(
+            "S0      running", "S1      running", "S2      down", "heard hello", "crashed");
     assertThat(Files.readAllLines(log()))
         .anyMatch(line -> line.matches(".* C7 .*say .*hello.* -> S0 #1 .*"))
         .anyMatch(
