@@ -85,7 +85,7 @@ public enum RuleChange {
   NO_INTERRUPT_AFTER_KILL(
       Rules.V1_5_0, "EarlierRulesTest.aShutdownPassesWithOrWithoutAnInterruptUnderEarlierRules"),
 
-  /** Clients that spin in vain fail before the test's time limit, whatever the replies are. */
+  /** Livelocked clients fail before the test's time limit, whatever the replies are. */
   SPINNING_CLIENTS_FAIL(Rules.V1_5_0, "LivelockTest.sparesASpinningClientUnderEarlierRules");
 
   private final Rules since;

@@ -22,7 +22,7 @@ import labkit.SourceText;
 
 /**
  * Compiles the tests that some rules run in an {@linkplain EarlierFiles earlier form}. The classes
- * then replace those of the same name among today's. Paths are relative to the tests' source root.
+ * then replace today's classes of the same name. Paths are relative to the tests' source root.
  */
 public final class EarlierTests {
 
