@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import labkit.Requirement;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.raft.RaftCluster;
@@ -443,7 +444,7 @@ class RaftTest {
     int idle = cluster.network().totalRpcs() - before;
     expect(
         Harm.MESSAGES,
-        isWithinBudget(cluster, idle, 3 * 20),
+        isWithinBudget(cluster, idle, Requirement.IDLE_RPCS.amount()),
         "too many RPCs (%d) for 1 second of idleness",
         idle);
 
@@ -490,7 +491,7 @@ class RaftTest {
     }
     expect(
         Harm.MESSAGES,
-        isWithinBudget(cluster, rpcs, (10 + 1 + 3) * 3),
+        isWithinBudget(cluster, rpcs, Requirement.REPLICATION_RPCS.amount()),
         "too many RPCs (%d) for %d entries",
         rpcs,
         10);

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.LabTest;
 import labkit.cluster.ServerGroup.Sides;
@@ -107,7 +108,7 @@ class RsmTest {
 
     healed.set(true);
     counters.cluster().servers().connectAll();
-    if (!isDoneWithin(decs, SECOND_MS)) {
+    if (!isDoneWithin(decs, Requirement.DEPOSED_SUBMIT.limit().toMillis())) {
       CheckFailedError.fatal(
           "submit() calls on the old leader did not return after the partition healed");
     }

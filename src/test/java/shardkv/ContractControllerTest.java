@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import labkit.Requirement;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
@@ -47,9 +48,6 @@ class ContractControllerTest extends AbstractShardTest {
    * Slightly more than the number of store requests a new controller makes before moving shards.
    */
   private static final int READS = 4;
-
-  /** A controller must have stored the next configuration by this time, as stated in lab5.md. */
-  private static final Duration TIME_TO_STORE = Duration.ofSeconds(1);
 
   // Contract (initController): no matter at which request a controller stops, another one finishes
   // its change. Afterward all keys are present, no group keeps a stale copy, and the next change
@@ -371,7 +369,7 @@ class ContractControllerTest extends AbstractShardTest {
             .cluster()
             .run()
             .fork("controller A", () -> joinOrLeave(slow.controller(), before, SECOND));
-    Thread.sleep(TIME_TO_STORE);
+    Thread.sleep(Requirement.NEXT_IS_STORED.limit());
     Await.until(
         Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(receiver));
     slow.connections().disconnect();

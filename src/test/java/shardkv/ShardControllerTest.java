@@ -5,6 +5,7 @@ import static labkit.labs.shardkv.ShardSteps.FIRST_GROUP;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import labkit.Requirement;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.ServerGroup;
@@ -24,6 +25,10 @@ class ShardControllerTest extends AbstractShardTest {
   /** The first key's shard moves in every round in which a controller fails. */
   private static final List<String> MOVING_KEYS = List.of("k2", "k0");
 
+  /** A join or a leave pauses briefly once its change has finished. */
+  private static final int CHANGE_SECONDS =
+      (int) Requirement.CHANGE_AFTER_RESTART.limit().plus(ShardSteps.AFTER_CHANGE).toSeconds();
+
   // ---- 5B: a new controller finishes an interrupted change
 
   // Does a change wait for a group that is down?
@@ -42,7 +47,7 @@ class ShardControllerTest extends AbstractShardTest {
         FIRST_GROUP);
     first.startAll();
     // Longer than the course's 2 s, to leave time for an election and all the moves.
-    check(isDoneWithin(joining, 5), "Join didn't complete");
+    check(isDoneWithin(joining, CHANGE_SECONDS), "Join didn't complete");
     check(joining.get(), "TestJoinLeave5B: Join returned false");
     int num = steps.query().num();
     check(num == before + 1, "wrong num %d expected %d ", num, before + 1);
@@ -56,7 +61,7 @@ class ShardControllerTest extends AbstractShardTest {
         "Leave finished, although group %d was down and could not install the shards",
         SECOND);
     second.startAll();
-    check(isDoneWithin(leaving, 5), "Leave didn't complete");
+    check(isDoneWithin(leaving, CHANGE_SECONDS), "Leave didn't complete");
     check(leaving.get(), "TestJoinLeave5B: Leave failed false");
     steps.checkAll();
     end(steps);

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
@@ -182,7 +183,9 @@ class ShardKvTest extends AbstractShardTest {
     RecordedStore clerk = steps.cluster().makeClerk();
     CompletableFuture<Integer> reading =
         steps.cluster().cluster().run().fork("reader", () -> readAll(steps, clerk, keys));
-    check(isDoneWithin(reading, 2), "Gets didn't finish");
+    check(
+        isDoneWithin(reading, (int) Requirement.NEW_CLERK_READS.limit().toSeconds()),
+        "Gets didn't finish");
     end(steps);
   }
 

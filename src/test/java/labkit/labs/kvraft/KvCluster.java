@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import kvraft.KvClerk;
 import kvraft.KvService;
 import kvraft.rpc.GetReply;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.ClientHistory;
@@ -34,8 +35,7 @@ import raft.RaftState;
 /** A replicated key/value service and its clients, for the tests of Labs 4B and 4C. */
 public final class KvCluster implements AttackTarget {
 
-  /** How long a clerk may take once it can reach a majority, as stated in lab4.md. */
-  public static final Duration OPERATION_LIMIT = Duration.ofSeconds(10);
+  public static final Duration OPERATION_LIMIT = Requirement.CLERK_RETURNS.limit();
 
   /** The key that targeted fault injection reads and writes. */
   private static final String KEY = "k";

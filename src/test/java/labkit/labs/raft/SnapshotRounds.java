@@ -2,6 +2,7 @@ package labkit.labs.raft;
 
 import static labkit.cluster.raft.RaftCluster.SNAPSHOT_INTERVAL;
 
+import labkit.Requirement;
 import labkit.cluster.raft.DiskSizes;
 import labkit.cluster.raft.RaftCluster;
 
@@ -18,7 +19,7 @@ public final class SnapshotRounds {
     CRASHES
   }
 
-  private static final int MAX_LOG_BYTES = 2000;
+  private static final int MAX_LOG_BYTES = Requirement.SNAPSHOT_TRIMS.amount();
 
   private final RaftCluster cluster;
 

@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
@@ -36,7 +37,7 @@ public final class CounterCluster {
 
   public static final int SERVERS = 3;
 
-  private static final long SUBMIT_LIMIT_MS = 10_000;
+  private static final long SUBMIT_LIMIT_MS = Requirement.EXECUTION.limit().toMillis();
   private static final long PAUSE_AFTER_ROUND_MS = 50;
   private static final int ELECTION_POLLS = 500;
   private static final long ELECTION_POLL_MS = 10;

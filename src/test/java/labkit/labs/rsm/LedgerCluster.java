@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
@@ -40,10 +41,7 @@ public final class LedgerCluster implements AttackTarget {
 
   public static final int SERVERS = 3;
 
-  /** How long calls may block, and replicas may lag, after all faults end, as stated in lab4.md. */
-  private static final Duration RETURN_DEADLINE = Duration.ofSeconds(5);
-
-  private static final Duration ELECTION = Duration.ofSeconds(10);
+  private static final Duration ELECTION = Requirement.EXECUTION.limit();
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MAX_LEADERS = 5;
 
@@ -290,7 +288,7 @@ public final class LedgerCluster implements AttackTarget {
 
   /** With all servers connected, checks that every submit() call returns soon, with any result. */
   public void checkAllReturn() throws InterruptedException {
-    submits.checkAllReturn(RETURN_DEADLINE);
+    submits.checkAllReturn();
   }
 
   private boolean allHave(int operations) {
@@ -325,11 +323,12 @@ public final class LedgerCluster implements AttackTarget {
     int term = newestTerm();
     submitUntilDone();
     checkAllReturn();
-    boolean agree = Await.until(RETURN_DEADLINE, () -> allHave(book.size()));
+    boolean agree = Await.until(Requirement.REPLICAS_EXECUTE.limit(), () -> allHave(book.size()));
     if (!agree && newestTerm() == term) {
       throw CheckFailedError.fatal(
-          "%d operations were executed, but 5 s later %s",
+          "%d operations were executed, but %s later %s",
           book.size(),
+          Requirement.REPLICAS_EXECUTE.describeLimit(),
           servers().all().stream()
               .map(i -> "server %d had executed %d".formatted(i, members.get(i).ledger.size()))
               .collect(Collectors.joining(", ")));

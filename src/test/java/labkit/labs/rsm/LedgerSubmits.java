@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.clients.Await;
@@ -209,7 +210,8 @@ final class LedgerSubmits {
     return last(number).aftermath.duration;
   }
 
-  void checkAllReturn(Duration deadline) throws InterruptedException {
+  void checkAllReturn() throws InterruptedException {
+    Duration deadline = Requirement.SUBMIT_RETURNS.limit();
     for (Waiting submit : waiting) {
       if (!returns(submit, deadline)
           && !(ledgers.servers().interruptKilled() && returns(submit, deadline))) {

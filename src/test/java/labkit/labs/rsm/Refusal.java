@@ -47,6 +47,11 @@ record Refusal(int number, int server, int term, Duration duration) {
         number, server, seconds(duration), term, seconds(sinceExecution));
   }
 
+  /** Fails the test. The call returned as soon as its operation had been executed. */
+  CheckFailedError failAsLostWithoutTimeout(String detail) {
+    throw CheckFailedError.fatal("%s%s", describeAsLost(), detail);
+  }
+
   /** Fails the test. This is the last of several refusals in a row, none of them a timeout. */
   CheckFailedError failAsImpatient(int refusals) {
     throw CheckFailedError.fatal(

@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.raft.Stalls;
+import org.apache.commons.lang3.ObjectUtils;
 import raft.RaftState;
 import rsm.SubmitResult;
 import rsm.SubmitResult.Done;
@@ -24,6 +26,9 @@ final class RefusalChecks {
   /** Long enough for an Rsm to have reacted to the last election. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
 
+  /** By then, any Rsm has given up on what the last election displaced, however slow its clock. */
+  private static final Duration REACTION = Requirement.DEPOSED_SUBMIT.limit().plusMillis(300);
+
   /** Longer than a commit takes, and shorter than a timeout. */
   private static final Duration SHORT_STALL = Duration.ofMillis(100);
 
@@ -35,6 +40,9 @@ final class RefusalChecks {
 
   /** Whether an executed operation was refused too soon to tell if its result was lost. */
   private final AtomicBoolean hasDoubt = new AtomicBoolean();
+
+  /** Such a refusal, if only a timeout could explain it. */
+  private volatile Optional<Refusal> lateRefusal = Optional.empty();
 
   private volatile boolean isResolvingDoubt;
 
@@ -57,6 +65,10 @@ final class RefusalChecks {
         throw refusal.failAsLost(executed);
       }
       hasDoubt.set(true);
+      if (ObjectUtils.min(refusal.duration(), sinceStall.orElse(REACTION)).compareTo(REACTION)
+          >= 0) {
+        lateRefusal = Optional.of(refusal);
+      }
       noteLoss(refusal);
     } else {
       note(refusal);
@@ -76,6 +88,9 @@ final class RefusalChecks {
     int term = ledgers.term(leader);
     ledgers.submitUntilDone(); // commits whatever is left from earlier terms
     Thread.sleep(SETTLING);
+    if (lateRefusal.isPresent()) {
+      ruleOutTimeout(leader, lateRefusal.get());
+    }
     if (ledgers.newestTerm() == term) {
       isResolvingDoubt = true;
       Stalls.repeat(SHORT_STALL);
@@ -83,6 +98,20 @@ final class RefusalChecks {
       ledgers.checkAllReturn();
       isResolvingDoubt = false;
     }
+  }
+
+  /**
+   * If a call can wait longer than the refused one did, it was the execution that ended that one.
+   */
+  private void ruleOutTimeout(int leader, Refusal refusal) throws InterruptedException {
+    ledgers.servers().disconnect(leader);
+    int number = ledgers.submit(leader);
+    Thread.sleep(refusal.duration().multipliedBy(2)); // a timeout may be random
+    if (ledgers.answerOf(number).isEmpty()) {
+      throw refusal.failAsLostWithoutTimeout(describeIndexReuse(refusal));
+    }
+    ledgers.servers().connectAll();
+    ledgers.checkAllReturn();
   }
 
   /** Submits to a leader that cannot reach a majority, and retries if it gives up quickly. */
@@ -122,9 +151,13 @@ final class RefusalChecks {
 
   private void noteLoss(Refusal refusal) {
     if (!hasLossNote.getAndSet(true)) {
-      Optional<String> reuse =
-          ledgers.servers().describeIndexReuse(refusal.server(), refusal.request());
-      ledgers.cluster().run().note(refusal.describeAsLost() + reuse.map("; "::concat).orElse(""));
+      ledgers.cluster().run().note(refusal.describeAsLost() + describeIndexReuse(refusal));
     }
+  }
+
+  private String describeIndexReuse(Refusal refusal) {
+    Optional<String> reuse =
+        ledgers.servers().describeIndexReuse(refusal.server(), refusal.request());
+    return reuse.map("; "::concat).orElse("");
   }
 }

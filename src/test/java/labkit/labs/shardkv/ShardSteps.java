@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.clients.RecordedStore;
 import labkit.labs.shardkv.ShardCluster.TestController;
@@ -32,13 +33,12 @@ import shardkv.ShardController;
  */
 public final class ShardSteps {
 
-  /** How long a call may take once the groups that it needs are healthy, as stated in lab5.md. */
-  public static final int PATIENCE_SECONDS = 20;
+  public static final int PATIENCE_SECONDS = (int) Requirement.CALL_RETURNS.limit().toSeconds();
 
   public static final int FIRST_GROUP = 1;
+  public static final Duration AFTER_CHANGE = Duration.ofMillis(200);
 
   private static final int KEYS = 60;
-  private static final Duration AFTER_CHANGE = Duration.ofMillis(200);
   private static final Duration SILENCE = Duration.ofSeconds(2);
   private static final long POLL_MS = 10;
 

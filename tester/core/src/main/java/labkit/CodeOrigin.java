@@ -106,6 +106,7 @@ public enum CodeOrigin {
   private static final List<String> UNSIMULATED_KIT_PREFIXES =
       List.of(
           "labkit.cluster.raft.RetainedObjects",
+          "labkit.cluster.requirements.",
           "labrpc.json.EncodedElements",
           "labrpc.json.Immutability",
           "labrpc.json.MemberHandles",

@@ -86,7 +86,11 @@ public enum RuleChange {
       Rules.V1_5_0, "EarlierRulesTest.aShutdownPassesWithOrWithoutAnInterruptUnderEarlierRules"),
 
   /** Livelocked clients fail before the test's time limit, whatever the replies are. */
-  SPINNING_CLIENTS_FAIL(Rules.V1_5_0, "LivelockTest.sparesASpinningClientUnderEarlierRules");
+  SPINNING_CLIENTS_FAIL(Rules.V1_5_0, "LivelockTest.sparesASpinningClientUnderEarlierRules"),
+
+  /** Every extra test checks each {@link Requirement} whenever its condition holds. */
+  REQUIREMENTS_ALWAYS_CHECKED(
+      Rules.V1_5_0, "EarlierRulesTest.aMissedDeadlineFailsAnyScriptOnlyUnderTheNewerRules");
 
   private final Rules since;
   private final String test;

@@ -57,11 +57,6 @@ public final class Advisor implements Explainer {
   }
 
   @Override
-  public void onInterference() {
-    habits.onInterference();
-  }
-
-  @Override
   public List<Notice> notices() {
     return habits.notices();
   }

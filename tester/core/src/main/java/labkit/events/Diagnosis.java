@@ -99,11 +99,6 @@ public final class Diagnosis {
     }
   }
 
-  /** See {@link EventListener#onInterference}. */
-  public void onInterference() {
-    listener.onInterference();
-  }
-
   /**
    * Records where the threads are as the test fails, so that {@link #explanation} has an account.
    */

@@ -34,9 +34,6 @@ public interface EventListener {
   /** Reports a sleep or timed wait that has just expired, which is not an event. */
   default void onWaitExpired(ExpiredWait wait) {}
 
-  /** Reports that the simulator holds up a thread or moves a clock, which is not an event. */
-  default void onInterference() {}
-
   /** What is worth telling the user about a run that has not failed. */
   default List<Notice> notices() {
     return List.of();

@@ -1,5 +1,6 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -98,6 +99,12 @@ public final class ClientConnections implements Servers {
     if (!isClosed) {
       byServer.values().forEach(connection -> network.enable(connection.endName, isEnabled));
     }
+  }
+
+  /** Exempts the client from the deadlines, since the test may hold back its requests. */
+  @API(status = INTERNAL)
+  public void markRelayed() {
+    run.requirements().ifPresent(it -> it.onClientRelayed(client));
   }
 
   void setReachable(String server, boolean isEnabled) {

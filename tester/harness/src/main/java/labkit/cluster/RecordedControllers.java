@@ -3,8 +3,11 @@ package labkit.cluster;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
 import labkit.cluster.environment.LivelockDetector;
 import labkit.cluster.environment.OperationRecorder;
+import labkit.cluster.requirements.RequirementMonitor;
 import labkit.events.OperationText;
 import labkit.events.Request;
 import org.apiguardian.api.API;
@@ -20,20 +23,23 @@ public final class RecordedControllers {
 
   private final OperationRecorder operations;
   private final LivelockDetector livelocks;
+  private final Optional<RequirementMonitor> requirements;
 
   public RecordedControllers(TestRun run) {
     operations = new OperationRecorder(run.events(), FIRST_OPERATION_ID);
     livelocks = run.parts().livelocks();
+    requirements = run.requirements();
   }
 
   /** Wraps a controller to record its calls under the client that owns the connections. */
   public ShardController record(ClientConnections connections, ShardController controller) {
-    return new Recorded(operations, livelocks, connections.client(), controller);
+    return new Recorded(operations, livelocks, requirements, connections.client(), controller);
   }
 
   private record Recorded(
       OperationRecorder operations,
       LivelockDetector livelocks,
+      Optional<RequirementMonitor> requirements,
       int client,
       ShardController controller)
       implements ShardController {
@@ -57,9 +63,11 @@ public final class RecordedControllers {
     @Override
     public ShardConfig query() {
       OperationRecorder.Running running = operations.call(client, "query()", Request.Simple.OTHER);
+      Optional<IntConsumer> check = requirements.map(it -> it.onQuery(client));
       // answered() fails the test if the result is null.
       ShardConfig found = CheckFailedError.answered(controller.query(), "a controller's query()");
       running.doneWith("configuration " + found.num());
+      check.ifPresent(it -> it.accept(found.num()));
       return found;
     }
 

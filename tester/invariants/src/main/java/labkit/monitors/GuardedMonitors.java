@@ -82,11 +82,6 @@ public final class GuardedMonitors implements EventListener {
   }
 
   @Override
-  public void onInterference() {
-    tellExplainer((it, _) -> it.onInterference(), this);
-  }
-
-  @Override
   public List<Notice> notices() {
     return explained(explainer::notices, List.of());
   }

@@ -52,6 +52,7 @@ public final class SimulatedHost extends Chooser {
   private boolean isPausedByFault;
 
   private int suspendCount;
+  private long lastDisturbedNanos;
 
   /** Runnable threads that are waiting for the host to resume. */
   private final List<SimulatedThread> deferred = new ArrayList<>();
@@ -128,6 +129,24 @@ public final class SimulatedHost extends Chooser {
     return name;
   }
 
+  /**
+   * When a pause, a slow write, a change of this host's clock or a stall on any host last ended, in
+   * nanoseconds since the start of the run. While one lasts, this is the present.
+   */
+  public long lastDisturbedNanos() {
+    long now = scheduler.timers.sinceStartNanos();
+    if (isPausedByFault || suspendCount > 0 || rateFactor != 1) {
+      return now;
+    }
+    return Math.max(
+        lastDisturbedNanos, ThreadStall.timeSinceLast().map(it -> now - it.toNanos()).orElse(0L));
+  }
+
+  private void markDisturbed(long furtherNanos) {
+    lastDisturbedNanos =
+        Math.max(lastDisturbedNanos, scheduler.timers.sinceStartNanos() + furtherNanos);
+  }
+
   boolean isCrashed() {
     return crashed;
   }
@@ -140,7 +159,6 @@ public final class SimulatedHost extends Chooser {
     boolean isSuspended = isPausedByFault || suspendCount > 0;
     if (isSuspended) {
       deferred.add(thread);
-      scheduler.interferenceObserver.run();
     }
     return isSuspended;
   }
@@ -193,7 +211,7 @@ public final class SimulatedHost extends Chooser {
   public void advanceClock(Duration amount) {
     long nanos = amount.toNanos();
     aheadNanos += nanos;
-    scheduler.interferenceObserver.run();
+    markDisturbed(0);
     long virtualNanos = toVirtualNanos(nanos);
     scheduler.timers.reschedule(this, remaining -> remaining - virtualNanos);
   }
@@ -204,6 +222,7 @@ public final class SimulatedHost extends Chooser {
     long reading = toHostTime(now);
     double speedup = factor / rateFactor;
     rateFactor = factor;
+    markDisturbed(0);
     rateOffsetNanos += reading - toHostTime(now);
     scheduler.timers.reschedule(this, remaining -> divide(remaining, speedup));
   }
@@ -245,7 +264,7 @@ public final class SimulatedHost extends Chooser {
             ? choose(ChoiceKind.SLOW_WRITE, 0, SimulatedHost::drawSlowWriteMs)
             : 0;
     if (ms > 0) {
-      scheduler.interferenceObserver.run();
+      markDisturbed(ms * NANOS_PER_MS);
     }
     return ms * NANOS_PER_MS;
   }
@@ -290,6 +309,7 @@ public final class SimulatedHost extends Chooser {
   }
 
   private void releaseDeferred() {
+    markDisturbed(0);
     if (!crashed && !isPausedByFault && suspendCount == 0) {
       List<SimulatedThread> ready = List.copyOf(deferred);
       deferred.clear();

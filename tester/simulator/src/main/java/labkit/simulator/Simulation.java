@@ -302,14 +302,6 @@ public final class Simulation {
     return () -> scheduler.faultSuspensions--;
   }
 
-  /**
-   * For the rest of the run, reports whenever a pause, a stall or a slow write holds up a thread,
-   * or a host's clock jumps. The observer must not affect the run.
-   */
-  public static void observeInterference(Runnable observer) {
-    scheduler().interferenceObserver = observer;
-  }
-
   public static boolean areFaultsSuspended() {
     return scheduler().faultSuspensions > 0;
   }

@@ -142,10 +142,6 @@ public final class ThreadStall {
     return selectedPoint >= StallPoint.FIRST_EXTRA && thread.heldLocks.hasUserLock();
   }
 
-  boolean isHoldingAny() {
-    return held != null;
-  }
-
   /** Whether the scheduler must leave this runnable thread alone. */
   boolean isHolding(SimulatedThread thread) {
     return held == thread;

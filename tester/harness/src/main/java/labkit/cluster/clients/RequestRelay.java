@@ -2,6 +2,7 @@ package labkit.cluster.clients;
 
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
+import labkit.cluster.ClientConnections;
 import labrpc.ClientEnd;
 import labrpc.Servers;
 import labrpc.Transport;
@@ -30,6 +31,9 @@ public interface RequestRelay {
 
   /** Returns connections that route all requests through this relay. */
   default Servers over(Servers connections) {
+    if (connections instanceof ClientConnections client) {
+      client.markRelayed();
+    }
     return server -> {
       Transport transport = connections.named(server).transport();
       return ClientEnd.over(

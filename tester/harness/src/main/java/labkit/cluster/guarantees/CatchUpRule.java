@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.guarantees.ObservedGroup.Server;
@@ -18,8 +19,7 @@ import labkit.cluster.guarantees.ObservedGroup.Server;
  */
 final class CatchUpRule {
 
-  /** The labs' deadline for catching up after failures. */
-  private static final Duration DEADLINE = Duration.ofSeconds(10);
+  private static final Duration DEADLINE = Requirement.AGREEMENT.limit();
 
   /**
    * Servers that are still electing or advancing after this long are left to the test's final

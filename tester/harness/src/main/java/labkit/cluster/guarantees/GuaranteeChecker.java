@@ -62,6 +62,7 @@ public final class GuaranteeChecker implements ServerObserver {
   }
 
   public void onKill(int server) {
+    group.cluster.run().requirements().ifPresent(it -> it.onStopped(server));
     group.server(server).isRunning = false;
   }
 

@@ -1,5 +1,6 @@
 package labkit.cluster.internal;
 
+import java.util.Optional;
 import labkit.RuleChange;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.RunSettings;
@@ -7,6 +8,7 @@ import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.ClusterControl;
 import labkit.cluster.environment.LivelockDetector;
 import labkit.cluster.environment.OtherProcesses;
+import labkit.cluster.requirements.RequirementMonitor;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.TestOutput;
@@ -29,6 +31,7 @@ public record RunParts(
     TestThreads threads,
     TestVerdict verdict,
     LivelockDetector livelocks,
+    Optional<RequirementMonitor> requirements,
     HiddenExceptions hiddenExceptions,
     PrintedLines printedLines,
     OtherProcesses otherProcesses) {
@@ -61,6 +64,9 @@ public record RunParts(
         threads,
         verdict,
         livelocks,
+        mode.isSimulated
+            ? RequirementVerdicts.monitor(owner, testClass, name, settings, events)
+            : Optional.empty(),
         new HiddenExceptions(),
         new PrintedLines(),
         new OtherProcesses());

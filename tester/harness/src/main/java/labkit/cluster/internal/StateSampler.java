@@ -23,6 +23,9 @@ record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable 
     try {
       while (!instance.isGone()) {
         RaftState state = sample();
+        if (state != null && !instance.isGone()) {
+          instance.testRun().requirements().ifPresent(it -> it.onState(instance.server(), state));
+        }
         if (state != null && !state.equals(last) && !instance.isGone()) {
           last = state;
           Event seen = new Event.StateObserved(instance.server(), state.term(), state.isLeader());

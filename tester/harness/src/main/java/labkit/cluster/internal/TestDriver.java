@@ -126,7 +126,6 @@ public final class TestDriver {
   /** A failed run needs no cleanup, because the rest of the simulation never runs again. */
   private void runSimulated(Executable body) throws Throwable {
     events.add(new Event.Step("schedule: " + Simulation.describeSchedule(), Event.StepResult.NONE));
-    Simulation.observeInterference(events.diagnosis()::onInterference);
     if (parts.settings().traces() == TraceLevel.FULL) {
       ThreadPositions.observeExpiredWaits(events.diagnosis()::onWaitExpired);
     }

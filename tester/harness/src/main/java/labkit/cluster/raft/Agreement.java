@@ -2,6 +2,7 @@ package labkit.cluster.raft;
 
 import java.time.Duration;
 import java.util.Optional;
+import labkit.Requirement;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.RaftCluster.Started;
 
@@ -11,8 +12,8 @@ import labkit.cluster.raft.RaftCluster.Started;
  */
 final class Agreement {
 
-  private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TOTAL_TIMEOUT = Requirement.AGREEMENT.limit();
+  private static final Duration COMMIT_TIMEOUT = Requirement.COMMIT.limit();
   private static final Duration LEADER_POLL = Duration.ofMillis(50);
   private static final Duration COMMIT_POLL = Duration.ofMillis(20);
 

@@ -14,7 +14,7 @@ import labkit.simulator.Simulation;
 import org.apiguardian.api.API;
 
 /**
- * Judges a simulated script or torture run by what every Raft guarantees, whatever the scenario:
+ * Judges a simulated run of an extra test by what every Raft guarantees, whatever the scenario:
  * safety, durability, catching up and a bounded log. They rely only on the contracts, so they hold
  * for every correct design.
  *
@@ -41,7 +41,9 @@ public final class Guarantees {
     boolean applies =
         run.settings().rules().has(RuleChange.GUARANTEES)
             && Simulation.isRunning()
-            && (run.settings().script().isPresent() || TestName.of(run.name()).isTorture());
+            && (run.settings().script().isPresent()
+                || TestName.of(run.name()).isTorture()
+                || run.requirements().isPresent());
     if (applies) {
       cluster.servers().setObserver(new GuaranteeChecker(cluster));
     }

@@ -197,7 +197,9 @@ abstract class RaftServers {
     appliedLog.recordSubmitted(command);
     ServerGroup servers = servers();
     safety.ifPresent(it -> it.onStartCalled(command));
+    Optional<Runnable> onEnd = run().requirements().map(it -> it.onStartCalled(server));
     Optional<StartResult> answer = servers.ask(server, () -> checkedStart(server, command));
+    onEnd.ifPresent(Runnable::run);
     safety.ifPresent(it -> it.onStartEnded(server, command, answer));
     return answer
         .filter(StartResult::isLeader)

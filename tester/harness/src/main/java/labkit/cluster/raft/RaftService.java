@@ -108,6 +108,7 @@ final class RaftService {
     switch (message) {
       case ApplyMsg.Command(Object command, int index) -> {
         if (timePerCommand.isPositive()) {
+          owner.testRun().requirements().ifPresent(it -> it.onServiceBusy(me, timePerCommand));
           Thread.sleep(timePerCommand);
         }
         appliedLog.checkAndRecordCommand(owner, me, index, command);

@@ -236,9 +236,7 @@ final class Exploration {
     }
     nanos += result.nanos();
     hash = 31 * hash + Objects.hashCode(result.hash());
-    work =
-        new WorkDone(
-            work.rpcs() + result.work().rpcs(), work.operations() + result.work().operations());
+    work = work.plus(result.work());
     progress.accept("%s %d/%d".formatted(task.test(), passed + unreachable + failed, planned));
     return trial;
   }

@@ -1,0 +1,95 @@
+package labkit.cluster.requirements;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import labkit.Requirement;
+import labkit.simulator.Fault;
+import labkit.simulator.Simulation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Times whatever the solution still owes. In each round, the checks say what is outstanding. A debt
+ * that is the same in every round until its requirement's limit has passed fails the test.
+ */
+final class Deadlines {
+
+  /** The kit sees a state only when it polls, and a result only once its own thread has run. */
+  private static final Duration OBSERVATION_DELAY = Duration.ofMillis(150);
+
+  /** A skewed clock can stretch the solution's timers by this factor. */
+  private static final double MAX_SKEW = 1.25;
+
+  /**
+   * The words of a failure, which become "PROBLEM at 3.2 s, although CONDITION since 2.1 s".
+   *
+   * @param condition in the present perfect, such as "S0 has been the leader"
+   */
+  record Complaint(String problem, String condition) {}
+
+  private record Debt(Requirement requirement, List<?> identity) {}
+
+  private final Findings findings;
+  private final double stretch = Simulation.faults().contains(Fault.CLOCK_SKEW) ? MAX_SKEW : 1;
+  private Map<Debt, Long> sinceNanos = new HashMap<>();
+  private Map<Debt, Long> previousRound = new HashMap<>();
+  private long nowNanos;
+  private long previousRoundNanos;
+
+  Deadlines(Findings findings) {
+    this.findings = findings;
+  }
+
+  void beginRound(long nanos) {
+    previousRoundNanos = nowNanos;
+    nowNanos = nanos;
+    previousRound = sinceNanos;
+    sinceNanos = new HashMap<>();
+  }
+
+  /**
+   * Says that a requirement's condition holds, but its outcome has not happened.
+   *
+   * @param identity what is owed, and how far it has got; any change restarts the clock
+   * @param lastFaultNanos when the test last hindered it, which also restarts the clock
+   * @param subject the server whose history tells the phase, if any
+   */
+  void expect(
+      Requirement requirement,
+      List<?> identity,
+      long lastFaultNanos,
+      Group group,
+      @Nullable Server subject,
+      Supplier<Complaint> complaint) {
+    if (lastFaultNanos >= previousRoundNanos) {
+      return;
+    }
+    Debt debt = new Debt(requirement, identity);
+    Long known = previousRound.get(debt);
+    long since = known == null ? nowNanos : known;
+    sinceNanos.put(debt, since);
+    if (known == null) {
+      findings.onConditionMet(requirement, group.phases(subject, nowNanos));
+    } else if (nowNanos - since
+        > requirement.limit().toNanos() * stretch + OBSERVATION_DELAY.toNanos()) {
+      Complaint words = complaint.get();
+      findings.fail(
+          requirement,
+          "%s at %s, although %s since %s; the deadline is %s"
+              .formatted(
+                  words.problem,
+                  seconds(nowNanos),
+                  words.condition,
+                  seconds(since),
+                  requirement.describeLimit()));
+    }
+  }
+
+  /** A time or a duration as failure reports show it, such as {@code 1.250 s}. */
+  static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+  }
+}

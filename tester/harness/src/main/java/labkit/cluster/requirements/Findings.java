@@ -1,0 +1,17 @@
+package labkit.cluster.requirements;
+
+import java.util.Set;
+import labkit.Requirement;
+
+/** Receives what the checks find. */
+public interface Findings {
+
+  /** Fails the test. */
+  void fail(Requirement requirement, String message);
+
+  /** Reports a violation that no client could observe. */
+  void note(Requirement requirement, String message);
+
+  /** A requirement's condition holds, so it is being checked. */
+  void onConditionMet(Requirement requirement, Set<Phase> phases);
+}

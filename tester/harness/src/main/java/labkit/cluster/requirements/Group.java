@@ -1,0 +1,179 @@
+package labkit.cluster.requirements;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import labkit.events.Plurals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group of servers, and whether the deadlines apply to it. They apply to a majority that is
+ * <em>calm</em>: its servers reach each other and no other server, no message between them is lost
+ * or late, and the simulator holds up none of them.
+ */
+final class Group {
+
+  private final int size;
+  private final Testbed testbed;
+  private final Traffic traffic;
+  private final Map<Integer, Server> servers = new TreeMap<>();
+
+  /** Empty unless there is a majority that reaches only itself. */
+  private List<Server> majority = List.of();
+
+  private long majoritySinceNanos;
+  private int highestApplied;
+
+  // The last time at which every server was in a calm majority, and the last gap between two such.
+  private long lastHealthyNanos = -1;
+  private long outageNanos;
+
+  Group(int size, Testbed testbed, Traffic traffic) {
+    this.size = size;
+    this.testbed = testbed;
+    this.traffic = traffic;
+  }
+
+  /** Null unless the server is running. */
+  @Nullable Server server(int id) {
+    Server server = servers.get(id);
+    return server != null && server.isRunning ? server : null;
+  }
+
+  List<Server> running() {
+    return servers.values().stream().filter(it -> it.isRunning).toList();
+  }
+
+  void onStarted(int id, long nanos) {
+    servers.put(id, new Server(id, nanos, servers.containsKey(id)));
+  }
+
+  void onRestoredSnapshot(Server server) {
+    server.hasSnapshot = true;
+    server.applied = highestApplied; // the kit cannot tell where the snapshot ends
+  }
+
+  void onApplied(Server server, int index) {
+    server.applied = index;
+    highestApplied = Math.max(highestApplied, index);
+  }
+
+  void onLinksChanged(long nanos) {
+    List<Server> running = running();
+    List<Server> found =
+        running.stream()
+            .map(server -> sideOf(server, running))
+            .filter(side -> isMajority(side.size()))
+            .filter(side -> side.stream().allMatch(it -> reachesExactly(it, side, running)))
+            .findFirst()
+            .orElse(List.of());
+    if (!found.equals(majority)) {
+      majority = found;
+      majoritySinceNanos = nanos;
+    }
+  }
+
+  private List<Server> sideOf(Server server, List<Server> running) {
+    return running.stream().filter(other -> isLinked(server, other)).toList();
+  }
+
+  private boolean reachesExactly(Server server, List<Server> side, List<Server> running) {
+    return running.stream()
+        .allMatch(other ->
+            isLinked(server, other) == side.contains(other)
+                && isLinked(other, server) == side.contains(other));
+  }
+
+  boolean isLinked(Server from, Server to) {
+    return from.id == to.id || testbed.isLinked(from.number(), to.number());
+  }
+
+  List<Server> majority() {
+    return majority;
+  }
+
+  boolean isMajority(int servers) {
+    return servers > size / 2;
+  }
+
+  /** Whether no server is down or cut off. */
+  boolean isWhole() {
+    return majority.size() == size;
+  }
+
+  /** Whether there is a majority, and no running server is cut off from it. */
+  boolean isUndivided() {
+    return !majority.isEmpty() && majority.size() == running().size();
+  }
+
+  long lastDisturbedNanos(Server server) {
+    return Math.max(server.excusedUntilNanos, testbed.lastDisturbedNanos(server.number()));
+  }
+
+  /** When the majority became calm. This keeps advancing for as long as it is not. */
+  long calmSinceNanos() {
+    long since = majoritySinceNanos;
+    for (Server server : majority) {
+      since = Math.max(since, lastDisturbedNanos(server));
+      for (Server other : majority) {
+        since = Math.max(since, traffic.lastTroubleNanos(server.id, other.id));
+      }
+    }
+    return since;
+  }
+
+  int highestTerm() {
+    int term = 0;
+    for (Server server : majority) {
+      term = Math.max(term, server.state.term());
+    }
+    return term;
+  }
+
+  /** The leader of the majority's highest term, if it is one of them. */
+  @Nullable Server leader() {
+    int term = highestTerm();
+    for (Server server : majority) {
+      if (server.state.isLeader() && server.state.term() == term) {
+        return server;
+      }
+    }
+    return null;
+  }
+
+  /** Such as {@code S0 and S2 have been connected}. */
+  String describeCalm() {
+    return Plurals.list(majority) + " have been connected, without faults,";
+  }
+
+  void measureOutage(long nanos) {
+    long calmNanos = calmSinceNanos();
+    if (isWhole() && calmNanos < nanos) {
+      if (lastHealthyNanos >= 0 && calmNanos > lastHealthyNanos) {
+        outageNanos = nanos - lastHealthyNanos;
+      }
+      lastHealthyNanos = nanos;
+    }
+  }
+
+  /** What the group has been through. {@code subject} is the server that matters most, if any. */
+  Set<Phase> phases(@Nullable Server subject, long nanos) {
+    Set<Phase> phases = EnumSet.noneOf(Phase.class);
+    long outage = isWhole() || lastHealthyNanos < 0 ? outageNanos : nanos - lastHealthyNanos;
+    Phase.ofOutage(outage).ifPresent(phases::add);
+    if (subject != null && subject.termsLed > 0) {
+      phases.add(subject.termsLed == 1 ? Phase.FIRST_TERM : Phase.LATER_TERM);
+    }
+    for (Server server : servers.values()) {
+      if (server.hasRestarted) {
+        phases.add(Phase.AFTER_RESTART);
+      }
+      if (server.hasSnapshot) {
+        phases.add(Phase.AFTER_SNAPSHOT);
+      }
+    }
+    return phases;
+  }
+}

@@ -1,0 +1,245 @@
+package labkit.cluster.requirements;
+
+import static labkit.cluster.requirements.Deadlines.seconds;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import labkit.Requirement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a leader must send: enough to stay in office (§5.2), each command promptly, and not too much
+ * while it is idle. These checks read no message, so the RPCs may have any names.
+ */
+final class LeaderChecks {
+
+  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** The longest election timeout that Lab 3 recommends, on the slowest clock. */
+  private static final long LONG_SILENCE_NANOS = Duration.ofMillis(1900).toNanos();
+
+  /** An election that began before this delay ended may only show after it. */
+  private static final long SETTLING_NANOS = Duration.ofMillis(150).toNanos();
+
+  /** Far above the lab's limit, because the simulator may stall a thread several times. */
+  private static final long SLOW_SEND_NANOS = Duration.ofMillis(70).toNanos();
+
+  private static final int MAX_SLOW_SENDS = 2;
+
+  /** The budget for an idle second is that of a leader with two followers. */
+  private static final int MAX_HEARTBEATS = Requirement.IDLE_RPCS.amount() / 2;
+
+  /** The leader's requests to one follower. */
+  private static final class Contact {
+    long sentNanos;
+
+    /** When the follower first heard from the leader after the last fault. */
+    long heardNanos = -1;
+
+    // A series of identical requests.
+    byte[] request = {};
+    long firstNanos;
+    int count;
+
+    Contact(long nanos) {
+      sentNanos = nanos;
+    }
+  }
+
+  /** One term in office. */
+  private static final class Reign {
+    final Server leader;
+    final int term;
+    final long sinceNanos;
+    final Map<Integer, Contact> contacts = new HashMap<>();
+
+    /** When it accepted a command, if it has sent and received nothing since; otherwise -1. */
+    long unsentNanos = -1;
+
+    int slowSends;
+    long lastCountedNanos = -1;
+
+    Reign(Server leader, long nanos) {
+      this.leader = leader;
+      term = leader.state.term();
+      sinceNanos = nanos;
+    }
+
+    Contact contact(int follower) {
+      return contacts.computeIfAbsent(follower, _ -> new Contact(sinceNanos));
+    }
+  }
+
+  private final Group group;
+  private final Traffic traffic;
+  private final Findings findings;
+  private @Nullable Reign reign;
+
+  LeaderChecks(Group group, Traffic traffic, Findings findings) {
+    this.group = group;
+    this.traffic = traffic;
+    this.findings = findings;
+  }
+
+  /** A server has moved on to this term. */
+  void onTerm(Server server, int term, long nanos) {
+    Reign ending = reign;
+    if (ending == null || term <= ending.term || !group.majority().contains(server)) {
+      return;
+    }
+    reign = null;
+    traffic.checkFlights(nanos);
+    if (isSettled(ending, nanos)) {
+      judgeElection(ending, nanos);
+    }
+  }
+
+  /** Whether every follower's election timer has started since the last fault. */
+  private boolean isSettled(Reign current, long nanos) {
+    long calmNanos = group.calmSinceNanos();
+    return group.majority().contains(current.leader)
+        && nanos - calmNanos > SETTLING_NANOS
+        && group.majority().stream()
+            .filter(it -> it.id != current.leader.id)
+            .allMatch(follower -> {
+              long heardNanos = current.contact(follower.id).heardNanos;
+              return calmNanos - follower.startedNanos < Traffic.LATE_NANOS
+                  || (heardNanos > calmNanos && nanos - heardNanos > SETTLING_NANOS);
+            });
+  }
+
+  private void judgeElection(Reign ending, long nanos) {
+    Server neglected = longestNeglected(ending);
+    long silenceNanos = nanos - ending.contact(neglected.id).sentNanos;
+    String message =
+        "%s's term %d ended at %s, although %s since %s"
+            .formatted(
+                ending.leader,
+                ending.term,
+                seconds(nanos),
+                group.describeCalm(),
+                seconds(group.calmSinceNanos()));
+    String silence = "; it had sent %s nothing for %s".formatted(neglected, seconds(silenceNanos));
+    if (silenceNanos > LONG_SILENCE_NANOS) {
+      findings.fail(Requirement.STABLE_LEADER, message + silence);
+    } else {
+      findings.note(
+          Requirement.STABLE_LEADER,
+          message
+              + (silenceNanos > 2 * SETTLING_NANOS
+                  ? silence
+                  : "; a server that hears from its leader need not start an election"));
+    }
+  }
+
+  private Server longestNeglected(Reign current) {
+    Server found = current.leader;
+    for (Server server : group.majority()) {
+      if (server.id != current.leader.id
+          && (found.id == current.leader.id
+              || current.contact(server.id).sentNanos < current.contact(found.id).sentNanos)) {
+        found = server;
+      }
+    }
+    return found;
+  }
+
+  void check(long nanos) {
+    Server leader = group.leader();
+    if (leader == null) {
+      // A leader that steps down within its term leaves the followers no choice.
+      reign = null;
+      return;
+    }
+    Reign current = reign;
+    if (current == null || current.leader != leader || current.term != leader.state.term()) {
+      current = new Reign(leader, nanos);
+      reign = current;
+    }
+    long calmNanos = group.calmSinceNanos();
+    if (current.lastCountedNanos != calmNanos && isSettled(current, nanos)) {
+      current.lastCountedNanos = calmNanos;
+      findings.onConditionMet(Requirement.STABLE_LEADER, group.phases(leader, nanos));
+    }
+  }
+
+  void onAccepted(Server server, long nanos) {
+    Reign current = reign;
+    if (current != null && current.leader == server && current.unsentNanos < 0) {
+      // A leader may wait for a follower's reply, so only a command after a lull counts.
+      boolean isIdle = server.lastCommand == server.acceptedIndex - 1;
+      boolean hasSent = current.contacts.values().stream().anyMatch(it -> isRecent(it, nanos));
+      current.unsentNanos = isIdle && !hasSent ? nanos : -1;
+    }
+  }
+
+  /** A request may leave before start() returns. */
+  private static boolean isRecent(Contact contact, long nanos) {
+    return nanos - contact.sentNanos < Traffic.LATE_NANOS;
+  }
+
+  void onDelivered(int from, int to, long nanos) {
+    Reign current = reign;
+    if (current != null && current.leader.id == from) {
+      Contact contact = current.contact(to);
+      if (contact.heardNanos <= group.calmSinceNanos()) {
+        contact.heardNanos = nanos;
+      }
+    }
+  }
+
+  void onSent(int from, int to, byte[] request, long nanos) {
+    Reign current = reign;
+    if (current == null || current.leader.id != from || to == from) {
+      return;
+    }
+    if (current.unsentNanos >= 0) {
+      checkPromptness(current, nanos);
+    }
+    Contact contact = current.contact(to);
+    contact.sentNanos = nanos;
+    if (nanos - contact.firstNanos > SECOND_NANOS || !Arrays.equals(request, contact.request)) {
+      contact.request = request;
+      contact.firstNanos = nanos;
+      contact.count = 0;
+    }
+    if (++contact.count > MAX_HEARTBEATS) {
+      checkBudget(current, to, contact, nanos);
+    }
+  }
+
+  private void checkPromptness(Reign current, long nanos) {
+    long acceptedNanos = current.unsentNanos;
+    current.unsentNanos = -1;
+    if (!group.isWhole() || acceptedNanos - group.calmSinceNanos() < SECOND_NANOS) {
+      return;
+    }
+    if (nanos - acceptedNanos > SLOW_SEND_NANOS && ++current.slowSends > MAX_SLOW_SENDS) {
+      findings.note(
+          Requirement.PROMPT_SEND,
+          ("%s, the leader of term %d, accepted a command at %s, and then sent nothing for %s;"
+                  + " the lab allows %d ms")
+              .formatted(
+                  current.leader,
+                  current.term,
+                  seconds(acceptedNanos),
+                  seconds(nanos - acceptedNanos),
+                  Requirement.PROMPT_SEND.amount()));
+    }
+  }
+
+  private void checkBudget(Reign current, int to, Contact contact, long nanos) {
+    if (contact.firstNanos - group.calmSinceNanos() > SECOND_NANOS
+        && group.majority().stream().anyMatch(it -> it.id == to)
+        && group.majority().stream()
+            .allMatch(it -> it.applied >= current.leader.acceptedInTerm())) {
+      findings.fail(
+          Requirement.IDLE_RPCS,
+          ("%s, the leader of term %d, sent S%d the same request %d times in the second before %s;"
+                  + " an idle leader should send about ten heartbeats per second")
+              .formatted(current.leader, current.term, to, contact.count, seconds(nanos)));
+    }
+  }
+}

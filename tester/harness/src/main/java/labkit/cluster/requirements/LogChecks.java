@@ -1,0 +1,143 @@
+package labkit.cluster.requirements;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import labkit.Requirement;
+import labkit.cluster.requirements.Deadlines.Complaint;
+import org.jspecify.annotations.Nullable;
+
+/** The deadlines for electing a leader, and for accepting and applying commands. */
+final class LogChecks {
+
+  /** The election deadline allows for two split votes. After more, the clock starts again. */
+  private static final int ELECTIONS_PER_DEADLINE = 3;
+
+  private final Group group;
+  private final Deadlines deadlines;
+
+  /** Identifies the leader and the calm period that the two fields below belong to. */
+  private List<?> period = List.of();
+
+  private int firstTerm;
+
+  /** The servers that have applied one of the leader's own entries, and had no others to apply. */
+  private final Set<Server> upToDate = new HashSet<>();
+
+  private final Map<Server, Integer> startsInProgress = new HashMap<>();
+  private int startsEnded;
+
+  LogChecks(Group group, Deadlines deadlines) {
+    this.group = group;
+    this.deadlines = deadlines;
+  }
+
+  void onStartCalled(Server server) {
+    startsInProgress.merge(server, 1, Integer::sum);
+  }
+
+  void onStartEnded(Server server) {
+    startsInProgress.computeIfPresent(server, (_, count) -> count == 1 ? null : count - 1);
+    startsEnded++;
+  }
+
+  /** Lab 3's checks. */
+  void checkRaft() {
+    checkStarts();
+    if (group.majority().isEmpty()) {
+      return;
+    }
+    Server leader = group.leader();
+    updatePeriod(leader);
+    if (leader == null) {
+      deadlines.expect(
+          Requirement.ELECTION,
+          List.of(period, (group.highestTerm() - firstTerm) / ELECTIONS_PER_DEADLINE),
+          group.calmSinceNanos(),
+          group,
+          null,
+          () -> new Complaint("there is still no leader", group.describeCalm()));
+      return;
+    }
+    int accepted = leader.acceptedInTerm();
+    int goal = Math.max(accepted, leader.lastCommand);
+    for (Server server : group.majority()) {
+      if (server.applied < goal) {
+        expectProgress(requirementFor(server, leader), server, leader, goal);
+      } else if (accepted > 0 && server.lastCommand >= goal) {
+        upToDate.add(server);
+      }
+    }
+  }
+
+  /** Lab 4's check. Its tests do not see what start() returns. */
+  void checkReplicas() {
+    Server leader = group.leader();
+    updatePeriod(leader);
+    for (Server server : group.majority()) {
+      if (leader != null && server.applied < leader.lastCommand) {
+        expectProgress(Requirement.REPLICAS_CATCH_UP, server, leader, leader.lastCommand);
+      }
+    }
+  }
+
+  private void updatePeriod(@Nullable Server leader) {
+    List<?> latest = List.of(group.calmSinceNanos(), leader == null ? 0 : leader.state.term());
+    if (!latest.equals(period)) {
+      period = latest;
+      firstTerm = group.highestTerm();
+      upToDate.clear();
+    }
+  }
+
+  private void checkStarts() {
+    for (Server server : group.running()) {
+      if (startsInProgress.containsKey(server)) {
+        deadlines.expect(
+            Requirement.START_RETURNS,
+            List.of(server, startsEnded),
+            group.lastDisturbedNanos(server),
+            group,
+            server,
+            () ->
+                new Complaint(
+                    "start() on %s has not returned".formatted(server), "it has been running"));
+      }
+    }
+  }
+
+  /** The short deadline applies only if no commit has to wait for a log to be repaired. */
+  private Requirement requirementFor(Server server, Server leader) {
+    if (upToDate.contains(server) && group.isMajority(upToDate.size())) {
+      return Requirement.COMMIT;
+    }
+    return server.id == leader.id ? Requirement.AGREEMENT : Requirement.FOLLOWER_PROGRESS;
+  }
+
+  private void expectProgress(Requirement requirement, Server server, Server leader, int goal) {
+    // Before the leader has committed anything, it may be waiting for any of its followers.
+    int progress =
+        requirement == Requirement.COMMIT || server.applied < leader.lastCommand
+            ? server.applied
+            : group.majority().stream().mapToInt(it -> it.applied).sum();
+    deadlines.expect(
+        requirement,
+        List.of(period, server, progress),
+        group.calmSinceNanos(),
+        group,
+        leader,
+        () ->
+            new Complaint(
+                "%s, the leader of term %d, has %s index %d, but %s has applied %s"
+                    .formatted(
+                        leader,
+                        leader.state.term(),
+                        leader.lastCommand < goal ? "accepted a command at" : "applied",
+                        goal,
+                        server.id == leader.id ? "it" : server,
+                        server.applied == 0 ? "nothing" : "nothing beyond " + server.applied),
+                group.describeCalm()));
+  }
+}

@@ -1,0 +1,312 @@
+package labkit.cluster.requirements;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
+import labkit.Requirement;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.RecordedEvent;
+import labkit.events.ServerId;
+import org.apache.commons.lang3.ClassUtils;
+import org.jspecify.annotations.Nullable;
+import raft.RaftState;
+
+/**
+ * Follows one simulated run, and checks its lab's requirements in short intervals. It relies only
+ * on the contracts and on the fate of messages, so it is fair to every design.
+ *
+ * <p>Threading: needs no lock, because the simulator never preempts the kit's code.
+ */
+public final class RequirementMonitor {
+
+  private static final long ROUND_NANOS = Duration.ofMillis(40).toNanos();
+
+  /** The lab of each package of tests that is held to the requirements. */
+  private static final Map<String, Integer> LABS =
+      Map.of("raft", 3, "rsm", 4, "kvraft", 4, "shardkv", 5);
+
+  private final int lab;
+  private final LongSupplier clock;
+  private final Findings findings;
+  private final Traffic traffic = new Traffic();
+  private final Deadlines deadlines;
+  private final CallChecks calls;
+  private final Map<Integer, Group> groups = new TreeMap<>();
+
+  // For group 0, which is the only one in Labs 3 and 4.
+  private @Nullable LogChecks logs;
+  private @Nullable LeaderChecks leaders;
+
+  private long lastRoundNanos;
+  private int newestConfig;
+
+  private RequirementMonitor(int lab, LongSupplier clock, Findings findings) {
+    this.lab = lab;
+    this.clock = clock;
+    this.findings = findings;
+    deadlines = new Deadlines(findings);
+    calls = new CallChecks(traffic, deadlines);
+  }
+
+  /** Empty unless the class tests Lab 3, 4 or 5. The clock counts nanoseconds from the start. */
+  public static Optional<RequirementMonitor> of(
+      String testClass, LongSupplier clock, Findings findings) {
+    return Optional.ofNullable(LABS.get(ClassUtils.getPackageName(testClass)))
+        .map(lab -> new RequirementMonitor(lab, clock, findings));
+  }
+
+  // ---- What no event shows
+
+  public void onGroupAdded(int number, int size, Testbed testbed) {
+    Group group = new Group(size, testbed, traffic);
+    groups.put(number, group);
+    if (number == 0) {
+      logs = new LogChecks(group, deadlines);
+      leaders = lab == 3 ? new LeaderChecks(group, traffic, findings) : null;
+    }
+  }
+
+  public void onLinksChanged(int number) {
+    Group group = groups.get(number);
+    if (group != null) {
+      group.onLinksChanged(clock.getAsLong());
+    }
+  }
+
+  /** A result of getState(). A server's results must arrive in order. */
+  public void onState(int id, RaftState state) {
+    Server server = server(id);
+    if (server == null) {
+      return;
+    }
+    long nanos = clock.getAsLong();
+    if (leaders != null && state.term() > server.state.term()) {
+      leaders.onTerm(server, state.term(), nanos);
+    }
+    if (state.isLeader() && !state.equals(server.state)) {
+      server.termsLed++;
+    }
+    server.state = state;
+    checkIfDue(nanos);
+  }
+
+  /** Reports a call to Raft's start(). Run the result when the call ends. */
+  public Runnable onStartCalled(int id) {
+    Server server = server(id);
+    LogChecks checks = logs;
+    if (server == null || checks == null) {
+      return () -> {};
+    }
+    checks.onStartCalled(server);
+    check(clock.getAsLong());
+    return () -> checks.onStartEnded(server);
+  }
+
+  /** A server has crashed, or the test is about to call its kill(). */
+  public void onStopped(int id) {
+    Server server = server(id);
+    if (server != null) {
+      server.isRunning = false;
+      calls.onStopped(id);
+      onLinksChanged(ServerId.groupOf(id));
+    }
+  }
+
+  /** The test's service will keep a server's Raft waiting for this long. */
+  public void onServiceBusy(int id, Duration time) {
+    if (time.toNanos() > Traffic.LATE_NANOS) {
+      excuse(id, clock.getAsLong() + time.toNanos());
+    }
+  }
+
+  /** Reports a call to a controller's query(). Give the result the configuration's number. */
+  public IntConsumer onQuery(int client) {
+    int known = newestConfig;
+    return found -> {
+      newestConfig = Math.max(newestConfig, found);
+      if (found < known) {
+        findings.fail(
+            Requirement.CONFIG_ADVANCES,
+            ("%s's query() returned configuration %d, but an earlier one had returned %d;"
+                    + " a controller must never replace a newer configuration")
+                .formatted(Caller.client(client), found, known));
+      }
+    };
+  }
+
+  /** The test may hold back a client's requests before they reach the network. */
+  public void onClientRelayed(int client) {
+    calls.excuse(client);
+  }
+
+  // ---- Events
+
+  public void onEvent(RecordedEvent entry) {
+    long nanos = entry.nanos();
+    switch (entry.event()) {
+      case Event.Sent sent -> onSent(sent, nanos);
+      case Event.Delivered(long rpc, int _) -> onDelivered(rpc, nanos);
+      case Event.Answered(long rpc, int _, var _) -> onAnswered(rpc, nanos);
+      case Event.Arrived(long rpc, Caller _) -> onArrived(rpc, nanos);
+      case Event.Lost(long rpc, Caller _, var _) -> traffic.onLost(rpc, nanos);
+      case Event.Redelivered(Event.Sent copy) -> onRedelivered(copy, nanos);
+      case Event.Called called -> {
+        Server target = called.target().map(this::server).orElse(null);
+        calls.onCalled(called, target != null && target.state.isLeader(), nanos);
+        if (target != null) {
+          check(nanos); // or a submit that returns at once would never count
+        }
+      }
+      case Event.Returned returned -> calls.onEnded(returned.operation());
+      case Event.Abandoned(int operation) -> calls.onEnded(operation);
+      case Event.ClientReachChanged change -> calls.onReachChanged(change, nanos);
+      case Event.GroupRemoved(int number) -> groups.remove(number);
+      case Event.ServerEvent event -> onServerEvent(event, nanos);
+      default -> {}
+    }
+  }
+
+  private void onServerEvent(Event.ServerEvent event, long nanos) {
+    Group group = groups.get(ServerId.groupOf(event.server()));
+    if (group != null && event instanceof Event.Started) {
+      group.onStarted(event.server(), nanos);
+    }
+    Server server = server(event.server());
+    if (group == null || server == null) {
+      return;
+    }
+    switch (event) {
+      case Event.Crashed(int id) -> {
+        traffic.onCrashed(id);
+        onStopped(id);
+      }
+      case Event.StateRestored restored when restored.snapshotBytes() > 0 ->
+          group.onRestoredSnapshot(server);
+      case Event.Saved saved -> server.hasSnapshot = saved.snapshotBytes() > 0;
+      case Event.Applied(int _, int index, Object _) -> {
+        server.lastCommand = index;
+        group.onApplied(server, index);
+      }
+      case Event.SnapshotApplied(int _, int index) -> group.onApplied(server, index);
+      case Event.Accepted(int _, int index, int term) -> onAccepted(server, index, term, nanos);
+      default -> {}
+    }
+  }
+
+  private void onAccepted(Server server, int index, int term, long nanos) {
+    // Concurrent calls may return in any order.
+    if (term > server.acceptedTerm
+        || (term == server.acceptedTerm && index > server.acceptedIndex)) {
+      server.acceptedTerm = term;
+      server.acceptedIndex = index;
+      if (leaders != null) {
+        leaders.onAccepted(server, nanos);
+      }
+    }
+  }
+
+  private void onSent(Event.Sent sent, long nanos) {
+    traffic.onSent(sent.rpc(), sent.from(), sent.to(), !canReach(sent.from(), sent.to()), nanos);
+    if (leaders != null && sent.from().kind() == Caller.Kind.SERVER) {
+      leaders.onSent(sent.from().number(), sent.to(), sent.request().bytes(), nanos);
+    }
+    checkIfDue(nanos);
+  }
+
+  private boolean canReach(Caller from, int to) {
+    Group group = groups.get(ServerId.groupOf(to));
+    Server receiver = server(to);
+    if (group == null || receiver == null) {
+      return false;
+    }
+    if (from.kind() == Caller.Kind.CLIENT) {
+      return calls.canReach(from.number(), to);
+    }
+    Server sender = server(from.number());
+    return sender != null && group.isLinked(sender, receiver);
+  }
+
+  private void onDelivered(long rpc, long nanos) {
+    Traffic.Flight flight = traffic.flight(rpc);
+    if (flight == null) {
+      return;
+    }
+    if (flight.from.kind() == Caller.Kind.SERVER) {
+      if (flight.isLate(nanos)) {
+        excuse(flight.to, nanos); // it may bring a newer term from a server that is now cut off
+      }
+      if (leaders != null) {
+        leaders.onDelivered(flight.from.number(), flight.to, nanos);
+      }
+    }
+    traffic.onDelivered(flight, nanos);
+  }
+
+  private void onAnswered(long rpc, long nanos) {
+    Traffic.Flight flight = traffic.flight(rpc);
+    if (flight != null) {
+      traffic.onAnswered(flight, nanos);
+    }
+  }
+
+  private void onArrived(long rpc, long nanos) {
+    Traffic.Flight flight = traffic.flight(rpc);
+    if (flight != null) {
+      if (flight.from.kind() == Caller.Kind.SERVER && flight.isLate(nanos)) {
+        excuse(flight.from.number(), nanos);
+      }
+      traffic.onArrived(rpc, flight, nanos);
+    }
+  }
+
+  /** A duplicate is no excuse, unless it comes from a server that the receiver cannot hear. */
+  private void onRedelivered(Event.Sent copy, long nanos) {
+    if (copy.from().kind() == Caller.Kind.SERVER && !canReach(copy.from(), copy.to())) {
+      excuse(copy.to(), nanos);
+    }
+  }
+
+  private void excuse(int id, long untilNanos) {
+    Server server = server(id);
+    if (server != null) {
+      server.excusedUntilNanos = Math.max(server.excusedUntilNanos, untilNanos);
+    }
+  }
+
+  private @Nullable Server server(int id) {
+    Group group = groups.get(ServerId.groupOf(id));
+    return group == null ? null : group.server(id);
+  }
+
+  // ---- Checking
+
+  private void checkIfDue(long nanos) {
+    if (nanos - lastRoundNanos >= ROUND_NANOS) {
+      check(nanos);
+    }
+  }
+
+  private void check(long nanos) {
+    Group first = groups.get(0);
+    if (first == null || logs == null) {
+      return;
+    }
+    lastRoundNanos = nanos;
+    traffic.checkFlights(nanos);
+    groups.values().forEach(group -> group.measureOutage(nanos));
+    deadlines.beginRound(nanos);
+    if (leaders != null) {
+      leaders.check(nanos);
+      logs.checkRaft();
+    } else if (lab == 4) {
+      calls.checkReplicated(first, nanos);
+      logs.checkReplicas();
+    } else {
+      calls.checkSharded(groups.values());
+    }
+  }
+}
