@@ -160,7 +160,7 @@ class RaftTest {
     long expected = cluster.size() * sent;
     expect(
         Harm.MESSAGES,
-        got <= expected + 50_000,
+        got <= Requirement.REPLICATION_BYTES.amount(),
         "too many RPC bytes; got %d, expected %d",
         got,
         expected);
@@ -426,7 +426,7 @@ class RaftTest {
     int forElection = cluster.network().totalRpcs();
     expect(
         Harm.MESSAGES,
-        1 <= forElection && isWithinBudget(cluster, forElection, 30),
+        1 <= forElection && isWithinBudget(cluster, forElection, Requirement.ELECTION_RPCS.amount()),
         "too many or few RPCs (%d) to elect initial leader",
         forElection);
 

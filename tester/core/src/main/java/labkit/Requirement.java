@@ -49,6 +49,7 @@ public enum Requirement {
   RAFT_KILL(3, KIT, "`kill()` closes the `ApplyChannel`, returns promptly"),
   ANY_CLUSTER_SIZE(3, KIT, "A cluster may have any number of servers, even or odd"),
   ONE_LEADER(3, MIT, "never decreases while a server runs, and no term has two leaders"),
+  ELECTION_RPCS(3, MIT, "TestCount3B allows %d RPCs to elect the first leader", 30),
   IDLE_RPCS(3, MIT, "and %d during an idle second", 60),
   STABLE_LEADER(3, MIT, "A leader remains leader as long as it can reach a majority"),
   NEWER_TERM(3, MIT, "A server adopts a newer term from any request or reply"),
@@ -60,6 +61,7 @@ public enum Requirement {
   ANY_COMMAND_SIZE(3, KIT, "Commands can arrive every millisecond, and can have any size"),
   KEEP_ACKNOWLEDGED(3, MIT, "A follower keeps every entry that it has acknowledged"),
   REPLICATION_RPCS(3, MIT, "replicating ten commands may take at most %d RPCs", 42),
+  REPLICATION_BYTES(3, MIT, "may send at most %,d bytes in total", 200_000),
   PERSIST_FIRST(3, MIT, "Persist a change before any other server can learn of it"),
   RESTART_KEEPS_STATE(3, MIT, "A server restarts with exactly the term, vote and log"),
   SNAPSHOT_TRIMS(3, MIT, "it must not exceed %d bytes, not counting the snapshot", 2000),
@@ -252,6 +254,11 @@ public enum Requirement {
     BigDecimal tenths =
         BigDecimal.valueOf(limit().toNanos() / (isShort ? 100_000 : 100_000_000), 1);
     return tenths.stripTrailingZeros().toPlainString() + (isShort ? " ms" : " s");
+  }
+
+  /** A deadline's row in the assignment's table, where a dagger marks our own requirements. */
+  public String row() {
+    return "| %s | %s | %s%s |".formatted(condition, text, describeLimit(), origin == KIT ? "†" : "");
   }
 
   /** The number in a quotation, in the unit that the quotation names. */

@@ -104,6 +104,29 @@ class EarlierRulesTest {
   }
 
   @Test
+  void aMissedDeadlineFailsAnyScriptOnlyUnderTheNewerRules() {
+    Optional<Path> classes = Optional.of(Catalog.mutant("watcher-too-slow").compile());
+    ScriptFile script =
+        new ScriptFile(
+            "expects-nothing",
+            """
+            elect S0
+            partition S0 | S1 S2
+            submit S0 a
+            wait 0.05
+            elect S1
+            heal
+            wait 2
+            """);
+
+    try (SimulationWorker worker = SimulationWorker.forScripts(classes, "rsm", "")) {
+      assertThat(worker.run(script, 1).requireFailure().reason())
+          .contains("S0 has known that it is not the leader", "the deadline is 1 s");
+      assertThat(worker.under(Rules.V1_4_0).run(script, 1).kind()).isEqualTo(Kind.PASSED);
+    }
+  }
+
+  @Test
   void aScriptTestIsAttackedLikeItsScriptOnlyUnderTheNewerRules() {
     Optional<Path> classes = Optional.of(Catalog.mutant("committed-by-a-minority").compile());
     String test = "TestScriptShorterLog3B";
