@@ -47,6 +47,7 @@ class ContractSnapshotsTest {
     Thread.sleep(Duration.ofSeconds(1));
     cluster.restart(0, 2);
     cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
+    checkPersistBytes(cluster);
     cluster.end();
   }
 

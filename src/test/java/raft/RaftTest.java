@@ -426,7 +426,8 @@ class RaftTest {
     int forElection = cluster.network().totalRpcs();
     expect(
         Harm.MESSAGES,
-        1 <= forElection && isWithinBudget(cluster, forElection, Requirement.ELECTION_RPCS.amount()),
+        1 <= forElection
+            && isWithinBudget(cluster, forElection, Requirement.ELECTION_RPCS.amount()),
         "too many or few RPCs (%d) to elect initial leader",
         forElection);
 

@@ -316,6 +316,21 @@ class ContractControllerTest extends AbstractShardTest {
     check(!steps.query().isMember(SECOND), "group 2 is a member again, although it had left");
     check(steps.query().isMember(FIRST_GROUP), "group 1 is not a member");
     steps.checkShards();
+
+    // Likewise if it is the group that hands over the shards that is down, in a join and a leave.
+    cluster.startGroup(SECOND);
+    for (int down : List.of(FIRST_GROUP, SECOND)) {
+      int next = steps.query().num() + 1;
+      CutOffChange _ = cutOffDuringChange(steps, down);
+      steps.controller().initController();
+      check(
+          steps.query().num() == next,
+          "initController() did not finish the change to configuration %d; did changeConfigTo()"
+              + " store it, although group %d was down?",
+          next,
+          down);
+    }
+    steps.checkShards();
     end(steps);
   }
 
@@ -354,13 +369,13 @@ class ContractControllerTest extends AbstractShardTest {
   private record CutOffChange(ClientConnections connections, CompletableFuture<Boolean> result) {}
 
   /**
-   * Starts adding or removing group 2 while the group that receives the shards is down. Once the
+   * Starts adding or removing group 2 while a group that the change needs is down. Once the
    * controller is stuck there, disconnects it and restarts that group.
    */
-  private static CutOffChange cutOffDuringChange(ShardSteps steps, int receiver)
+  private static CutOffChange cutOffDuringChange(ShardSteps steps, int down)
       throws InterruptedException {
     ShardCluster cluster = steps.cluster();
-    cluster.cluster().group(receiver).crashAll();
+    cluster.cluster().group(down).crashAll();
     StepLog log = new StepLog();
     ShardCluster.TestController slow = loggedController(cluster, log);
     ShardConfig before = steps.query();
@@ -370,10 +385,9 @@ class ContractControllerTest extends AbstractShardTest {
             .run()
             .fork("controller A", () -> joinOrLeave(slow.controller(), before, SECOND));
     Thread.sleep(Requirement.NEXT_IS_STORED.limit());
-    Await.until(
-        Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(receiver));
+    Await.until(Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(down));
     slow.connections().disconnect();
-    cluster.cluster().group(receiver).startAll();
+    cluster.cluster().group(down).startAll();
     return new CutOffChange(slow.connections(), change);
   }
 

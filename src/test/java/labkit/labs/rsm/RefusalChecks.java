@@ -34,6 +34,9 @@ final class RefusalChecks {
 
   private static final int MAX_QUICK_REFUSALS = 3;
 
+  /** Enough operations for a few snapshots. */
+  private static final int RETRIES = 20;
+
   private final LedgerCluster ledgers;
   private final AtomicBoolean hasNote = new AtomicBoolean();
   private final AtomicBoolean hasLossNote = new AtomicBoolean();
@@ -94,8 +97,10 @@ final class RefusalChecks {
     if (ledgers.newestTerm() == term) {
       isResolvingDoubt = true;
       Stalls.repeat(SHORT_STALL);
-      ledgers.submit(leader);
-      ledgers.checkAllReturn();
+      for (int i = 0; i < RETRIES; i++) {
+        ledgers.submit(leader);
+        ledgers.checkAllReturn();
+      }
       isResolvingDoubt = false;
     }
   }

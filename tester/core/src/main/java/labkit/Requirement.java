@@ -258,7 +258,8 @@ public enum Requirement {
 
   /** A deadline's row in the assignment's table, where a dagger marks our own requirements. */
   public String row() {
-    return "| %s | %s | %s%s |".formatted(condition, text, describeLimit(), origin == KIT ? "†" : "");
+    return "| %s | %s | %s%s |"
+        .formatted(condition, text, describeLimit(), origin == KIT ? "†" : "");
   }
 
   /** The number in a quotation, in the unit that the quotation names. */

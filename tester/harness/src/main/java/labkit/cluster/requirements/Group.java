@@ -24,6 +24,10 @@ final class Group {
   private List<Server> majority = List.of();
 
   private long majoritySinceNanos;
+
+  /** Since then, the majority has only lost servers. */
+  private long lastJoinNanos;
+
   private int highestApplied;
 
   // The last time at which every server was in a calm majority, and the last gap between two such.
@@ -50,9 +54,11 @@ final class Group {
     servers.put(id, new Server(id, nanos, servers.containsKey(id)));
   }
 
-  void onRestoredSnapshot(Server server) {
-    server.hasSnapshot = true;
-    server.applied = highestApplied; // the kit cannot tell where the snapshot ends
+  void onRestoredSnapshot(Server server, int bytes) {
+    server.snapshotBytes = bytes;
+    // The kit cannot tell where the snapshot ends.
+    server.applied = highestApplied;
+    server.snapshotIndex = highestApplied;
   }
 
   void onApplied(Server server, int index) {
@@ -70,6 +76,9 @@ final class Group {
             .findFirst()
             .orElse(List.of());
     if (!found.equals(majority)) {
+      if (!majority.containsAll(found)) {
+        lastJoinNanos = nanos;
+      }
       majority = found;
       majoritySinceNanos = nanos;
     }
@@ -114,7 +123,12 @@ final class Group {
 
   /** When the majority became calm. This keeps advancing for as long as it is not. */
   long calmSinceNanos() {
-    long since = majoritySinceNanos;
+    return Math.max(majoritySinceNanos, unbrokenSinceNanos());
+  }
+
+  /** Like {@link #calmSinceNanos}, but the departure of another server does not count. */
+  long unbrokenSinceNanos() {
+    long since = lastJoinNanos;
     for (Server server : majority) {
       since = Math.max(since, lastDisturbedNanos(server));
       for (Server other : majority) {
@@ -170,7 +184,7 @@ final class Group {
       if (server.hasRestarted) {
         phases.add(Phase.AFTER_RESTART);
       }
-      if (server.hasSnapshot) {
+      if (server.snapshotBytes > 0) {
         phases.add(Phase.AFTER_SNAPSHOT);
       }
     }

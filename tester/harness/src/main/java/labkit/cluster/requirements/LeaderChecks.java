@@ -5,6 +5,7 @@ import static labkit.cluster.requirements.Deadlines.seconds;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import labkit.Requirement;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +56,11 @@ final class LeaderChecks {
     final long sinceNanos;
     final Map<Integer, Contact> contacts = new HashMap<>();
 
-    /** When it accepted a command, if it has sent and received nothing since; otherwise -1. */
-    long unsentNanos = -1;
+    /** When it last sent anything, or accepted a command while it had no other to commit. */
+    long activeNanos;
+
+    /** The first command that it accepted; 0 if there is none. */
+    int firstIndex;
 
     int slowSends;
     long lastCountedNanos = -1;
@@ -149,8 +153,11 @@ final class LeaderChecks {
   void check(long nanos) {
     Server leader = group.leader();
     if (leader == null) {
-      // A leader that steps down within its term leaves the followers no choice.
+      Reign ended = reign;
       reign = null;
+      if (ended != null) {
+        checkAbdication(ended, nanos);
+      }
       return;
     }
     Reign current = reign;
@@ -165,19 +172,34 @@ final class LeaderChecks {
     }
   }
 
-  void onAccepted(Server server, long nanos) {
-    Reign current = reign;
-    if (current != null && current.leader == server && current.unsentNanos < 0) {
-      // A leader may wait for a follower's reply, so only a command after a lull counts.
-      boolean isIdle = server.lastCommand == server.acceptedIndex - 1;
-      boolean hasSent = current.contacts.values().stream().anyMatch(it -> isRecent(it, nanos));
-      current.unsentNanos = isIdle && !hasSent ? nanos : -1;
+  /** A leader may step down within its term, but only if it has not heard from a majority. */
+  private void checkAbdication(Reign ended, long nanos) {
+    long sinceNanos = Math.max(ended.sinceNanos, group.unbrokenSinceNanos());
+    if (group.majority().contains(ended.leader)
+        && group.highestTerm() == ended.term
+        && nanos - sinceNanos > SECOND_NANOS) {
+      findings.fail(
+          Requirement.STABLE_LEADER,
+          "%s stopped leading term %d at %s, although %s since %s"
+              .formatted(
+                  ended.leader,
+                  ended.term,
+                  seconds(nanos),
+                  group.describeCalm(),
+                  seconds(sinceNanos)));
     }
   }
 
-  /** A request may leave before start() returns. */
-  private static boolean isRecent(Contact contact, long nanos) {
-    return nanos - contact.sentNanos < Traffic.LATE_NANOS;
+  void onAccepted(Server server, long nanos) {
+    Reign current = reign;
+    if (current != null && current.leader == server) {
+      if (current.firstIndex == 0) {
+        current.firstIndex = server.acceptedIndex;
+      }
+      if (server.lastCommand >= server.acceptedIndex - 1) {
+        current.activeNanos = nanos;
+      }
+    }
   }
 
   void onDelivered(int from, int to, long nanos) {
@@ -195,9 +217,10 @@ final class LeaderChecks {
     if (current == null || current.leader.id != from || to == from) {
       return;
     }
-    if (current.unsentNanos >= 0) {
+    if (nanos - current.activeNanos > SLOW_SEND_NANOS) {
       checkPromptness(current, nanos);
     }
+    current.activeNanos = nanos;
     Contact contact = current.contact(to);
     contact.sentNanos = nanos;
     if (nanos - contact.firstNanos > SECOND_NANOS || !Arrays.equals(request, contact.request)) {
@@ -210,36 +233,44 @@ final class LeaderChecks {
     }
   }
 
+  /** Once a leader has committed an entry of its own, a majority needs no more repairs. */
   private void checkPromptness(Reign current, long nanos) {
-    long acceptedNanos = current.unsentNanos;
-    current.unsentNanos = -1;
-    if (!group.isWhole() || acceptedNanos - group.calmSinceNanos() < SECOND_NANOS) {
-      return;
-    }
-    if (nanos - acceptedNanos > SLOW_SEND_NANOS && ++current.slowSends > MAX_SLOW_SENDS) {
+    Server leader = current.leader;
+    if (leader.lastCommand >= current.firstIndex
+        && leader.lastCommand < leader.acceptedInTerm()
+        && !leader.hasSlowService
+        && current.activeNanos - group.calmSinceNanos() > SECOND_NANOS
+        && group.isWhole()
+        && ++current.slowSends > MAX_SLOW_SENDS) {
       findings.note(
           Requirement.PROMPT_SEND,
-          ("%s, the leader of term %d, accepted a command at %s, and then sent nothing for %s;"
-                  + " the lab allows %d ms")
+          ("%s, the leader of term %d, sent nothing for %s before %s, although index %d was"
+                  + " waiting; send each new command within %d ms")
               .formatted(
-                  current.leader,
+                  leader,
                   current.term,
-                  seconds(acceptedNanos),
-                  seconds(nanos - acceptedNanos),
+                  seconds(nanos - current.activeNanos),
+                  seconds(nanos),
+                  leader.lastCommand + 1,
                   Requirement.PROMPT_SEND.amount()));
     }
   }
 
+  /** The budget covers only connected servers, so a flood toward any other gets a note. */
   private void checkBudget(Reign current, int to, Contact contact, long nanos) {
-    if (contact.firstNanos - group.calmSinceNanos() > SECOND_NANOS
-        && group.majority().stream().anyMatch(it -> it.id == to)
-        && group.majority().stream()
-            .allMatch(it -> it.applied >= current.leader.acceptedInTerm())) {
-      findings.fail(
-          Requirement.IDLE_RPCS,
-          ("%s, the leader of term %d, sent S%d the same request %d times in the second before %s;"
-                  + " an idle leader should send about ten heartbeats per second")
-              .formatted(current.leader, current.term, to, contact.count, seconds(nanos)));
+    List<Server> majority = group.majority();
+    if (contact.firstNanos - group.calmSinceNanos() < SECOND_NANOS
+        || majority.stream().anyMatch(it -> it.applied < current.leader.acceptedInTerm())) {
+      return;
+    }
+    String message =
+        ("%s, the leader of term %d, sent S%d the same request %d times in the second before %s;"
+                + " an idle leader should send about ten heartbeats per second")
+            .formatted(current.leader, current.term, to, contact.count, seconds(nanos));
+    if (majority.stream().anyMatch(it -> it.id == to)) {
+      findings.fail(Requirement.IDLE_RPCS, message);
+    } else {
+      findings.note(Requirement.IDLE_RPCS, message);
     }
   }
 }

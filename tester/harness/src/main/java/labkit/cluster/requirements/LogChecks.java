@@ -1,5 +1,8 @@
 package labkit.cluster.requirements;
 
+import static labkit.cluster.requirements.Deadlines.seconds;
+
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,13 +12,17 @@ import labkit.Requirement;
 import labkit.cluster.requirements.Deadlines.Complaint;
 import org.jspecify.annotations.Nullable;
 
-/** The deadlines for electing a leader, and for accepting and applying commands. */
+/** Checks that servers elect a leader, and accept, apply and compact commands in time. */
 final class LogChecks {
 
   /** The election deadline allows for two split votes. After more, the clock starts again. */
   private static final int ELECTIONS_PER_DEADLINE = 3;
 
+  /** Ample time for a Raft that hands a snapshot to another thread. */
+  private static final long SNAPSHOT_NANOS = Duration.ofMillis(200).toNanos();
+
   private final Group group;
+  private final Findings findings;
   private final Deadlines deadlines;
 
   /** Identifies the leader and the calm period that the two fields below belong to. */
@@ -29,8 +36,9 @@ final class LogChecks {
   private final Map<Server, Integer> startsInProgress = new HashMap<>();
   private int startsEnded;
 
-  LogChecks(Group group, Deadlines deadlines) {
+  LogChecks(Group group, Deadlines deadlines, Findings findings) {
     this.group = group;
+    this.findings = findings;
     this.deadlines = deadlines;
   }
 
@@ -41,6 +49,25 @@ final class LogChecks {
   void onStartEnded(Server server) {
     startsInProgress.computeIfPresent(server, (_, count) -> count == 1 ? null : count - 1);
     startsEnded++;
+  }
+
+  /**
+   * The test's service is about to call snapshot(). By now, its last call must have had an effect.
+   */
+  void onSnapshotTaken(Server server, int index, int bytes, long nanos) {
+    long takenNanos = server.unsavedSnapshotNanos;
+    if (takenNanos < 0) {
+      // Raft may have a newer snapshot that the service has not received. It would be larger.
+      if (index > server.snapshotIndex && bytes > server.snapshotBytes) {
+        server.snapshotIndex = index;
+        server.unsavedSnapshotNanos = nanos;
+      }
+    } else if (nanos - Math.max(takenNanos, group.lastDisturbedNanos(server)) > SNAPSHOT_NANOS) {
+      findings.fail(
+          Requirement.SNAPSHOT_TRIMS,
+          "%s's service called snapshot(%d) at %s, but by %s its Raft had persisted no new snapshot"
+              .formatted(server, server.snapshotIndex, seconds(takenNanos), seconds(nanos)));
+    }
   }
 
   /** Lab 3's checks. */

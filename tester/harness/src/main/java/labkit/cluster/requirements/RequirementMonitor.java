@@ -65,7 +65,7 @@ public final class RequirementMonitor {
     Group group = new Group(size, testbed, traffic);
     groups.put(number, group);
     if (number == 0) {
-      logs = new LogChecks(group, deadlines);
+      logs = new LogChecks(group, deadlines, findings);
       leaders = lab == 3 ? new LeaderChecks(group, traffic, findings) : null;
     }
   }
@@ -118,6 +118,10 @@ public final class RequirementMonitor {
 
   /** The test's service will keep a server's Raft waiting for this long. */
   public void onServiceBusy(int id, Duration time) {
+    Server server = server(id);
+    if (server != null) {
+      server.hasSlowService = true;
+    }
     if (time.toNanos() > Traffic.LATE_NANOS) {
       excuse(id, clock.getAsLong() + time.toNanos());
     }
@@ -185,13 +189,23 @@ public final class RequirementMonitor {
         onStopped(id);
       }
       case Event.StateRestored restored when restored.snapshotBytes() > 0 ->
-          group.onRestoredSnapshot(server);
-      case Event.Saved saved -> server.hasSnapshot = saved.snapshotBytes() > 0;
+          group.onRestoredSnapshot(server, restored.snapshotBytes());
+      case Event.Saved saved when saved.isNewSnapshot() -> {
+        server.snapshotBytes = saved.snapshotBytes();
+        server.unsavedSnapshotNanos = -1;
+      }
+      case Event.SnapshotTaken(int _, int index, int bytes) when logs != null ->
+          logs.onSnapshotTaken(server, index, bytes, nanos);
       case Event.Applied(int _, int index, Object _) -> {
         server.lastCommand = index;
         group.onApplied(server, index);
       }
-      case Event.SnapshotApplied(int _, int index) -> group.onApplied(server, index);
+      case Event.SnapshotApplied(int _, int index) -> {
+        // Raft may have ignored the service's own snapshot, because it had this newer one.
+        server.unsavedSnapshotNanos = -1;
+        server.snapshotIndex = index;
+        group.onApplied(server, index);
+      }
       case Event.Accepted(int _, int index, int term) -> onAccepted(server, index, term, nanos);
       default -> {}
     }

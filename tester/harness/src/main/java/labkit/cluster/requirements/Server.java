@@ -17,7 +17,14 @@ final class Server {
   RaftState state = new RaftState(0, false);
 
   int termsLed;
-  boolean hasSnapshot;
+  int snapshotBytes;
+  boolean hasSlowService;
+
+  /** The last index of any snapshot that its service has taken or received. */
+  int snapshotIndex;
+
+  /** When its service took a snapshot that it has not persisted; -1 if there is none. */
+  long unsavedSnapshotNanos = -1;
 
   /** The index of the last command that its service has received. */
   int lastCommand;
