@@ -63,6 +63,9 @@ class ContractKvTest {
     KvCluster kv = open("when a Put returns ErrMaybe");
     RelayedClerk clerk = RelayedClerk.make(kv);
     clerk.trials().checkPuts(clerk::checkLeader);
+    kv.servers().crash(clerk.clerk().leader());
+    clerk.recorded().get("missing");
+    clerk.checkLeader();
     kv.cluster().end();
   }
 

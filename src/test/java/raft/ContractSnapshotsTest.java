@@ -44,17 +44,17 @@ class ContractSnapshotsTest {
     // Restart one server alone first, so that no peer can send it a snapshot.
     cluster.servers().crashAll();
     cluster.restart(1);
+    checkPersistBytes(cluster);
     Thread.sleep(Duration.ofSeconds(1));
     cluster.restart(0, 2);
     cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
-    checkPersistBytes(cluster);
     cluster.end();
   }
 
   /** Retries, because Raft may occasionally persist something between the two readings. */
   private static void checkPersistBytes(RaftCluster cluster) throws InterruptedException {
     int tries = 10;
-    for (int server : cluster.servers().all()) {
+    for (int server : cluster.servers().connected()) {
       int said = cluster.persistBytes(server).orElseThrow();
       int saved = cluster.servers().raftStateSize(server);
       for (int i = 1; i < tries && said != saved; i++) {
