@@ -6,12 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import labkit.Requirement;
+import org.apache.commons.lang3.EnumUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rows of requirements.txt agree with the assignments and the catalog. */
+/** The assignments, {@link Requirement}, requirements.txt and the catalog agree. */
 class RequirementsTest {
 
   private static final Path TABLES = Path.of("tester/it/src/test/resources/requirements.txt");
@@ -20,15 +25,26 @@ class RequirementsTest {
   private static final Pattern MUTANT = Pattern.compile("`([^`]+)`");
   private static final Pattern LIST_ITEM = Pattern.compile("(?m)^(?:\\*|\\d+\\.) (.+(?:\n +.+)*)");
 
-  /** A section starts with a heading or a bold label, and ends at the next one. */
-  private static final Pattern RULES =
-      Pattern.compile("(?ms)^(?:#+ |\\*\\*)(?:Requirements|Rules|Hints)(.*?)(?=^#|^\\*\\*\\w+\\.)");
+  private static final Pattern DEADLINE_TABLE =
+      Pattern.compile("(?m)^\\| Situation \\|.*\n.*\n((?:\\|.*\n)+)");
 
-  private record Row(List<String> quotations, String evidence) {}
+  /** A section starts with a heading or a bold label, and ends at the next one. */
+  private static final String SECTION = "(?ms)^(?:#+ |\\*\\*)(?:%s)(.*?)(?=^#|^\\*\\*\\w+\\.)";
+
+  private record Row(String key, String evidence) {
+
+    Optional<Requirement> requirement() {
+      return Optional.ofNullable(EnumUtils.getEnum(Requirement.class, key));
+    }
+
+    List<String> quotations() {
+      return requirement().map(it -> List.of(it.text())).orElse(List.of(key.split(" … ", -1)));
+    }
+  }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lab4.md", "lab6.md"})
-  void everyRowNamesCaughtMutantsOrGivesAReason(String lab) throws IOException {
+  @ValueSource(ints = {3, 4, 5, 6})
+  void everyRowNamesCaughtMutantsOrGivesAReason(int lab) throws IOException {
     List<PatchedSolution> catalog = Catalog.mutants();
     for (Row row : rowsFor(lab)) {
       List<PatchedSolution> mutants =
@@ -36,39 +52,80 @@ class RequirementsTest {
               .map(title -> PatchedSolution.named(title, catalog))
               .toList();
       if (!row.evidence.matches("(Unobservable|Advice|Not caught): .+")) {
+        boolean needsTwo = row.requirement().isPresent() && !row.evidence.contains("no second");
         assertThat(mutants)
             .as(row.toString())
-            .isNotEmpty()
-            .noneMatch(mutant -> mutant.detector().symptom() == Detector.Symptom.WARNING);
+            .hasSizeGreaterThanOrEqualTo(needsTwo ? 2 : 1)
+            .anyMatch(mutant -> mutant.detector().symptom() != Detector.Symptom.WARNING);
       }
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lab4.md", "lab6.md"})
-  void theTableQuotesEveryListedRuleAndHint(String lab) throws IOException {
-    String assignment = Files.readString(Path.of("docs", lab));
+  @ValueSource(ints = {3, 4, 5})
+  void everyRequirementHasARow(int lab) throws IOException {
+    assertThat(rowsFor(lab).stream().flatMap(row -> row.requirement().stream()))
+        .containsExactlyElementsOf(requirementsOf(lab));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5})
+  void theTablesOfDeadlinesMatchTheList(int lab) throws IOException {
+    assertThat(String.join("", findAll(DEADLINE_TABLE, assignment(lab))).lines())
+        .containsExactlyElementsOf(
+            requirementsOf(lab).stream()
+                .filter(Requirement::isDeadline)
+                .map(Requirement::row)
+                .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5})
+  void aDaggerMarksEachOfOurOwnRequirements(int lab) throws IOException {
+    String text = StringUtils.normalizeSpace(assignment(lab));
+    assertThat(requirementsOf(lab))
+        .filteredOn(it -> it.origin() == Requirement.Origin.KIT && !it.isDeadline())
+        .allSatisfy(it -> assertThat(text).containsPattern(Pattern.quote(it.text()) + "[^.]*†"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, Requirements",
+    "4, Requirements|Hints",
+    "5, Requirements",
+    "6, Requirements|Rules|Hints"
+  })
+  void theTableQuotesEveryListedItem(int lab, String headings) throws IOException {
     List<String> quotations =
-        rowsFor(lab).stream().flatMap(row -> row.quotations.stream()).toList();
-    String text = StringUtils.normalizeSpace(assignment);
+        rowsFor(lab).stream().flatMap(row -> row.quotations().stream()).toList();
+    String text = StringUtils.normalizeSpace(assignment(lab));
     assertThat(quotations)
         .filteredOn(quotation -> !text.contains(quotation))
-        .as("quotations in %s that are not in %s", TABLES, lab)
+        .as("quotations that are not in lab%d.md", lab)
         .isEmpty();
-    assertThat(findAll(LIST_ITEM, String.join("\n", findAll(RULES, assignment))))
-        .hasSizeGreaterThan(20)
+    List<String> sections = findAll(Pattern.compile(SECTION.formatted(headings)), assignment(lab));
+    assertThat(findAll(LIST_ITEM, String.join("\n", sections)))
+        .hasSizeGreaterThan(5)
         .map(StringUtils::normalizeSpace)
         .filteredOn(item -> quotations.stream().noneMatch(item::contains))
-        .as("rules and hints that need a row in %s", TABLES)
+        .as("items that need a row in %s", TABLES)
         .isEmpty();
   }
 
-  private static List<Row> rowsFor(String lab) throws IOException {
-    String rest = StringUtils.substringAfter(Files.readString(TABLES), "[" + lab + "]\n");
+  private static List<Requirement> requirementsOf(int lab) {
+    return Stream.of(Requirement.values()).filter(it -> it.lab() == lab).toList();
+  }
+
+  private static String assignment(int lab) throws IOException {
+    return Files.readString(Path.of("docs", "lab" + lab + ".md"));
+  }
+
+  private static List<Row> rowsFor(int lab) throws IOException {
+    String rest = StringUtils.substringAfter(Files.readString(TABLES), "[lab" + lab + ".md]\n");
     List<Row> rows =
         ROW.matcher(StringUtils.substringBefore(rest, "\n["))
             .results()
-            .map(row -> new Row(List.of(row.group(1).split(" … ", -1)), row.group(2)))
+            .map(row -> new Row(row.group(1), row.group(2)))
             .toList();
     assertThat(rows).isNotEmpty();
     return rows;

@@ -109,6 +109,7 @@ final class MutantTable {
       Detector detector = search.mutant().detector();
       search
           .detection()
+          .filter(_ -> !detector.labels().isEmpty())
           .map(found -> detector.labelOf(found.firstLine()))
           .filter(label -> label.filter(expected.apply(detector)::contains).isEmpty())
           .ifPresent(_ -> mislabeled.add(search.mutant().title()));

@@ -26,14 +26,16 @@ class CatalogTest {
   /** {@code make causes} checks each mutant's first label against its report. */
   @Test
   void theManualCountsTheReportsThatNameTheCause() throws IOException {
-    List<PatchedSolution> mutants = Catalog.nonRaceMutants();
+    List<PatchedSolution> mutants =
+        Catalog.nonRaceMutants().stream().filter(it -> !it.detector().labels().isEmpty()).toList();
     long named =
         mutants.stream()
             .filter(it -> it.detector().labels().getFirst() == Detector.Label.NAMES)
             .count();
 
     assertThat(Files.readString(Path.of("docs/contributors/mutants.md")).replaceAll("\\s+", " "))
-        .contains("names the cause for %d of the %d mutants".formatted(named, mutants.size()));
+        .contains(
+            "names the cause for %d of the %d labelled mutants".formatted(named, mutants.size()));
   }
 
   // A mutant's patches must also apply to a solution that lacks the later parts.

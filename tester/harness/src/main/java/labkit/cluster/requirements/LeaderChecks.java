@@ -5,7 +5,6 @@ import static labkit.cluster.requirements.Deadlines.seconds;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import labkit.Requirement;
 import org.jspecify.annotations.Nullable;
@@ -190,13 +189,14 @@ final class LeaderChecks {
     }
   }
 
-  void onAccepted(Server server, long nanos) {
+  /** Call this before the server's record is updated. Concurrent calls return in any order. */
+  void onAccepted(Server server, int index, long nanos) {
     Reign current = reign;
     if (current != null && current.leader == server) {
       if (current.firstIndex == 0) {
-        current.firstIndex = server.acceptedIndex;
+        current.firstIndex = index;
       }
-      if (server.lastCommand >= server.acceptedIndex - 1) {
+      if (server.lastCommand >= server.acceptedInTerm()) {
         current.activeNanos = nanos;
       }
     }
@@ -258,16 +258,18 @@ final class LeaderChecks {
 
   /** The budget covers only connected servers, so a flood toward any other gets a note. */
   private void checkBudget(Reign current, int to, Contact contact, long nanos) {
-    List<Server> majority = group.majority();
-    if (contact.firstNanos - group.calmSinceNanos() < SECOND_NANOS
-        || majority.stream().anyMatch(it -> it.applied < current.leader.acceptedInTerm())) {
-      return;
+    Server leader = current.leader;
+    Server follower = group.server(to);
+    if (follower == null
+        || follower.applied < Math.max(leader.lastCommand, leader.acceptedInTerm())
+        || contact.firstNanos - group.calmSinceNanos() < SECOND_NANOS) {
+      return; // these may be retries rather than heartbeats
     }
     String message =
         ("%s, the leader of term %d, sent S%d the same request %d times in the second before %s;"
                 + " an idle leader should send about ten heartbeats per second")
-            .formatted(current.leader, current.term, to, contact.count, seconds(nanos));
-    if (majority.stream().anyMatch(it -> it.id == to)) {
+            .formatted(leader, current.term, to, contact.count, seconds(nanos));
+    if (group.majority().contains(follower)) {
       findings.fail(Requirement.IDLE_RPCS, message);
     } else {
       findings.note(Requirement.IDLE_RPCS, message);

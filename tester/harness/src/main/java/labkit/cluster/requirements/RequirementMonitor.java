@@ -212,14 +212,13 @@ public final class RequirementMonitor {
   }
 
   private void onAccepted(Server server, int index, int term, long nanos) {
-    // Concurrent calls may return in any order.
+    if (leaders != null) {
+      leaders.onAccepted(server, index, nanos);
+    }
     if (term > server.acceptedTerm
         || (term == server.acceptedTerm && index > server.acceptedIndex)) {
       server.acceptedTerm = term;
       server.acceptedIndex = index;
-      if (leaders != null) {
-        leaders.onAccepted(server, nanos);
-      }
     }
   }
 
