@@ -73,6 +73,9 @@ public enum RuleChange {
   SCRIPTS_REQUIRE_PERSISTENCE(
       Rules.V1_5_0, "SimulatedRerunsTest.soDoesAScriptsPartUnderTheNewerRules"),
 
+  /** The audit of Part 5C can reuse the probe of Part 5B. */
+  STAND_IN_FOR_5C(Rules.V1_5_0, "AuditsTest.part5cKeepsItsOwnProbeUnderEarlierRules"),
+
   /** The monitors allow an election's winner to append before it sends anything. */
   UNHEARD_LEADER_MAY_APPEND(
       Rules.V1_5_0, "ClusterMonitorsTest.overlooksAnUnheardLeaderOnlyUnderEarlierRules"),

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.course.results.AuditGaps.Cause;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.AuditCheck;
@@ -83,6 +85,18 @@ class AuditsTest {
         .containsExactlyInAnyOrder("TestContractVersions4C", "TestSnapshotRPC4C");
     assertThat(audits(RaftSetting.BOTH, tests).pendingTests())
         .contains("TestPersist13C", "TestSnapshotInit3D");
+  }
+
+  @Test
+  void part5cKeepsItsOwnProbeUnderEarlierRules() throws IOException {
+    PlannedTest[] tests = {
+      runs.test("TestJoinLeave5B", "P"), runs.test("TestConcurrentReliable5C", "P")
+    };
+
+    assertThat(audits(Rules.V1_4_0, RaftSetting.OWN, tests).pendingTests())
+        .contains("TestPartitionControllerJoin5C");
+    assertThat(audits(Rules.V1_5_0, RaftSetting.OWN, tests).pendingTests())
+        .containsExactlyInAnyOrder("TestDeleteBasic5A", "TestJoinLeave5B");
   }
 
   @Test
@@ -165,6 +179,10 @@ class AuditsTest {
   }
 
   private Audits audits(RaftSetting raft, PlannedTest... tests) throws IOException {
+    return audits(Rules.LATEST, raft, tests);
+  }
+
+  private Audits audits(Rules rules, RaftSetting raft, PlannedTest... tests) throws IOException {
     Plan plan =
         new Plan(
             "plan",
@@ -173,7 +191,10 @@ class AuditsTest {
             AuditMode.PROCESSES,
             RunLimits.DEFAULT,
             StopRules.DEFAULT,
-            List.of(part("all", tests)));
+            List.of(part("all", tests)),
+            Map.of(),
+            List.of(),
+            rules.toString());
     return Audits.read(folder, plan, testList, runs.score(plan));
   }
 }

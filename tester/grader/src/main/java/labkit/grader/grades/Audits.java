@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.RuleChange;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.SubmissionResult.Audit;
@@ -118,6 +119,8 @@ public record Audits(Plan plan, TestList testList, SubmissionResult result, Audi
 
   private boolean canStandIn(String probe, String test) {
     return testList.has(probe)
+        && (plan.rules().has(RuleChange.STAND_IN_FOR_5C)
+            || !testList.part(test).name().equals("5C"))
         && alwaysPassed(probe)
         && plan.rafts(testList.lab(probe)).equals(plan.rafts(testList.lab(test)));
   }
