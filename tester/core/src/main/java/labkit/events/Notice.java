@@ -20,6 +20,8 @@ public record Notice(Level level, String text, Subject subject, @Nullable String
   public enum Subject {
     /** An invariant violation that did not fail the run. */
     VIOLATION,
+    /** Memory that servers or clients share only because they run in one JVM. */
+    SHARED_STATE,
     /** Anything else that the solution does. */
     BEHAVIOR,
     /** What the test could not check. */
