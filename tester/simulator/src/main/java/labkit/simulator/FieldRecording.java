@@ -48,7 +48,7 @@ public final class FieldRecording {
     }
   }
 
-  private static RunningThread runningThread() {
+  static RunningThread runningThread() {
     SimulatedThread thread = Simulation.scheduler().runningOrNull();
     return thread == null
         ? new RunningThread(0, OptionalInt.empty(), null)

@@ -174,6 +174,9 @@ public final class Simulation {
     Body resetThenRun =
         () -> {
           state.reset();
+          if (raceDetectionOffReason().isEmpty()) {
+            SharedFieldWatch.onStaticsReset();
+          }
           body.run();
         };
     return simulate(seed, options, state, log, knownRaces, resetThenRun);
@@ -192,6 +195,7 @@ public final class Simulation {
     System.setProperty(SEED_PROPERTY, Long.toString(seed));
     if (raceDetectionOffReason().isEmpty()) {
       RaceDetector.beginRun(knownRaces);
+      SharedFieldWatch.beginRun();
     }
     Scheduler scheduler = new Scheduler(seed, options, log);
     current = scheduler;

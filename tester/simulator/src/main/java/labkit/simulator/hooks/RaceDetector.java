@@ -51,6 +51,7 @@ public final class RaceDetector {
           MessageHooks.class,
           ObjectHooks.class,
           DataRace.Stack.class,
+          StaticFieldHooks.class,
           ThreadState.class,
           VariableState.class);
 

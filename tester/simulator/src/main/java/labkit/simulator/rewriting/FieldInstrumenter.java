@@ -5,6 +5,8 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ConstantDescs;
+import java.util.Optional;
 import java.util.OptionalInt;
 import labkit.simulator.hooks.AccessSite;
 
@@ -48,6 +50,30 @@ final class FieldInstrumenter {
   }
 
   void emit() {
+    if (isWrite(field)) {
+      reportIfStatic();
+    }
+    emitAccess();
+    if (!isWrite(field)) {
+      reportIfStatic();
+    }
+  }
+
+  /** Passes the value on top of the stack to {@link labkit.simulator.hooks.StaticFieldHooks}. */
+  private void reportIfStatic() {
+    String name = field.name().stringValue();
+    Optional<String> owner = isStatic ? classes.simulatedOwnerOf(field) : Optional.empty();
+    // The compiler's own fields, such as the table for a switch, start with a dollar sign.
+    if (owner.filter(classes::isUserClass).isPresent()
+        && !name.startsWith("$")
+        && !site.method().equals(ConstantDescs.CLASS_INIT_NAME)) {
+      HookEmitter.box(kind.slotSize() == 2 ? code.dup2() : code.dup(), kind);
+      code.loadConstant(owner.get()).loadConstant(name).loadConstant(isWrite(field) ? 1 : 0);
+      HookEmitter.call(code, "onStaticField", site.register(qualifiedName()));
+    }
+  }
+
+  private void emitAccess() {
     if (isWrite(field) && shouldNameStoredObject()) {
       HookEmitter.call(code.dup(), "nameAfterField", qualifiedName());
     }

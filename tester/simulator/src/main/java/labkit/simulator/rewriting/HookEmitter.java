@@ -37,6 +37,7 @@ import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.ObjectHooks;
 import labkit.simulator.hooks.RandomHooks;
+import labkit.simulator.hooks.StaticFieldHooks;
 import labkit.simulator.hooks.WakeupHooks;
 
 /** Emits calls to hooks: the static methods through which rewritten code calls the simulator. */
@@ -60,6 +61,7 @@ public final class HookEmitter {
           MessageHooks.class,
           ObjectHooks.class,
           RandomHooks.class,
+          StaticFieldHooks.class,
           WakeupHooks.class);
 
   record Hook(ClassDesc owner, String name, MethodTypeDesc type) {

@@ -25,6 +25,7 @@ import simulated.races.RacyEdges;
 import simulated.races.RacyFields;
 import simulated.races.RacyJdkObjects;
 import simulated.races.RacyObjects;
+import simulated.races.StaticFields;
 
 /** Finds and runs the small programs in {@code simulated.races}. */
 final class Programs {
@@ -48,7 +49,7 @@ final class Programs {
 
   static {
     Simulation.prepare(
-        Stream.of(List.of(Styles.class), RACY, ORDERED)
+        Stream.of(List.of(Styles.class, StaticFields.class), RACY, ORDERED)
             .flatMap(List::stream)
             .map(Class::getName)
             .toArray(String[]::new));
@@ -83,6 +84,9 @@ final class Programs {
   }
 
   private Programs() {}
+
+  /** Only makes sure that this class's initializer has run. */
+  static void prepare() {}
 
   /** The programs in these classes, in a fixed order. */
   static List<Program> of(List<Class<?>> classes) {
