@@ -49,7 +49,7 @@ public final class ClassSignatures {
     }
   }
 
-  private static boolean isPrivateOrSynthetic(AccessFlags flags) {
+  static boolean isPrivateOrSynthetic(AccessFlags flags) {
     return flags.has(AccessFlag.PRIVATE) || flags.has(AccessFlag.SYNTHETIC);
   }
 }

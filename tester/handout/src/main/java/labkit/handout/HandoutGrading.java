@@ -3,6 +3,7 @@ package labkit.handout;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ import labkit.packaging.Archive;
 import labkit.runner.UsageException;
 import labkit.runner.execution.TestFinder.Found;
 import labkit.solution.EarlierTests;
+import labkit.solution.UsedSignatures;
 
 /**
  * Adds what {@code make grade} needs to a handout: the grader's own compiled tests and the course's
@@ -111,6 +113,9 @@ final class HandoutGrading {
         entries.put(KitClasses.STARTER_CODE + "/" + path, Files.readAllBytes(file));
       }
     }
+    entries.put(
+        UsedSignatures.FILE,
+        String.join("\n", kit.usedSignatures()).getBytes(StandardCharsets.UTF_8));
     entries.put(PublishedTests.ENTRY, new PublishedTests(labNumbers(), tests, withheld).toBytes());
     Archive.write(PublishedTests.archive(handout), entries);
   }

@@ -34,6 +34,7 @@ import labkit.solution.Compilation;
 import labkit.solution.EarlierTests;
 import labkit.solution.KitFiles;
 import labkit.solution.TaskInstrumenter;
+import labkit.solution.UsedSignatures;
 import org.apache.commons.lang3.SystemUtils;
 
 /**
@@ -204,6 +205,11 @@ public final class KitClasses {
     if (errors.isPresent()) {
       throw new IOException("the kit's own tests do not compile: " + errors.get());
     }
+  }
+
+  /** The contents of a handout's {@link UsedSignatures#FILE}. */
+  public List<String> usedSignatures() throws IOException {
+    return UsedSignatures.of(folder.resolve(TESTS), testSources(), folder.resolve("solution"));
   }
 
   public ProjectLayout project() {

@@ -25,6 +25,7 @@ import labkit.grader.sandbox.SandboxedProgram.Result;
 import labkit.solution.ClassSignatures;
 import labkit.solution.CompilerErrors;
 import labkit.solution.LabTestCheck;
+import labkit.solution.UsedSignatures;
 
 /**
  * Compiles a submission, and then the tests against it. If some packages do not compile, it leaves
@@ -98,13 +99,25 @@ record LabCompiler(
                 .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
                 .toList();
     List<String> testClasses = submitted.stream().map(Lab::testClass).toList();
-    Map<String, String> problems = findCompileErrors(testClasses, testRoot, classes);
+    Map<String, String> problems =
+        hasUsedSignatures(submitted, testRoot, classes)
+            ? Map.of()
+            : findCompileErrors(testClasses, testRoot, classes);
     List<String> messages = LabTestCheck.describeProblems(problems, submitted);
     if (labs.isEmpty() || problems.keySet().containsAll(testClasses)) {
       return messages;
     }
     notes.addAll(messages);
     return List.of();
+  }
+
+  /** False outside a handout, so a course's grades always rest on the compiler. */
+  private static boolean hasUsedSignatures(List<Lab> submitted, Path testRoot, Path classes)
+      throws IOException {
+    Path used = testRoot.resolveSibling(UsedSignatures.FILE);
+    return Files.exists(used)
+        && UsedSignatures.areDeclaredIn(
+            classes, Files.readAllLines(used), Lab.packagesOf(submitted), testRoot);
   }
 
   /** Maps each test class that does not compile to the reason. */
