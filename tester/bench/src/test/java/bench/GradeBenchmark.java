@@ -38,7 +38,11 @@ public final class GradeBenchmark implements Callable<Integer> {
 
   // The CPU time after which a command is given up on.
   private static final Duration MAX_CPU = Duration.ofMinutes(10);
-  private static final Duration MAX_CPU_PER_MUTANT = Duration.ofSeconds(45);
+  private static final Duration MAX_CPU_PER_MUTANT = Duration.ofSeconds(35);
+  private static final Duration MAX_BASELINE_CPU_PER_MUTANT = Duration.ofSeconds(75);
+
+  /** A baseline can be several times slower. This is coprime to the number of labs. */
+  private static final int MUTANTS_PER_BASELINE = 5;
 
   /** With a limit this high, the planted bug has no effect. */
   private static final int HARMLESS_LIMIT = 2_000_000_000;
@@ -186,28 +190,35 @@ public final class GradeBenchmark implements Callable<Integer> {
   }
 
   private void measureMutants() throws IOException, InterruptedException {
-    List<List<ProcessCost>> verdicts = new ArrayList<>();
-    List<List<ProcessCost>> reports = new ArrayList<>();
-    for (int i = 0; i * LABS.size() < mutants; i++) {
-      for (String lab : LABS) {
-        PatchedSolution mutant = GradeSample.of(lab).get(i);
-        Path sources = OUTPUT.resolve("mutants").resolve(mutant.title());
-        mutant.write(sources);
-        List<List<ProcessCost>> rows =
-            measure(
-                handout -> {
-                  startAfresh(handout);
-                  handout.use(sources);
-                  return until(handout, lab, MAX_CPU_PER_MUTANT, VERDICT, REPLAY);
-                },
-                "Lab %s, %s: the verdict".formatted(lab, mutant),
-                "Its report");
-        verdicts.add(rows.getFirst());
-        reports.add(rows.getLast());
+    List<List<ProcessCost>> all = new ArrayList<>();
+    List<List<ProcessCost>> compared = new ArrayList<>();
+    for (int i = 0; i < mutants; i++) {
+      String lab = LABS.get(i % LABS.size());
+      PatchedSolution mutant = GradeSample.of(lab).get(i / LABS.size());
+      Path sources = OUTPUT.resolve("mutants").resolve(mutant.title());
+      mutant.write(sources);
+      List<ProcessCost> row = new ArrayList<>();
+      row.add(untilVerdict(handouts.getFirst(), sources, lab, MAX_CPU_PER_MUTANT));
+      all.add(List.copyOf(row));
+      if (baseline != null && i % MUTANTS_PER_BASELINE == 0) {
+        row.add(untilVerdict(handouts.getLast(), sources, lab, MAX_BASELINE_CPU_PER_MUTANT));
+        compared.add(row);
       }
+      printRow("Lab %s, %s: the verdict".formatted(lab, mutant), row);
     }
-    printRow("The median of %d mutants: the verdict".formatted(verdicts.size()), medians(verdicts));
-    printRow("Its report", medians(reports));
+    printRow("The median of %d mutants".formatted(all.size()), medians(all));
+    if (!compared.isEmpty()) {
+      printRow(
+          "The median of the %d with a baseline".formatted(compared.size()), medians(compared));
+    }
+  }
+
+  private static ProcessCost untilVerdict(
+      BenchHandout handout, Path sources, String lab, Duration maxCpu)
+      throws IOException, InterruptedException {
+    startAfresh(handout);
+    handout.use(sources);
+    return until(handout, lab, maxCpu, VERDICT).getFirst();
   }
 
   private static void startAfresh(BenchHandout handout) throws IOException {
