@@ -169,6 +169,47 @@ class SelfGradingTest {
     assertThat(lineOfClerk(handout.run("./lab J=1 grade"))).isEqualTo(lineOfClerk(graded) + 1);
   }
 
+  @Test
+  @Tag("soak")
+  void aSharedFieldAndARaceAreNotesThatCostNoPoints() throws IOException {
+    HandoutCopy handout = original.copy("self-grading-races").withJvmCaches().withReference();
+    Files.writeString(
+        handout.folder().resolve("build/plan.json"),
+        """
+        {"name": "races", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+          {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3}]}]}
+        """);
+    String put = "public PutReply put(PutArgs args) {";
+    // A constant gets no note, even if its initializer follows a call into the kit.
+    edit(
+        handout,
+        SERVER,
+        "implements KvService, StateMachine {",
+        "implements KvService, StateMachine { static { codec.Codec.register(GetArgs.class); }"
+            + " static final int[] CONSTANT = {1}; int puts;"
+            + " static final java.util.concurrent.atomic.AtomicLong IDS = new java.util.concurrent.atomic.AtomicLong();");
+    edit(handout, SERVER, put, put + " IDS.addAndGet(CONSTANT[0]);");
+
+    Output shared = handout.run("./lab J=1 grade");
+
+    assertThat(shared.status()).isZero();
+    assertThat(rows(shared))
+        .contains("4C PASS 3 of 3 1 note")
+        .anyMatch(row -> row.contains("the static field KvServer.IDS (KvServer.java:"));
+    assertThat(cached(handout, ""))
+        .as("the signatures spare it a compilation of the tests")
+        .noneMatch(it -> it.toString().contains(".compiled-against"));
+
+    edit(handout, SERVER, "IDS.addAndGet(CONSTANT[0]);", "puts++;");
+    Output raced = handout.run("./lab J=1 grade");
+
+    assertThat(raced.status()).isZero();
+    assertThat(rows(raced))
+        .contains("4C PASS 3 of 3 1 note")
+        .anyMatch(row -> row.contains("data race: KvServer.puts"))
+        .anyMatch(row -> row.matches("replay: ./lab RULES=1.2.0 RACE=1 SIM=1 SEED=. .* kvraft1"));
+  }
+
   private static int lineOfClerk(Output output) {
     String text = String.join(" ", output.out());
     return Integer.parseInt(text.replaceFirst(".*Clerk\\.java:(\\d+).*", "$1"));

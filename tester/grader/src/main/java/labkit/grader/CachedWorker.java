@@ -19,6 +19,7 @@ import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerSetup;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.Tracing;
 import org.apache.commons.lang3.function.FailableFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class CachedWorker implements AutoCloseable {
   /** Applies when a worker fails to start, or is killed by something other than the grader. */
   private static final int MAX_WORKER_RETRIES = 5;
 
-  /** For a traced run and the reruns that explain it. A replay has no such limit. */
+  /** For a run that is repeated with traces or race detection. A replay has no such limit. */
   private static final Duration MAX_CPU_TO_EXPLAIN = Duration.ofSeconds(30);
 
   private final RunLimits limits;
@@ -45,6 +46,7 @@ final class CachedWorker implements AutoCloseable {
   private volatile boolean isStopped;
 
   private Tracing tracing = Tracing.FOR_VERDICTS;
+  private RaceDetection races = RaceDetection.OFF;
   private Jit jit = Jit.QUICK; // for the next start
   private Jit jitInUse = Jit.QUICK;
   private Program loaded = new Program("", "");
@@ -166,6 +168,26 @@ final class CachedWorker implements AutoCloseable {
     }
   }
 
+  /**
+   * Runs a task with race detection, which needs a JVM of its own. Empty if that JVM cannot start,
+   * dies or takes too long.
+   */
+  Optional<TaskResult> runWithRaceDetection(RunRequest request) throws MachineException {
+    races = RaceDetection.ON;
+    try {
+      Worker current = ensureStarted(request.program());
+      Optional<TaskResult> result =
+          current.run(request.task(), current.cpuTime().plus(MAX_CPU_TO_EXPLAIN));
+      throwIfStopped();
+      if (result.isEmpty() || current.hasEnded()) {
+        discard();
+      }
+      return result.filter(it -> it.kind() != TaskResult.Kind.WORKER_EXITED);
+    } catch (Worker.NotStartedException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Whether the latest run was its worker's first. */
   boolean wasFresh() {
     return runs == 1;
@@ -247,7 +269,7 @@ final class CachedWorker implements AutoCloseable {
   }
 
   private WorkerSetup setupOf(Program program) {
-    return SandboxedWorker.setup(program.testClass(), limits, tracing);
+    return SandboxedWorker.setup(program.testClass(), limits, tracing, races);
   }
 
   private SandboxedWorker start(Program program, WorkerSetup setup)
@@ -256,13 +278,13 @@ final class CachedWorker implements AutoCloseable {
       Sandbox opened = sandbox == null ? Sandbox.open(isolation) : sandbox;
       sandbox = opened;
       Optional<Process> booted =
-          jit == Jit.QUICK
+          jit == Jit.QUICK && races == RaceDetection.OFF
               ? spare.apply(SandboxedWorker.classPathFolders(program.classPath()).getLast())
               : Optional.empty();
       Process process =
           booted.isPresent()
               ? booted.get()
-              : SandboxedWorker.boot(opened, program.classPath(), limits, jit.options());
+              : SandboxedWorker.boot(opened, program.classPath(), limits, races, jit.options());
       SandboxedWorker started = SandboxedWorker.connect(opened, process, setup, limits);
       worker = started;
       loaded = program;

@@ -19,6 +19,8 @@ import labkit.runner.workers.Task;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.runner.workers.WorkerSetup.Tracing;
 
@@ -31,12 +33,15 @@ public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
 
   /** Starts a JVM, which loads none of the submission's classes until it is connected. */
   public static Process boot(
-      Sandbox sandbox, String classPath, RunLimits limits, List<String> options)
+      Sandbox sandbox,
+      String classPath,
+      RunLimits limits,
+      RaceDetection races,
+      List<String> options)
       throws IOException {
     List<String> command =
         WorkerCommand.withOptions(
-            options,
-            WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
+            options, WorkerCommand.forSweep(races, classPath, limits.heapMb()));
     return sandbox.startMerged(
         command,
         /* writable= */ List.of(),
@@ -56,8 +61,12 @@ public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
     }
   }
 
-  static WorkerSetup setup(String testClass, RunLimits limits, Tracing tracing) {
-    return WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()), tracing);
+  static WorkerSetup setup(
+      String testClass, RunLimits limits, Tracing tracing, RaceDetection races) {
+    SimulationSetup simulation =
+        SimulationSetup.defaults(limits.timeout())
+            .with(races, /* newOnly= */ "", Minimization.NONE);
+    return WorkerSetup.forSweep(testClass, simulation, tracing);
   }
 
   /** The folders on a class path, which the sandbox must make readable. */

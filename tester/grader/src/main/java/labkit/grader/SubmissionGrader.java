@@ -297,7 +297,8 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
       throws IOException, MachineException {
     String test = batch.test().name();
     int rank = rank(batch);
-    runner.tune(rank < 0 ? Jit.QUICK : jitFor(batch), initializerOrders);
+    Jit jit = jitFor(batch);
+    runner.tune(rank < 0 ? Jit.QUICK : jit, jit, initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
@@ -332,6 +333,12 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
       throws MachineException {
     RunRequest whole = request(run.key(), runner);
     return runner.runWithTraces(scenario.map(Search::only).map(whole::searching).orElse(whole));
+  }
+
+  /** Repeats a run with race detection, without recording it. */
+  public Optional<TaskResult> repeatWithRaceDetection(RunKey key, SubmissionRunner runner)
+      throws MachineException {
+    return runner.runWithRaceDetection(request(key, runner));
   }
 
   private long seed(RunKey key) {

@@ -27,6 +27,7 @@ import labkit.runner.BuiltKit;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerSetup;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,13 +160,16 @@ class LabSwitchTest {
         SandboxedWorker started =
             SandboxedWorker.connect(
                 sandbox,
-                SandboxedWorker.boot(sandbox, classPath, LIMITS, Jit.QUICK.options()),
-                SandboxedWorker.setup("dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS),
+                SandboxedWorker.boot(
+                    sandbox, classPath, LIMITS, RaceDetection.OFF, Jit.QUICK.options()),
+                SandboxedWorker.setup(
+                    "dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS, RaceDetection.OFF),
                 LIMITS)) {
       Worker worker = started.worker();
       List<String> order = new ArrayList<>(worker.initializerOrder());
       WorkerSetup sameLab =
-          SandboxedWorker.setup("dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS);
+          SandboxedWorker.setup(
+              "dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS, RaceDetection.OFF);
       assertThat(worker.trySwitchTo(sameLab, order)).isTrue();
 
       assertThat(order.remove("dice.Blue")).isTrue();
@@ -187,7 +191,7 @@ class LabSwitchTest {
     SubmissionRunner runner = runner();
     List<Program> programs =
         Stream.of(labs).map(lab -> new Program(classPath, "dice." + lab)).toList();
-    runner.tune(Jit.QUICK, new InitializerOrders(programs, 1));
+    runner.tune(Jit.QUICK, Jit.QUICK, new InitializerOrders(programs, 1));
     return runner;
   }
 

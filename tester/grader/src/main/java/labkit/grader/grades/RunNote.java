@@ -54,7 +54,8 @@ public record RunNote(Severity severity, String text, @Nullable String scenario)
   private static Severity severityOf(Notice notice) {
     return switch (notice.subject()) {
       case VIOLATION -> Severity.VIOLATION;
-      case BEHAVIOR -> notice.level() == Notice.Level.WARNING ? Severity.WARNING : Severity.NOTE;
+      case SHARED_STATE, BEHAVIOR ->
+          notice.level() == Notice.Level.WARNING ? Severity.WARNING : Severity.NOTE;
       case COVERAGE -> Severity.GAP;
     };
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What {@code make grade} has found out about earlier versions of the code. It decides only what
  * runs first and when to stop, never a verdict.
  *
- * @param version identifies the sources that were graded last
+ * @param version identifies the code that was graded last, regardless of its comments
  * @param failures the runs that failed when they were last tried, each part's reported one first
  * @param passedParts those that have passed, and not failed since
  * @param unstartedParts those whose first test failed while an earlier part was failing too

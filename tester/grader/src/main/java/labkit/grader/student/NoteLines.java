@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.events.Plurals;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
@@ -19,7 +20,7 @@ import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SkippedRuns;
 
 /** Lays out what keeps a pass of {@code make grade} from being clean: notes and skipped runs. */
-record NoteLines(Standing standing, ReplayCommands replays) {
+record NoteLines(Standing standing, Map<NotedRuns, RunKey> raceNotes, ReplayCommands replays) {
 
   private static final int MIN_NOTES_SHOWN = 2;
   private static final int MAX_TEXT_LENGTH = 500;
@@ -70,7 +71,12 @@ record NoteLines(Standing standing, ReplayCommands replays) {
 
   private List<String> describe(NoteGroup group) {
     List<String> rows = new ArrayList<>(wrap(group.line()));
-    rows.add(INDENT + "replay: " + replays.forNote(keyOf(group.example()), group.note()));
+    RunKey raced = raceNotes.get(group.example());
+    String replay =
+        raced == null
+            ? replays.forNote(keyOf(group.example()), group.note())
+            : replays.forRaceDetection(raced);
+    rows.add(INDENT + "replay: " + replay);
     return rows;
   }
 
@@ -119,7 +125,9 @@ record NoteLines(Standing standing, ReplayCommands replays) {
   private List<NoteGroup> notes(Predicate<PartProgress> filter) {
     List<String> parts = gradedParts(filter);
     return NoteGroup.worstFirst(
-        standing.result().allNotes().stream().filter(it -> parts.contains(it.part())).toList());
+        Stream.concat(raceNotes.keySet().stream(), standing.result().allNotes().stream())
+            .filter(it -> parts.contains(it.part()))
+            .toList());
   }
 
   private List<SkippedRuns> skips(Predicate<PartProgress> filter) {

@@ -26,6 +26,12 @@ record ReplayCommands(HandoutCourse course, Request request) {
         course.testList().replayCommand(Rules.LATEST, "", key.test(), key.seedNumber(), note));
   }
 
+  String forRaceDetection(RunKey key) {
+    return withSettings(
+        key.raft(),
+        course.testList().replayCommand(Rules.LATEST, "RACE=1 ", key.test(), key.seedNumber()));
+  }
+
   String forScenario(RunKey key, FailedScenario scenario) {
     return withSettings(key.raft(), scenario.replay());
   }

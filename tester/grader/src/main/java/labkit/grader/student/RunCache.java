@@ -20,6 +20,7 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.RunNote;
 import labkit.grader.grades.ShortHash;
 import labkit.runner.workers.Search;
 
@@ -208,6 +209,28 @@ final class RunCache implements AutoCloseable {
 
   private Path reportFile(CompletedRun failure) {
     return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".json");
+  }
+
+  // ---- Race detection
+
+  private record RaceNotes(List<RunNote> notes) {}
+
+  Optional<List<RunNote>> raceNotes(RunKey key) {
+    Place place = placeOf(key);
+    return CachedRecord.read(raceFile(place.byBehavior, key), RaceNotes.class)
+        .or(() -> CachedRecord.read(raceFile(place.byText, key), RaceNotes.class))
+        .map(RaceNotes::notes);
+  }
+
+  void addRaceNotes(RunKey key, List<RunNote> notes) throws IOException {
+    requireIntactCode();
+    Place place = placeOf(key);
+    String folder = notes.isEmpty() ? place.byBehavior : place.byText;
+    CachedRecord.write(raceFile(folder, key), new RaceNotes(notes));
+  }
+
+  private Path raceFile(String folder, RunKey key) {
+    return root.resolve(folder, ShortHash.of(key.toString()) + ".races");
   }
 
   // ---- Audits

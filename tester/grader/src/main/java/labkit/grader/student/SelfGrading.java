@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import labkit.SourceText;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
@@ -27,6 +28,7 @@ import labkit.grader.WorkQueue.Job;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
@@ -34,6 +36,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.ShortHash;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
@@ -41,6 +44,7 @@ import labkit.runner.ProgressLine;
 import labkit.runner.UsageException;
 import labkit.runner.workers.TaskResult;
 import labkit.solution.InputFiles;
+import labkit.solution.SourceFingerprint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +62,7 @@ final class SelfGrading {
   private final InputFiles inputs;
   private final InputFiles.Fingerprint gradedInputs;
   private final String version; // of the sources
+  private final String codeVersion; // the same, without their comments and formatting
   private final GradingFolder folder;
   private final CompiledSolution code;
   private final GradingSettings settings;
@@ -66,13 +71,16 @@ final class SelfGrading {
   private final int threads;
   private final RunCache cache;
   private final SubmissionGrader grader;
+  private final RaceCheck races;
   private final StatusLine status;
   private final LiveReport live;
   private final AtomicReference<@Nullable Exception> error = new AtomicReference<>();
   private volatile @Nullable Prepared build;
   private volatile Optional<AuditFile> audited = Optional.empty();
 
-  /** Separate, because stopping a queue is final, and the audit follows the runs. */
+  /**
+   * Separate, because stopping a queue is final, and race detection and the audit follow the runs.
+   */
   private final WorkQueue runQueue;
 
   private final WorkQueue auditQueue;
@@ -96,6 +104,7 @@ final class SelfGrading {
     Submission sources =
         HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
     version = sources.hash();
+    codeVersion = fingerprintOf(sources);
     Plan plan = course.planFor(sources);
     folder = GradingFolder.open(request.project(), home);
     Submission submission = sources.withId(folder.name());
@@ -115,6 +124,7 @@ final class SelfGrading {
     threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
     grader = new SubmissionGrader(settings, submission, Optional.of(order), this::report, threads);
+    races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
     live =
         new LiveReport(
@@ -126,6 +136,15 @@ final class SelfGrading {
             System.err::println);
     runQueue = new WorkQueue(this::newRunner, this::abort);
     auditQueue = new WorkQueue(this::newRunner, this::abort);
+  }
+
+  private static String fingerprintOf(Submission sources) {
+    ShortHash hash = new ShortHash();
+    sources
+        .files()
+        .values()
+        .forEach(it -> hash.add(SourceFingerprint.of(SourceText.of(it).text())));
+    return hash.toString();
   }
 
   private List<RunCache.Subject> subjectsOf(List<LabPart> parts) {
@@ -183,7 +202,7 @@ final class SelfGrading {
       }
       Standing standing = standing();
       System.out.print(
-          new StandingReport(standing, course, request, live)
+          new StandingReport(standing, course, request, live, races)
               .format(gradedInputs, inputs.fingerprint()));
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
     }
@@ -205,13 +224,15 @@ final class SelfGrading {
             .collect(Collectors.toSet());
     // Another command may have added to it while this one waited for its turn.
     GradingHistory.read(folder.history())
-        .updated(version, parts, found, retried)
+        .updated(codeVersion, parts, found, retried)
         .write(folder.history());
   }
 
   private void runAndAudit() throws IOException, InterruptedException {
     status.begin("compiling");
-    if (!history.version().equals(version)) {
+    // New comments alone leave nothing to run, except for a failure whose lines may have moved.
+    if (!history.version().equals(codeVersion)
+        || (order.stopsEarly() && !history.failures().isEmpty())) {
       startSpareWorker();
     }
     runQueue.run(List.of(this::compileAndQueueRuns), threads);
@@ -220,6 +241,7 @@ final class SelfGrading {
     }
     Standing standing = standing();
     if (standing.isRunnable() && standing.firstPartNotPassed().isEmpty()) {
+      checkForRaces();
       audit(new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited));
     }
   }
@@ -272,6 +294,19 @@ final class SelfGrading {
     }
   }
 
+  private void checkForRaces() throws InterruptedException {
+    List<PartProgress> parts =
+        grader.progress().stream().filter(order.selection()::includes).toList();
+    List<Job> jobs = new ArrayList<>();
+    for (List<RunKey> runs : races.missingRuns(parts)) {
+      jobs.add(runner -> races.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
+    }
+    if (!jobs.isEmpty()) {
+      status.begin("looking for data races and shared static fields");
+      auditQueue.run(jobs, threads);
+    }
+  }
+
   private void audit(SubmissionAudit audit) throws IOException, InterruptedException {
     for (String test : audit.pendingTests()) {
       if (cache.hasPassedAudit(test)) {
@@ -279,7 +314,7 @@ final class SelfGrading {
       }
     }
     audited = Optional.of(audit.file());
-    if (!audit.pendingTests().isEmpty()) {
+    if (!audit.pendingTests().isEmpty() && !auditQueue.isStopped()) {
       status.begin("audit: running the servers as separate processes");
       new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads);
     }

@@ -15,6 +15,7 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.sandbox.Sandbox;
 import labkit.runner.workers.WorkerPreloader;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,8 @@ final class SpareWorker implements AutoCloseable {
     RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
     String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
     Process process =
-        SandboxedWorker.boot(sandbox, classPath, limits, List.of(WorkerPreloader.JVM_OPTION));
+        SandboxedWorker.boot(
+            sandbox, classPath, limits, RaceDetection.OFF, List.of(WorkerPreloader.JVM_OPTION));
     booted = new Booted(sandbox, process, classes, identityOf(settings));
     isTaken = false;
   }

@@ -46,13 +46,14 @@ final class StandingReport {
   private final NoteLines noteLines;
   private final List<String> lines = new ArrayList<>();
 
-  StandingReport(Standing standing, HandoutCourse course, Request request, LiveReport live) {
+  StandingReport(
+      Standing standing, HandoutCourse course, Request request, LiveReport live, RaceCheck races) {
     this.standing = standing;
     this.course = course;
     this.request = request;
     replays = new ReplayCommands(course, request);
     this.live = live;
-    noteLines = new NoteLines(standing, replays);
+    noteLines = new NoteLines(standing, races.notes(standing.parts()), replays);
   }
 
   /** Takes the fingerprints of the command's files when it began, and now. */

@@ -28,6 +28,7 @@ class ReplayCommandsTest {
                 replays.forScenario(key, scenario),
                 replays.forNote(key, new RunNote(Severity.NOTE, "odd", null)),
                 replays.forNote(exploration, new RunNote(Severity.NOTE, "odd", "calls-7-stall-2")),
+                replays.forRaceDetection(key),
                 replays.forAudit(key.test(), key.raft())))
         .map(it -> it.replace("./lab RULES=1.2.0 SOLUTION=mine RAFT=lib/raft.jar ", "... "))
         .containsExactly(
@@ -35,6 +36,7 @@ class ReplayCommandsTest {
             "... SCRIPT=x rsm1",
             "... VIS_ENABLE=always SIM=1 SEED=2 RUN=\"-run '^TestBasic4A$'\" rsm1",
             "... VIS_ENABLE=always SCRIPT=calls-7-stall-2 SEED=7 rsm1",
+            "... RACE=1 SIM=1 SEED=2 RUN=\"-run '^TestBasic4A$'\" rsm1",
             "... PROCESS=all RUN=\"-run '^TestBasic4A$'\" rsm1");
   }
 
