@@ -72,15 +72,25 @@ final class LikeliestFirst implements RunOrder {
     this.isCompiled = isCompiled;
     suspects = history.failuresIn(parts);
     suspects.forEach(it -> positions.putIfAbsent(it.key().test(), positions.size()));
+    List<String> ofPassedParts = new ArrayList<>();
     for (LabPart part : parts) {
       List<String> tests = part.tests().stream().map(PlannedTest::name).toList();
-      tests.stream()
-          .sorted(
-              Comparator.comparing((String it) -> !it.equals(tests.getFirst()))
-                  .thenComparing(it -> !TestYields.isQuick(it))
-                  .thenComparingDouble(TestYields::millisPerBug))
-          .forEach(test -> positions.putIfAbsent(test, positions.size()));
+      if (history.passedParts().contains(part.name())) {
+        ofPassedParts.addAll(tests); // an edit is as likely to break a later part as an earlier one
+      } else {
+        addByYield(tests.subList(0, 1));
+        addByYield(tests);
+      }
     }
+    addByYield(ofPassedParts);
+  }
+
+  private void addByYield(List<String> tests) {
+    tests.stream()
+        .sorted(
+            Comparator.comparing((String it) -> !TestYields.isQuick(it))
+                .thenComparingDouble(TestYields::millisPerBug))
+        .forEach(test -> positions.putIfAbsent(test, positions.size()));
   }
 
   PartSelection selection() {

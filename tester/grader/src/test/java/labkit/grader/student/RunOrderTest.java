@@ -94,6 +94,17 @@ class RunOrderTest {
   }
 
   @Test
+  void thePartsThatHavePassedShareOneOrder() throws IOException {
+    GradingHistory passed = new GradingHistory("", List.of(), Set.of("4A", "4B"), Set.of());
+    List<LabPart> parts =
+        List.of(part("4A", "TestRestartReplay4A"), part("4B", "TestContractVersions4B"));
+    RunOrder order = new LikeliestFirst(parts, ALL, passed, true, _ -> true);
+
+    assertThat(order.position("TestContractVersions4B"))
+        .isLessThan(order.position("TestRestartReplay4A"));
+  }
+
+  @Test
   void aFailureDropsTheLaterPartsButNotTheEarlierOnes() throws IOException {
     assertThat(runs(student(GradingHistory.EMPTY), failing("TestConcurrent4A")))
         .isEqualTo("Basic4A Concurrent4A (ExploreCalls4A) ExploreCalls4A Basic4A Concurrent4A");
