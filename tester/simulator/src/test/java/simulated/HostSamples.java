@@ -348,6 +348,26 @@ public final class HostSamples {
     return Simulation.warnings().getFirst().summary().text();
   }
 
+  /** One thread holds a lock while it joins another, which needs that lock. */
+  public static List<Event.Warned> deadlockThroughAJoin() throws InterruptedException {
+    Object monitor = new Object();
+    Threads.start(() -> {
+      Thread.currentThread().setName("killer");
+      synchronized (monitor) {
+        Thread.ofVirtual()
+            .name("reader")
+            .start(() -> {
+              synchronized (monitor) {
+                monitor.notifyAll();
+              }
+            })
+            .join();
+      }
+    });
+    Thread.sleep(Duration.ofSeconds(5));
+    return Simulation.warnings();
+  }
+
   private static synchronized void lockInsideMethod(Lock lock, CountDownLatch bothHold)
       throws InterruptedException {
     meet(bothHold);

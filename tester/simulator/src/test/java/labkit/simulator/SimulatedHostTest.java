@@ -111,6 +111,16 @@ class SimulatedHostTest {
   }
 
   @Test
+  void reportsADeadlockThroughAJoinOnce() {
+    List<Event.Warned> found = result(HostSamples::deadlockThroughAJoin);
+    assertThat(found).extracting(Event.Warned::kind).containsExactly(Event.Warning.DEADLOCK);
+    assertThat(found.getFirst().details())
+        .extracting(ThreadSentence::text)
+        .anyMatch(line -> line.matches("killer.* waits for reader to end"))
+        .anyMatch(line -> line.matches("reader.* waits for a monitor that killer holds"));
+  }
+
+  @Test
   void reportsTheServersInADeadlock() {
     Event.Warned found = result(HostSamples::deadlockOfServers).getFirst();
     assertThat(found.details())
