@@ -116,6 +116,31 @@ public final class HangSamples {
     }
   }
 
+  public static final class FutileRetry implements Server {
+    private volatile boolean isRejected;
+    private int next = 3;
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      while (next > 1) {
+        backOff();
+        Thread.sleep(10);
+      }
+      done.run();
+    }
+
+    private void backOff() {
+      if (isRejected) {
+        next = Math.max(2, next - 1);
+      }
+    }
+
+    @Override
+    public void offer() {
+      isRejected = true;
+    }
+  }
+
   public static final class EarlyReturn implements Server {
     private volatile boolean hasWork;
 

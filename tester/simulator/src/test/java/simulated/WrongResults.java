@@ -65,6 +65,43 @@ public final class WrongResults {
     }
   }
 
+  public static final class OverwrittenTwice implements Server {
+
+    private Map<String, Integer> data = new HashMap<>();
+
+    private void install(Map<String, Integer> snapshot) {
+      data = new HashMap<>(snapshot); // the bug: the snapshot may be stale
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      install(Map.of("k", 7));
+      install(Map.of());
+      return data.getOrDefault("k", 0);
+    }
+  }
+
+  public static final class Forgetful implements Server {
+
+    private int vote;
+
+    private void load() {
+      vote = 2;
+    }
+
+    private void reset() {
+      vote = -1; // the bug
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      load();
+      reset();
+      new Chores().run();
+      return vote;
+    }
+  }
+
   public static final class Truncated implements Server {
 
     private final List<Integer> entries = new ArrayList<>(List.of(1, 2, 3));

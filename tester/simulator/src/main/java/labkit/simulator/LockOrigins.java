@@ -55,7 +55,7 @@ final class LockOrigins {
     return (monitor == null ? LockSupport.getBlocker(thread.thread()) : monitor.object) == lock;
   }
 
-  /** Where it was taken and, if the holder is still in the solution, where that is waiting. */
+  /** Where it was taken and, if the holder is still in the solution, where that is now. */
   private static Stream<Lead> describe(Origin origin, long nowNanos) {
     String taken =
         String.format(
@@ -77,7 +77,7 @@ final class LockOrigins {
                         new Lead(
                             it,
                             it.equals(now.getFirst())
-                                ? "is where that thread waits, without releasing the lock"
+                                ? "is where that thread is now"
                                 : "called that"))));
   }
 

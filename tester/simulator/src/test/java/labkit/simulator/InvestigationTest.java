@@ -164,7 +164,7 @@ class InvestigationTest {
     List<String> lines = answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.BlockedInMonitor::new);
 
     assertThat(lines.getFirst()).startsWith("BlockedInMonitor.offer: took a lock at T");
-    assertThat(lines.get(1)).startsWith("BlockedInMonitor.block: is where that thread waits");
+    assertThat(lines.get(1)).startsWith("BlockedInMonitor.block: is where that thread is now");
   }
 
   @Test
@@ -206,7 +206,14 @@ class InvestigationTest {
   @Test
   void findsTheArrayElementThatWasNeverCleared() {
     assertThat(answer(STUCK, HangSamples.StuckFlag::new))
-        .contains("StuckFlag.offer: set busy[0] to true, and it has not changed since");
+        .anyMatch(
+            it -> it.matches("StuckFlag.offer: set busy.0. to true,.* has not changed since"));
+  }
+
+  @Test
+  void findsTheAssignmentThatKeepsChangingNothing() {
+    assertThat(answer(STUCK, HangSamples.FutileRetry::new))
+        .startsWith("FutileRetry.backOff: set next to 2, which changed nothing");
   }
 
   @Test

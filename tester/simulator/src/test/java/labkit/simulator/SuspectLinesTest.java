@@ -95,6 +95,19 @@ class SuspectLinesTest {
   }
 
   @Test
+  void saysWhichLineSetTheReplacedDataEvenIfItIsTheSameLine() {
+    assertThat(leads(WrongResults.OverwrittenTwice::new))
+        .contains(
+            "OverwrittenTwice.install: replaced data, which OverwrittenTwice.install had set at T, and so dropped elements");
+  }
+
+  @Test
+  void findsTheAssignmentThatReplacedAValueBeforeItWasRead() {
+    assertThat(leads(WrongResults.Forgetful::new))
+        .startsWith("Forgetful.reset: set vote to -1, replacing what Forgetful.load had set at T");
+  }
+
+  @Test
   void findsARemovalThroughAViewAfterManyOtherChanges() {
     assertThat(leads(WrongResults.Truncated::new))
         .contains("Truncated.stepDown: called clear() on entries");

@@ -132,6 +132,7 @@ final class Activation implements StepHooks.Frame {
 
   private void read(Cell cell) {
     Cell.Write write = cell.latest;
+    cell.isRead = true;
     add(Link.STATE, write == null ? null : write.step(), cell, write);
   }
 

@@ -33,6 +33,7 @@ final class Cell {
    *
    * @param value a number, a boolean, an enum constant or a class; null if there is none to show
    * @param method the call that made the change, such as {@code clear}; empty for an assignment
+   * @param replaced the assignment before this one, if that one's data or effect has been lost
    */
   record Write(
       Step step,
@@ -40,6 +41,7 @@ final class Cell {
       @Nullable Object value,
       String method,
       Effect effect,
+      @Nullable Assignment replaced,
       @Nullable Write earlier) {
 
     boolean isChange() {
@@ -51,9 +53,16 @@ final class Cell {
         return earlier;
       }
       Write rest = earlier == null || room == 1 ? null : earlier.without(site, room - 1);
-      return new Write(step, cell, value, method, effect, rest);
+      return new Write(step, cell, value, method, effect, replaced, rest);
     }
   }
+
+  /**
+   * Refers to no step, so that it keeps none from being garbage collected.
+   *
+   * @param wasWasted whether another method replaced its value before anything had read it
+   */
+  record Assignment(Site site, long nanos, boolean wasWasted) {}
 
   /** The field, or the field in which the array or object was last stored. */
   @Nullable Variable variable;
@@ -64,6 +73,9 @@ final class Cell {
 
   /** The latest write that made a difference. */
   @Nullable Write latestChange;
+
+  /** Whether anything has read it since the latest write. */
+  boolean isRead;
 
   private @Nullable Object value;
 
@@ -85,7 +97,8 @@ final class Cell {
           case Integer _, Long _, Boolean _, Enum<?> _ -> newValue;
           default -> newValue.getClass();
         };
-    Effect effect = isChange || latest == null ? Effect.CHANGES : Effect.NONE;
+    boolean isOldValueKnown = latest != null && latest.value != null; // not after Arrays.fill
+    Effect effect = isChange || !isOldValueKnown ? Effect.CHANGES : Effect.NONE;
     return add(step, shown, "", discards ? Effect.DISCARDS : effect);
   }
 
@@ -112,9 +125,24 @@ final class Cell {
     };
   }
 
+  /** A constructor's values are mere defaults, so replacing them wastes nothing. */
+  private @Nullable Assignment replacedBy(Site site, Effect effect) {
+    if (latest == null || latest.value == null || effect == Effect.NONE) {
+      return null;
+    }
+    Method earlier = latest.step.site.method;
+    boolean wasWasted =
+        !isRead && !earlier.isConstructor() && !earlier.sourceName.equals(site.method.sourceName);
+    return wasWasted || effect == Effect.DISCARDS
+        ? new Assignment(latest.step.site, latest.step.nanos, wasWasted)
+        : null;
+  }
+
   private Write add(Step step, @Nullable Object shown, String method, Effect effect) {
     Write earlier = latest == null ? null : latest.without(step.site, MAX_EARLIER_WRITES);
-    Write write = new Write(step, this, shown, method, effect, earlier);
+    Assignment replaced = shown == null ? null : replacedBy(step.site, effect);
+    Write write = new Write(step, this, shown, method, effect, replaced, earlier);
+    isRead = false;
     latest = write;
     latestChange = write.isChange() ? write : latestChange;
     return write;

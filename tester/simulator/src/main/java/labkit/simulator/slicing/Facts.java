@@ -19,14 +19,14 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
   String describe(Visit visit) {
     Step step = visit.step();
     String where = step.server < 0 ? "" : " on S" + step.server;
-    return Stream.of(where + when(step), action(visit))
+    return Stream.of(where + when(step.nanos), action(visit))
         .map(part -> part.replaceFirst("^[; ]+", ""))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(": "));
   }
 
-  private String when(Step step) {
-    return showsTimes ? String.format(Locale.ROOT, " at %.3f s", step.nanos / 1e9) : "";
+  private String when(long nanos) {
+    return showsTimes ? String.format(Locale.ROOT, " at %.3f s", nanos / 1e9) : "";
   }
 
   private String action(Visit visit) {
@@ -80,15 +80,19 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
       change =
           "called %s()".formatted(write.method())
               + (cell.variable == null ? "" : " on " + nameOf(cell));
-    } else if (write.effect() == Cell.Effect.DISCARDS && write.earlier() != null) {
-      Step before = write.earlier().step();
+    } else if (write.replaced() instanceof Cell.Assignment(Site site, long nanos, _)) {
+      String origin = UserCode.methodName(site.place()) + " had set" + when(nanos);
       change =
-          "replaced %s, which %s had set%s, and so dropped elements"
-              .formatted(nameOf(cell), UserCode.methodName(before.site.place()), when(before));
+          write.effect() == Cell.Effect.DISCARDS
+              ? "replaced %s, which %s, and so dropped elements".formatted(nameOf(cell), origin)
+              : "set %s to %s, replacing what %s".formatted(nameOf(cell), valueOf(write), origin);
     } else if (write.value() == null) {
       change = "changed " + nameOf(cell);
     } else {
-      change = "set %s to %s".formatted(nameOf(cell), valueOf(write));
+      change =
+          "set %s to %s%s"
+              .formatted(
+                  nameOf(cell), valueOf(write), write.isChange() ? "" : ", which changed nothing");
     }
     if (symptom.missedChange != null && symptom.missedChange.write.step().equals(write.step())) {
       return change + ", but the waiting thread was not woken";
@@ -116,7 +120,11 @@ record Facts(Recording recording, Symptom symptom, Optional<Step> thrower, boole
               nameOf(write.cell()),
               "%s = %s from %sline %d%s"
                   .formatted(
-                      nameOf(write.cell()), valueOf(write), file, writer.line, when(write.step())));
+                      nameOf(write.cell()),
+                      valueOf(write),
+                      file,
+                      writer.line,
+                      when(write.step().nanos)));
         }
       }
     }

@@ -109,8 +109,8 @@ public final class Suspects {
     for (Visit visit : exact.search()) {
       Line line = addVisit(visit, Clue.IN_SLICE, 2);
       line.add(Clue.WROTE_INTO_SLICE, visit.write() == null ? 0 : visit.closeness());
-      if (visit.write() != null && visit.write().effect() == Cell.Effect.DISCARDS) {
-        line.add(Clue.DISCARDED_DATA, Math.sqrt(visit.closeness())); // it matters even far back
+      if (visit.write() != null) {
+        addLosses(line, visit.write(), Math.sqrt(visit.closeness())); // they matter even far back
       }
       line.add(Clue.REBUILT_VALUE, visit.step().rebuilt().isEmpty() ? 0 : visit.closeness());
     }
@@ -124,6 +124,15 @@ public final class Suspects {
     }
     if (symptom.unwoken != null) {
       addOrigin(new Visit(symptom.unwoken, 1, null, null));
+    }
+  }
+
+  private static void addLosses(Line line, Cell.Write write, double strength) {
+    if (write.effect() == Cell.Effect.DISCARDS) {
+      line.add(Clue.DISCARDED_DATA, strength);
+    }
+    if (write.replaced() != null && write.replaced().wasWasted()) {
+      line.add(Clue.OVERWROTE_UNREAD_VALUE, strength);
     }
   }
 
@@ -164,6 +173,10 @@ public final class Suspects {
     if (symptom.stuckSinceNanos.isPresent() && latest.nanos >= symptomNanos) {
       line.add(Clue.RAN_DURING_HANG, 1);
       site.exits.forEach(edge -> line.add(Clue.NEW_HABIT, noveltyOf(edge, symptomNanos)));
+      Step guard = latest.guard;
+      if (latest.write != null && !latest.write.isChange() && guard != null && guard.exit != null) {
+        line.add(Clue.FUTILE_WRITE, noveltyOf(guard.exit, symptomNanos));
+      }
     }
   }
 
