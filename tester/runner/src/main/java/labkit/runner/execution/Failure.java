@@ -65,6 +65,9 @@ public record Failure(
     }
   }
 
+  public static final String SUSPECTS_HEADING =
+      "suspect lines in your code (a guess, likeliest first):";
+
   private static final int MAX_SUMMARY_LENGTH = 160;
   private static final int MAX_HEADLINE_LENGTH = 400; // as in the full report
   private static final int MAX_BRIEF_LINES = 5;
@@ -188,6 +191,15 @@ public record Failure(
                 lines.stream().filter(line -> !evidence.contains(line)),
                 own.stream().map(INDENT::concat))
             .toList());
+  }
+
+  /** The lines below the {@link #SUSPECTS_HEADING}, without its indentation. */
+  public List<String> suspectLines() {
+    return lines.stream()
+        .dropWhile(line -> !line.equals(INDENT + SUSPECTS_HEADING))
+        .filter(line -> line.startsWith(DETAIL_INDENT))
+        .map(line -> line.substring(DETAIL_INDENT.length()))
+        .toList();
   }
 
   /** The report, followed by the evidence that it leaves out. */

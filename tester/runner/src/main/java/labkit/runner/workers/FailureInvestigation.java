@@ -25,13 +25,20 @@ import labkit.runner.execution.Failure;
 import labkit.simulator.Investigation;
 import labkit.simulator.slicing.Hints;
 import labkit.simulator.slicing.Lead;
+import org.apache.commons.lang3.Range;
 import org.apache.commons.lang3.StringUtils;
 
 /** Adds to a failure's report the lines of the solution that an {@link Investigation} finds. */
 final class FailureInvestigation {
 
-  /** With removing the hooks afterward, a failure takes at most five more seconds of CPU time. */
-  private static final Duration CPU_LIMIT = Duration.ofSeconds(4);
+  /** With removing the hooks afterward, an ordinary failure takes at most five more seconds. */
+  private static final Duration MIN_CPU_LIMIT = Duration.ofSeconds(4);
+
+  /** A long run gets more time, because late lines are better than none. */
+  private static final Duration MAX_CPU_LIMIT = Duration.ofSeconds(12);
+
+  /** How many times as long as the original run its rerun may take. */
+  private static final int MAX_SLOWDOWN = 3;
 
   /** By a lab's package, those that have probably passed their own labs' tests already. */
   private static final Map<String, Set<String>> EARLIER_LAYERS =
@@ -41,8 +48,6 @@ final class FailureInvestigation {
           "shardkv", Set.of("raft", "rsm", "kvraft", "kvsrv"));
 
   private static final int MAX_SOURCE_LENGTH = 110;
-
-  private static final String HEADING = "suspect lines in your code (a guess, likeliest first):";
 
   private FailureInvestigation() {}
 
@@ -56,6 +61,7 @@ final class FailureInvestigation {
       String testClass,
       String test,
       EventLog log,
+      Duration runCpuTime,
       Supplier<Optional<Throwable>> replay) {
     List<String> classes =
         ClassList.SOLUTION.read().stream()
@@ -65,11 +71,11 @@ final class FailureInvestigation {
         Investigation.answer(
             questionAbout(failure, log, hints(failure, testClass, test, log)),
             classes,
-            CPU_LIMIT,
+            Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(runCpuTime.multipliedBy(MAX_SLOWDOWN)),
             replay);
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
     if (!answer.leads().isEmpty()) {
-      lines.add(HEADING);
+      lines.add(Failure.SUSPECTS_HEADING);
       answer.leads().forEach(lead -> lines.addAll(describe(lead)));
     }
     return lines.isEmpty() ? failure : failure.withOwnLines(lines);
@@ -131,7 +137,9 @@ final class FailureInvestigation {
 
   private static List<String> describe(Lead lead) {
     List<String> lines = new ArrayList<>();
-    lines.add("  " + UserCode.describeMethod(lead.place()) + " " + lead.fact());
+    // Such a lambda usually runs long after the constructor has returned.
+    String prefix = lead.place().getMethodName().startsWith("lambda$new$") ? "a lambda in " : "";
+    lines.add("  " + prefix + UserCode.describeMethod(lead.place()) + " " + lead.fact());
     SolutionSource.statementAt(lead.place())
         .ifPresent(text -> lines.add("    | " + OneLine.of(text, MAX_SOURCE_LENGTH)));
     return lines;

@@ -148,6 +148,7 @@ record SimulatedReruns(
     report
         .evidence()
         .log()
+        .filter(log -> log.diagnosis().hasListener()) // else the run was too long to trace
         .ifPresent(log ->
             report.amendFailure(failure ->
                 FailureInvestigation.explain(
@@ -155,6 +156,7 @@ record SimulatedReruns(
                     setup.testClass(),
                     task.test(),
                     log,
+                    report.runCpuTime(),
                     () -> executor.repeatWithMonitorsOnly(log).flatMap(failureExtractor))));
   }
 
