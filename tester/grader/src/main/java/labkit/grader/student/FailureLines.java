@@ -29,7 +29,7 @@ record FailureLines(ReplayCommands replays, RunCache cache) {
     FailureReport report = cache.reportOn(failure);
     Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
     List<String> rows = new ArrayList<>();
-    report.lines().stream().skip(1).limit(Screen.ROWS).forEach(line -> rows.addAll(detail(line)));
+    report.lines().stream().skip(1).limit(Screen.ROWS).forEach(line -> rows.addAll(nested(line)));
     scenario
         .map(FailedScenario::description)
         .filter(it -> !it.isEmpty())
@@ -43,6 +43,13 @@ record FailureLines(ReplayCommands replays, RunCache cache) {
   /** One line of text that the student's code may have influenced, as indented rows. */
   static List<String> detail(String text) {
     return wrap(INDENT, PlainText.sanitizeLine(text.strip(), MAX_DETAIL_LENGTH));
+  }
+
+  /** Likewise, but keeps any deeper indentation, which sets source text apart from the rest. */
+  private static List<String> nested(String text) {
+    int depth = text.length() - text.stripLeading().length();
+    String indent = " ".repeat(Math.clamp(depth, INDENT.length(), 2 * INDENT.length()));
+    return wrap(indent, PlainText.sanitizeLine(text, MAX_DETAIL_LENGTH));
   }
 
   static List<String> wrap(String indent, String text) {
