@@ -52,6 +52,7 @@ public final class FileFormat {
           "violationKind",
           "notes",
           "note",
+          "suspects",
           OUTDATED_FIELD);
 
   /** Earlier kits flagged an outdated grade with this exact sentence in {@code why}. */

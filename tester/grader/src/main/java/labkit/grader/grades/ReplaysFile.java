@@ -31,16 +31,26 @@ public record ReplaysFile(
    *
    * @param run which of the test's seeds had it during grading, counting from 1
    * @param note the note's grouping key; null for a failure
+   * @param suspects the lines of the solution that the command suspects; null if none were sought
    */
   public record Replay(
       String test,
       int run,
       SeedSource seed,
       @SerializedName("line") String command,
-      @Nullable String note) {
+      @Nullable String note,
+      @Nullable String suspects) {
+
+    public Replay(String test, int run, SeedSource seed, String command, @Nullable String note) {
+      this(test, run, seed, command, note, /* suspects= */ null);
+    }
 
     public Replay(String test, int run, SeedSource seed, String command) {
       this(test, run, seed, command, /* note= */ null);
+    }
+
+    public Replay withSuspects(List<String> lines) {
+      return new Replay(test, run, seed, command, note, String.join("\n", lines));
     }
 
     private boolean isFor(NotedRuns noted) {
