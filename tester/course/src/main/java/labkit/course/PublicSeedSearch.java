@@ -6,16 +6,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.TestName;
+import labkit.course.reports.FeedbackView;
 import labkit.course.reports.MissingParts;
 import labkit.course.results.ClassResults;
 import labkit.grader.GradingSettings;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * After grading, searches the public seeds (1, 2, 3 and so on) for runs that reproduce a
  * submission's failures and notes, so that students can debug without learning the secret seeds
- * used for grading.
+ * used for grading. The bug to fix first also gets its suspect lines.
  *
  * <p>The search never changes a grade. After an error it prints the reason, and rerunning the
  * command resumes the search.
@@ -84,6 +85,7 @@ final class PublicSeedSearch {
 
   // Guarded by this.
   private final List<Replay> replays = new ArrayList<>();
+  private final Map<Replay, Integer> seeds = new HashMap<>();
   private int testsLeft;
 
   private PublicSeedSearch(
@@ -169,19 +171,41 @@ final class PublicSeedSearch {
       progress.countFinished();
     }
     return tests.stream()
-        .<Job>map(test -> runner -> storeReplays(searchSeeds(test, runner)))
+        .<Job>map(test ->
+            runner -> {
+              if (storeReplays(searchSeeds(test, runner))) {
+                addSuspects(missingParts, runner);
+                progress.countFinished();
+              }
+            })
         .toList();
   }
 
-  /** Stores the commands in test order, regardless of which search finished first. */
-  private synchronized void storeReplays(List<Replay> found) throws IOException {
+  /**
+   * Stores the commands in test order, regardless of which search finished first, and returns
+   * whether this was the last.
+   */
+  private synchronized boolean storeReplays(List<Replay> found) throws IOException {
     List<String> order = result.tests().stream().map(TestResult::name).toList();
     replays.addAll(found);
     replays.sort(Comparator.comparingInt(replay -> order.indexOf(replay.test())));
     new ReplaysFile(result.submissionHash(), replays).write(folder);
     testsLeft--;
-    if (testsLeft == 0) {
-      progress.countFinished();
+    return testsLeft == 0;
+  }
+
+  /** Only for one bug, because tracing a run takes seconds. */
+  private synchronized void addSuspects(MissingParts missingParts, SubmissionRunner runner)
+      throws IOException, MachineException {
+    ReplaysFile found = new ReplaysFile(result.submissionHash(), replays).withoutRevealed();
+    Replay first = FeedbackView.firstReplay(result, found, missingParts).orElse(null);
+    Integer seed = seeds.get(first);
+    if (first != null && seed != null) {
+      SuspectSearch search =
+          new SuspectSearch(settings, result, raftFor(settings.lab(first.test())));
+      replays.set(
+          replays.indexOf(first), first.withSuspects(search.run(first.test(), seed, runner)));
+      new ReplaysFile(result.submissionHash(), replays).write(folder);
     }
   }
 
@@ -202,14 +226,12 @@ final class PublicSeedSearch {
    * Matches what the replay command will run on the student's machine: the student's own Raft, or
    * the kit's ({@code GIVEN}) if there is none or the plan does not use it.
    */
-  private String classPath(Lab lab) {
-    Map<RaftImplementation, String> classPaths = settings.classPaths(result.id());
+  private RaftImplementation raftFor(Lab lab) {
     boolean hasOwnRaft = Files.isDirectory(folder.resolve("src").resolve("raft"));
     boolean allowsKitRaft = settings.plan().rafts(lab).contains(RaftImplementation.GIVEN);
-    String own = classPaths.get(RaftImplementation.OWN);
-    return own == null || (allowsKitRaft && !hasOwnRaft)
-        ? Objects.requireNonNull(classPaths.get(RaftImplementation.GIVEN))
-        : own;
+    return !settings.rafts().contains(RaftImplementation.OWN) || (allowsKitRaft && !hasOwnRaft)
+        ? RaftImplementation.GIVEN
+        : RaftImplementation.OWN;
   }
 
   /**
@@ -220,18 +242,16 @@ final class PublicSeedSearch {
   private List<Replay> searchSeeds(TestResult test, SubmissionRunner runner)
       throws MachineException {
     Lab lab = settings.lab(test.name());
-    String classPath = classPath(lab);
+    String classPath = settings.kit().classPath(folder, raftFor(lab));
     GradingIdentity identity = settings.scorer().gradingIdentity(result.submissionHash());
     // By grouping key, what makes a replay out of the seed that reproduced it, if any did.
     Map<String, Function<Optional<Integer>, Replay>> unreproduced = new LinkedHashMap<>();
     List<Replay> found = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
       if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
-        found.add(replay(test, failure, "")); // no seed reproduces it reliably
+        found.add(replay(test, failure, Optional.empty())); // no seed reproduces it reliably
       } else {
-        unreproduced.put(
-            failure.groupingKey(),
-            seed -> replay(test, failure, seed.map(it -> command(test, it)).orElse("")));
+        unreproduced.put(failure.groupingKey(), seed -> replay(test, failure, seed));
       }
     }
     for (NotedRuns noted : shownNotes(test)) {
@@ -298,7 +318,11 @@ final class PublicSeedSearch {
         : HiddenSeedReplays.kitRaftVariable(settings.plan(), folder).orElse("");
   }
 
-  private static Replay replay(TestResult test, FailureGroup failure, String command) {
-    return new Replay(test.name(), failure.run(), SeedSource.PUBLIC, command);
+  private synchronized Replay replay(
+      TestResult test, FailureGroup failure, Optional<Integer> seed) {
+    String command = seed.map(it -> command(test, it)).orElse("");
+    Replay replay = new Replay(test.name(), failure.run(), SeedSource.PUBLIC, command);
+    seed.ifPresent(it -> seeds.put(replay, it));
+    return replay;
   }
 }

@@ -26,9 +26,14 @@ record FailureCause(List<Occurrence> occurrences) {
    * One way in which one submission failed one test.
    *
    * @param replayCommand empty if only a secret grading seed is known to cause the failure
+   * @param suspects the lines that the command suspects; empty if none are known
    */
   record Occurrence(
-      SubmissionResult result, TestResult test, FailureGroup failure, String replayCommand) {}
+      SubmissionResult result,
+      TestResult test,
+      FailureGroup failure,
+      String replayCommand,
+      String suspects) {}
 
   /**
    * Groups failures by their first invariant violation ({@link FailureGroup#firstWrong}), or by

@@ -18,6 +18,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.runner.execution.Failure;
 import org.apache.commons.lang3.Strings;
 
 /** Describes results in words, for the HTML reports and for the text fields of exports. */
@@ -140,6 +141,11 @@ final class FeedbackText {
     if (maxLength > 0) {
       for (FailureGroup failure : test.failures().stream().limit(MAX_FAILURES_PER_TEST).toList()) {
         lines.add(describeFailure(failure, maxLength));
+        String suspects = suspects(test, failure, replays);
+        if (!suspects.isEmpty()) {
+          lines.add("  " + Failure.SUSPECTS_HEADING);
+          PlainText.sanitize(suspects, maxLength).lines().forEach(it -> lines.add("    " + it));
+        }
         replayLine(test, failure, replays).ifPresent(lines::add);
       }
       if (test.failures().size() > MAX_FAILURES_PER_TEST) {
@@ -152,6 +158,16 @@ final class FeedbackText {
 
   static Optional<String> replayLine(TestResult test, FailureGroup failure, ReplaysFile replays) {
     return replays.replayFor(test.name(), failure).map(FeedbackText::replayLine);
+  }
+
+  /** The lines that the replay of a public seed suspects; empty if none are known. */
+  static String suspects(TestResult test, FailureGroup failure, ReplaysFile replays) {
+    return replays
+        .withoutRevealed()
+        .replayFor(test.name(), failure)
+        .map(ReplaysFile.Replay::suspects)
+        .map(lines -> PlainText.sanitize(lines, MAX_MESSAGE_LENGTH))
+        .orElse("");
   }
 
   private static String replayLine(ReplaysFile.Replay replay) {

@@ -8,11 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.course.reports.FailureCause.Occurrence;
 import labkit.events.ViolationKind;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -154,6 +156,7 @@ public final class FeedbackView {
    * @param part the earliest part in which the bug shows
    * @param violation the first invariant violation; empty if none was detected
    * @param heading says whether the violation is certain, suspected or merely observed
+   * @param suspects the lines that the replay suspects; empty if none are known
    * @param runs how many runs failed because of the bug
    * @param replay the command that reproduces the failure; empty if it is known only for a secret
    *     seed
@@ -164,6 +167,7 @@ public final class FeedbackView {
       String heading,
       String kind,
       String reason,
+      String suspects,
       List<String> tests,
       int runs,
       String replay) {
@@ -174,26 +178,40 @@ public final class FeedbackView {
     }
   }
 
+  public List<Bug> bugs() {
+    return inOrderToFix(result, replays.failures(result), missingParts)
+        .map(FeedbackView::bug)
+        .toList();
+  }
+
+  /** The replay that the page would show for the first bug that has one. */
+  public static Optional<ReplaysFile.Replay> firstReplay(
+      SubmissionResult result, ReplaysFile replays, MissingParts missingParts) {
+    return inOrderToFix(result, ReplayCommands.failures(result, replays), missingParts)
+        .map(FailureCause::exampleForStudent)
+        .flatMap(it -> replays.replayFor(it.test().name(), it.failure()).stream())
+        .findFirst();
+  }
+
   /**
    * The bugs in the order in which to fix them. Those that name a cause come first, because the
    * others are often their symptoms. Next, earlier parts come first, because later parts build on
    * them. Within a part, the bug that fails the most tests comes first. Bugs that cost no points
    * come last.
    */
-  public List<Bug> bugs() {
+  private static Stream<FailureCause> inOrderToFix(
+      SubmissionResult result, Stream<Occurrence> failures, MissingParts missingParts) {
     List<String> partOrder = result.tests().stream().map(TestResult::part).distinct().toList();
-    return FailureCause.groupIntoBugs(replays.failures(result), missingParts)
+    return FailureCause.groupIntoBugs(failures, missingParts)
         .sorted(
-            Comparator.comparing(this::costsNoPoints)
+            Comparator.comparing((FailureCause cause) -> costsNoPoints(result, cause))
                 .thenComparing(cause -> !cause.namesCause())
                 .thenComparingInt(cause -> partOrder.indexOf(earliestPart(cause)))
                 .thenComparingInt(cause -> -cause.tests().size())
-                .thenComparingInt(cause -> -cause.failedRunCount()))
-        .map(FeedbackView::bug)
-        .toList();
+                .thenComparingInt(cause -> -cause.failedRunCount()));
   }
 
-  private boolean costsNoPoints(FailureCause cause) {
+  private static boolean costsNoPoints(SubmissionResult result, FailureCause cause) {
     List<String> affected = cause.occurrences().stream().map(each -> each.test().part()).toList();
     return result.parts().stream()
         .noneMatch(part -> affected.contains(part.name()) && part.points() < part.maxPoints());
@@ -214,6 +232,7 @@ public final class FeedbackView {
         violation.certainty().heading,
         FeedbackText.describeKind(failure.kind()),
         PlainText.sanitize(failure.reason().strip(), MAX_MESSAGE_LENGTH),
+        example.suspects(),
         cause.tests(),
         cause.failedRunCount(),
         example.replayCommand());

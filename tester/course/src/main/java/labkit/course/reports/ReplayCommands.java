@@ -57,7 +57,10 @@ final class ReplayCommands {
    * {@code reveal}, the command for the graded run is followed by a line with the public one.
    */
   Stream<Occurrence> failures(SubmissionResult result) {
-    ReplaysFile replays = replaysById.getOrDefault(result.id(), ReplaysFile.NONE);
+    return failures(result, replaysById.getOrDefault(result.id(), ReplaysFile.NONE));
+  }
+
+  static Stream<Occurrence> failures(SubmissionResult result, ReplaysFile replays) {
     List<Occurrence> failures = new ArrayList<>();
     for (TestResult test : result.tests()) {
       for (FailureGroup failure : test.failures()) {
@@ -67,7 +70,8 @@ final class ReplayCommands {
                 .map(replay -> PlainText.sanitizeLine(replay.command(), MAX_COMMAND_LENGTH))
                 .distinct()
                 .collect(Collectors.joining("\n"));
-        failures.add(new Occurrence(result, test, failure, commands));
+        String suspects = FeedbackText.suspects(test, failure, replays);
+        failures.add(new Occurrence(result, test, failure, commands, suspects));
       }
     }
     return failures.stream();

@@ -8,6 +8,10 @@
 <p class="faint">Later in the same run, <bdi>${bug.kind}</bdi>:</p>
 </#if>
 <pre>${bug.reason}</pre>
+<#if bug.suspects?has_content>
+<p class="label">Suspect lines in your code (a guess, likeliest first):</p>
+<pre>${bug.suspects}</pre>
+</#if>
 <@page.seenIn bug/>
 <#if bug.replay?has_content>
 <p class="label">Reproduce it on your machine:</p>

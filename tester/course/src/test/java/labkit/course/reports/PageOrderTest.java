@@ -47,14 +47,21 @@ class PageOrderTest {
             passed(ELECTION),
             failed(BACKUP, 5, "stale vote"));
     result.write(out.resolve("ada"));
-    Replay replay = new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1");
+    Replay replay =
+        new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1")
+            .withSuspects(List.of("Raft.vote (Raft.java:9)", "  | if (a <b) {"));
     new ReplaysFile(result.submissionHash(), List.of(replay)).write(out.resolve("ada"));
 
     assertThat(visibleText(feedback(result)))
         .containsSubsequence(
-            "14.5 of 20", "3A 10 of 10", "3B 4.5 of 10", "stale vote", "make SEED=7 raft1")
+            "14.5 of 20",
+            "3A 10 of 10",
+            "3B 4.5 of 10",
+            "stale vote",
+            "Raft.vote (Raft.java:9)",
+            "make SEED=7 raft1")
         .doesNotContain("Some arithmetic.", ELECTION);
-    assertThat(feedback(result)).contains("Some arithmetic.", ELECTION);
+    assertThat(feedback(result)).contains("Some arithmetic.", ELECTION, "if (a &lt;b)");
   }
 
   @Test

@@ -1,0 +1,67 @@
+package labkit.course;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import labkit.ClassList;
+import labkit.FileTree;
+import labkit.SolutionSource;
+import labkit.grader.GradingSettings;
+import labkit.grader.SubmissionRunner;
+import labkit.grader.compilation.KitClasses;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.sandbox.MachineException;
+import labkit.runner.workers.TaskResult;
+
+/**
+ * Finds the lines of a submission that a replay would suspect.
+ *
+ * @param raft the Raft that the replay runs on
+ */
+record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImplementation raft) {
+
+  /**
+   * The seed must be public, because the lines show values from its run. Empty if none is found.
+   */
+  List<String> run(String test, int seed, SubmissionRunner runner)
+      throws IOException, MachineException {
+    Path folder = settings.resultsFolder().submissionFolder(result.id());
+    Path classes = KitClasses.classesFolder(folder, raft);
+    // A folder of its own, so that graded runs never see it.
+    Path origins = classes.resolveSibling("origins").toAbsolutePath();
+    try {
+      writeOrigins(folder.resolve("src"), classes, Files.createDirectories(origins));
+      return runner
+          .replay(
+              origins + File.pathSeparator + settings.kit().classPath(folder, raft),
+              settings.scorer().gradingIdentity(result.submissionHash()),
+              settings.lab(test),
+              new RunKey(test, raft, seed),
+              seed)
+          .filter(TaskResult::isFailure)
+          .map(rerun -> rerun.requireFailure().suspectLines())
+          .orElse(List.of());
+    } finally {
+      FileTree.delete(origins);
+    }
+  }
+
+  /** The classes include the reference solution's, whose lines a student must not see. */
+  private void writeOrigins(Path sources, Path classes, Path origins) throws IOException {
+    Predicate<Path> isOwn =
+        file ->
+            Files.isDirectory(sources.resolve(file.getName(0)))
+                && (raft == RaftImplementation.OWN || !file.startsWith("raft"));
+    ClassList.SOLUTION.write(
+        origins,
+        ClassList.namesIn(classes).stream().filter(it -> isOwn.test(Path.of(it))).toList());
+    SolutionSource.copy(
+        FileTree.files(sources).stream().filter(it -> isOwn.test(sources.relativize(it))).toList(),
+        origins);
+  }
+}
