@@ -150,7 +150,7 @@ class ReportsTest {
         mutant(BaseSolution.REFERENCE, new Patch(file, correct, wrong), lab, test);
     Path classes = PatchedSolution.instrument(mutant.compileFiles(mutant.write(folder), folder));
 
-    assertThat(report(classes, mutant.detector())).anyMatch(it -> it.contains(evidence));
+    assertThat(log(classes, mutant.detector())).anyMatch(it -> it.contains(evidence));
   }
 
   @Test
@@ -199,10 +199,11 @@ class ReportsTest {
           ids-from-zero | return op0
           type-registered-too-late | Journal.recover(
           """)
-  void showsTheEvidenceOnOneScreen(String title, String evidence) {
+  void fitsOnOneScreenAndKeepsTheEvidenceInTheLog(String title, String evidence)
+      throws IOException {
     PatchedSolution mutant = Catalog.mutant(title);
     List<String> report = report(mutant.compile(), mutant.detector());
-    assertThat(report).anyMatch(it -> it.contains(evidence));
+    assertThat(logOf(report)).anyMatch(it -> it.contains(evidence));
     assertThat(Screen.rows(report)).isLessThanOrEqualTo(Screen.ROWS);
   }
 
@@ -225,11 +226,11 @@ class ReportsTest {
   }
 
   private static List<String> log(Path classes, Detector detector) throws IOException {
-    String page =
-        report(classes, detector).stream()
-            .filter(it -> it.startsWith(PAGE))
-            .findFirst()
-            .orElseThrow();
+    return logOf(report(classes, detector));
+  }
+
+  private static List<String> logOf(List<String> report) throws IOException {
+    String page = report.stream().filter(it -> it.startsWith(PAGE)).findFirst().orElseThrow();
     return Files.readAllLines(Path.of(page.substring(PAGE.length()).replace(".html", ".log")));
   }
 

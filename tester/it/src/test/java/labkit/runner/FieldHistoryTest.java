@@ -121,8 +121,8 @@ class FieldHistoryTest {
     String printed =
         run("SOLUTION=%s FIELD=opsSinceSnapshot rsm1 -run TestSnapshot4C".formatted(solution))
             .text();
+    assertThat(log()).contains("last calls between the layers");
     assertThat(printed)
-        .contains("last calls between the layers")
         .containsPattern(
             "(?s)first wrong: (\\S+) s Rsm on (S\\d).* \\1s ---- [^\\n]*\\n +\\S+ \\2 +change (\\d+):");
   }
