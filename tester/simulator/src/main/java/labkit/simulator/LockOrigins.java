@@ -43,11 +43,15 @@ final class LockOrigins {
   /** Describes the locks that have been held for some time, and that a thread is waiting for. */
   Stream<Lead> describeWanted(SimulatedThreads threads, long nowNanos, Duration atLeast) {
     Set<List<StackTraceElement>> places = new HashSet<>();
-    return held.stream()
-        .filter(it -> nowNanos - it.nanos >= atLeast.toNanos())
-        .filter(it -> threads.alive().anyMatch(waiter -> isWaitingFor(waiter, it.lock)))
-        .filter(it -> places.add(UserCode.solutionFrames(it.stack.getStackTrace())))
-        .flatMap(it -> describe(it, nowNanos));
+    List<Origin> wanted =
+        held.stream()
+            .filter(it -> nowNanos - it.nanos >= atLeast.toNanos())
+            .filter(it -> threads.alive().anyMatch(waiter -> isWaitingFor(waiter, it.lock)))
+            .filter(it -> places.add(UserCode.solutionFrames(it.stack.getStackTrace())))
+            .toList();
+    int maxFrames =
+        wanted.size() == 1 ? MAX_FRAMES_OF_HOLDER : 1; // both sides of a deadlock must fit
+    return wanted.stream().flatMap(it -> describe(it, nowNanos, maxFrames));
   }
 
   private static boolean isWaitingFor(SimulatedThread thread, Object lock) {
@@ -56,7 +60,7 @@ final class LockOrigins {
   }
 
   /** Where it was taken and, if the holder is still in the solution, where that is now. */
-  private static Stream<Lead> describe(Origin origin, long nowNanos) {
+  private static Stream<Lead> describe(Origin origin, long nowNanos, int maxFrames) {
     String taken =
         String.format(
             Locale.ROOT,
@@ -72,7 +76,7 @@ final class LockOrigins {
             Stream.concat(
                 Stream.of(new Lead(place, taken)),
                 now.stream()
-                    .limit(MAX_FRAMES_OF_HOLDER)
+                    .limit(maxFrames)
                     .map(it ->
                         new Lead(
                             it,
