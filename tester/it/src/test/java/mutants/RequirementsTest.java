@@ -28,9 +28,6 @@ class RequirementsTest {
   private static final Pattern DEADLINE_TABLE =
       Pattern.compile("(?m)^\\| Situation \\|.*\n.*\n((?:\\|.*\n)+)");
 
-  /** A section starts with a heading or a bold label, and ends at the next one. */
-  private static final String SECTION = "(?ms)^(?:#+ |\\*\\*)(?:%s)(.*?)(?=^#|^\\*\\*\\w+\\.)";
-
   private record Row(String key, String evidence) {
 
     Optional<Requirement> requirement() {
@@ -103,7 +100,10 @@ class RequirementsTest {
         .filteredOn(quotation -> !text.contains(quotation))
         .as("quotations that are not in lab%d.md", lab)
         .isEmpty();
-    List<String> sections = findAll(Pattern.compile(SECTION.formatted(headings)), assignment(lab));
+    // A section starts with a heading or a bold label, and ends at the next one.
+    Pattern section =
+        Pattern.compile("(?ms)^(?:#+ |\\*\\*)(?:" + headings + ")(.*?)(?=^#|^\\*\\*\\w+\\.)");
+    List<String> sections = findAll(section, assignment(lab));
     assertThat(findAll(LIST_ITEM, String.join("\n", sections)))
         .hasSizeGreaterThan(5)
         .map(StringUtils::normalizeSpace)

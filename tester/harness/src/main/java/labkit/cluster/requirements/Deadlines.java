@@ -24,7 +24,7 @@ final class Deadlines {
   private static final double MAX_SKEW = 1.25;
 
   /**
-   * The words of a failure, which become "PROBLEM at 3.2 s, although CONDITION since 2.1 s".
+   * The words of a failure, which become "at 3.2 s, PROBLEM, although CONDITION since 2.1 s".
    *
    * @param condition in the present perfect, such as "S0 has been the leader"
    */
@@ -78,10 +78,10 @@ final class Deadlines {
       Complaint words = complaint.get();
       findings.fail(
           requirement,
-          "%s at %s, although %s since %s; the deadline is %s"
+          "at %s, %s, although %s since %s; the deadline is %s"
               .formatted(
-                  words.problem,
                   seconds(nowNanos),
+                  words.problem,
                   words.condition,
                   seconds(since),
                   requirement.describeLimit()));

@@ -164,7 +164,7 @@ final class LogChecks {
                         leader.lastCommand < goal ? "accepted a command at" : "applied",
                         goal,
                         server.id == leader.id ? "it" : server,
-                        server.applied == 0 ? "nothing" : "nothing beyond " + server.applied),
+                        server.applied == 0 ? "nothing" : "nothing beyond index " + server.applied),
                 group.describeCalm()));
   }
 }
