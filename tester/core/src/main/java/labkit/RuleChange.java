@@ -91,7 +91,7 @@ public enum RuleChange {
   /** Livelocked clients fail before the test's time limit, whatever the replies are. */
   SPINNING_CLIENTS_FAIL(Rules.V1_5_0, "LivelockTest.sparesASpinningClientUnderEarlierRules"),
 
-  /** Every extra test checks each {@link Requirement} whenever its condition holds. */
+  /** Every extra test checks the deadlines whenever they apply, and also the guarantees. */
   REQUIREMENTS_ALWAYS_CHECKED(
       Rules.V1_5_0, "EarlierRulesTest.aMissedDeadlineFailsAnyScriptOnlyUnderTheNewerRules");
 

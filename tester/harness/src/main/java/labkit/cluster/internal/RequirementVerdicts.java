@@ -18,6 +18,8 @@ import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.Notice;
 import labkit.events.WorkDone;
+import labkit.simulator.Fault;
+import labkit.simulator.Simulation;
 
 /**
  * Turns what a {@link RequirementMonitor} finds into a run's verdict and notes.
@@ -43,7 +45,11 @@ final class RequirementVerdicts implements Findings {
       return Optional.empty();
     }
     Optional<RequirementMonitor> monitor =
-        RequirementMonitor.of(testClass, events::nowNanos, new RequirementVerdicts(test));
+        RequirementMonitor.of(
+            testClass,
+            events::nowNanos,
+            Simulation.faults().contains(Fault.CLOCK_SKEW),
+            new RequirementVerdicts(test));
     monitor.ifPresent(it -> events.recordFor(it::onEvent));
     return monitor;
   }

@@ -7,8 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import labkit.Requirement;
-import labkit.simulator.Fault;
-import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +31,14 @@ final class Deadlines {
   private record Debt(Requirement requirement, List<?> identity) {}
 
   private final Findings findings;
-  private final double stretch = Simulation.faults().contains(Fault.CLOCK_SKEW) ? MAX_SKEW : 1;
+  private final double stretch;
   private Map<Debt, Long> sinceNanos = new HashMap<>();
   private Map<Debt, Long> previousRound = new HashMap<>();
   private long nowNanos;
   private long previousRoundNanos;
 
-  Deadlines(Findings findings) {
+  Deadlines(Findings findings, boolean areClocksSkewed) {
+    stretch = areClocksSkewed ? MAX_SKEW : 1;
     this.findings = findings;
   }
 

@@ -44,19 +44,20 @@ public final class RequirementMonitor {
   private long lastRoundNanos;
   private int newestConfig;
 
-  private RequirementMonitor(int lab, LongSupplier clock, Findings findings) {
+  private RequirementMonitor(
+      int lab, LongSupplier clock, boolean areClocksSkewed, Findings findings) {
     this.lab = lab;
     this.clock = clock;
     this.findings = findings;
-    deadlines = new Deadlines(findings);
+    deadlines = new Deadlines(findings, areClocksSkewed);
     calls = new CallChecks(traffic, deadlines);
   }
 
   /** Empty unless the class tests Lab 3, 4 or 5. The clock counts nanoseconds from the start. */
   public static Optional<RequirementMonitor> of(
-      String testClass, LongSupplier clock, Findings findings) {
+      String testClass, LongSupplier clock, boolean areClocksSkewed, Findings findings) {
     return Optional.ofNullable(LABS.get(ClassUtils.getPackageName(testClass)))
-        .map(lab -> new RequirementMonitor(lab, clock, findings));
+        .map(lab -> new RequirementMonitor(lab, clock, areClocksSkewed, findings));
   }
 
   // ---- What no event shows

@@ -1,0 +1,212 @@
+package labkit.cluster.requirements;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import labkit.Requirement;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
+import labkit.events.Request;
+import org.junit.jupiter.api.Test;
+import raft.RaftState;
+
+class RequirementMonitorTest {
+
+  private static final List<Integer> SERVERS = List.of(0, 1, 2);
+  private static final int POLL_MS = 50;
+  private static final RaftState FOLLOWER = new RaftState(1, false);
+  private static final RaftState LEADER = new RaftState(1, true);
+
+  /** Three servers whose states, links and messages the test dictates. */
+  private static final class Run implements Testbed, Findings {
+    final RequirementMonitor monitor;
+    final RaftState[] states = {LEADER, FOLLOWER, FOLLOWER};
+    final List<String> findings = new ArrayList<>();
+    int isolated = -1;
+    long disturbedNanos;
+    private long nanos;
+    private long rpcs;
+
+    Run(String testClass) {
+      monitor = RequirementMonitor.of(testClass, () -> nanos, false, this).orElseThrow();
+      monitor.onGroupAdded(0, SERVERS.size(), this);
+      SERVERS.forEach(server -> add(new Event.Started(server)));
+      monitor.onLinksChanged(0);
+    }
+
+    void add(Event event) {
+      monitor.onEvent(new RecordedEvent(0, nanos, event, null));
+    }
+
+    void pass(int millis, Runnable eachPoll) {
+      for (int i = 0; i < millis / POLL_MS; i++) {
+        nanos += Duration.ofMillis(POLL_MS).toNanos();
+        eachPoll.run();
+        SERVERS.forEach(server -> monitor.onState(server, states[server]));
+      }
+    }
+
+    void pass(int millis) {
+      pass(millis, () -> {});
+    }
+
+    /** Returns the number of an RPC that is now in the network. */
+    long send(int from, int to) {
+      add(new Event.Sent(++rpcs, Caller.server(from), to, "Raft.any", MessageJson.NONE));
+      return rpcs;
+    }
+
+    void heartbeat(int to) {
+      long rpc = send(0, to);
+      add(new Event.Delivered(rpc, to));
+      add(new Event.Answered(rpc, to, MessageJson.NONE));
+      add(new Event.Arrived(rpc, Caller.server(0)));
+    }
+
+    @Override
+    public boolean isLinked(int from, int to) {
+      return from != isolated && to != isolated;
+    }
+
+    @Override
+    public long lastDisturbedNanos(int server) {
+      return disturbedNanos;
+    }
+
+    @Override
+    public void fail(Requirement requirement, String message) {
+      findings.add(requirement + " fails: " + message);
+    }
+
+    @Override
+    public void note(Requirement requirement, String message) {
+      findings.add(requirement + " gets a note: " + message);
+    }
+
+    @Override
+    public void onConditionMet(Requirement requirement, Set<Phase> phases) {}
+  }
+
+  private static Run leaderless() {
+    Run run = new Run("raft.ScriptTest");
+    run.states[0] = FOLLOWER;
+    return run;
+  }
+
+  @Test
+  void watchesOnlyTheKitsOwnLabs() {
+    assertThat(RequirementMonitor.of("paxos.PaxosTest", () -> 0, false, leaderless())).isEmpty();
+  }
+
+  @Test
+  void failsAMajorityThatElectsNobodyOnceTheDeadlineHasPassed() {
+    Run run = leaderless();
+    run.isolated = 2;
+    run.monitor.onLinksChanged(0);
+
+    run.pass(5_000);
+    assertThat(run.findings).isEmpty();
+    run.pass(300);
+    assertThat(run.findings)
+        .containsExactly(
+            "ELECTION fails: at 5.300 s, there is still no leader, although S0 and S1 have been"
+                + " connected, without faults, since 0.100 s; the deadline is 5 s");
+  }
+
+  @Test
+  void anyFaultRestartsTheClock() {
+    Run run = leaderless();
+    run.pass(4_000);
+    run.add(new Event.Lost(run.send(0, 1), Caller.server(0), Event.Loss.REQUEST_LOST));
+    run.pass(4_000);
+    run.disturbedNanos = Duration.ofSeconds(8).toNanos();
+    run.pass(4_000);
+    long _ = run.send(1, 2); // held for good
+    run.pass(20_000);
+
+    assertThat(run.findings).isEmpty();
+  }
+
+  @Test
+  void aLossOnTheWayToAnUnreachableServerIsNoExcuse() {
+    Run run = leaderless();
+    run.isolated = 2;
+    run.monitor.onLinksChanged(0);
+
+    run.pass(
+        5_300,
+        () -> run.add(new Event.Lost(run.send(0, 2), Caller.server(0), Event.Loss.UNREACHABLE)));
+
+    assertThat(run.findings).singleElement().asString().startsWith("ELECTION fails");
+  }
+
+  @Test
+  void anElectionFailsAfterALongSilenceAndOtherwiseGetsANote() {
+    assertThat(electionAfterSilence(500)).startsWith("STABLE_LEADER gets a note");
+    assertThat(electionAfterSilence(2_500))
+        .startsWith("STABLE_LEADER fails")
+        .endsWith("it had sent S2 nothing for 2.550 s");
+  }
+
+  private static String electionAfterSilence(int millis) {
+    Run run = new Run("raft.ScriptTest");
+    run.pass(500, () -> List.of(1, 2).forEach(run::heartbeat));
+    run.pass(millis, () -> run.heartbeat(1));
+    run.states[2] = new RaftState(2, false);
+    run.pass(POLL_MS);
+    return String.join("\n", run.findings);
+  }
+
+  @Test
+  void startsThatReturnOutOfOrderDoNotLookLikeASlowLeader() {
+    Run run = new Run("raft.ScriptTest");
+    for (int index = 2; index < 40; index += 2) {
+      int last = index;
+      run.pass(200);
+      run.add(new Event.Accepted(0, last, 1));
+      run.add(new Event.Accepted(0, last - 1, 1));
+      List.of(1, 2).forEach(run::heartbeat);
+      SERVERS.forEach(server -> run.add(new Event.Applied(server, last, "command")));
+    }
+
+    assertThat(run.findings).isEmpty();
+  }
+
+  @Test
+  void aSubmitMayWaitOnlyAsLongAsItsServerLeads() {
+    Run run = new Run("rsm.ScriptTest");
+    run.isolated = 0;
+    run.monitor.onLinksChanged(0);
+    run.pass(POLL_MS);
+    run.add(new Event.Called(0, 1, "", "submit(x) to S0", Request.Simple.OTHER, Optional.of(0)));
+
+    run.pass(30_000);
+    assertThat(run.findings).isEmpty();
+    run.states[0] = new RaftState(3, true);
+    run.pass(1_250);
+    assertThat(run.findings)
+        .singleElement()
+        .asString()
+        .startsWith("DEPOSED_SUBMIT fails")
+        .contains("S0 has known of a newer term");
+  }
+
+  @Test
+  void onlyAQueryThatBeganLaterMustSeeTheNewerConfiguration() {
+    Run run = new Run("shardkv.ScriptTest");
+    IntConsumer overlapping = run.monitor.onQuery(1);
+    run.monitor.onQuery(2).accept(3);
+
+    overlapping.accept(2);
+    assertThat(run.findings).isEmpty();
+    run.monitor.onQuery(1).accept(2);
+    assertThat(run.findings).singleElement().asString().startsWith("CONFIG_ADVANCES fails");
+  }
+}
