@@ -28,7 +28,7 @@ final class LeaderChecks {
 
   private static final int MAX_SLOW_SENDS = 2;
 
-  /** The budget for an idle second is that of a leader with two followers. */
+  /** Per follower and second. The lab's budget assumes two followers. */
   private static final int MAX_HEARTBEATS = Requirement.IDLE_RPCS.amount() / 2;
 
   /** The leader's requests to one follower. */
