@@ -59,7 +59,7 @@ class ConditionsMetTest {
     List<String> expected = new ArrayList<>();
     for (Requirement requirement : monitored) {
       Stream.of(Phase.values())
-          .filter(phase -> requirement != ELECTION || !isAboutTheLeader(phase))
+          .filter(phase -> isPossible(requirement, phase))
           .forEach(phase -> expected.add(requirement + " " + phase));
     }
 
@@ -69,8 +69,13 @@ class ConditionsMetTest {
     assertThat(counts.keySet()).containsAll(expected);
   }
 
-  private static boolean isAboutTheLeader(Phase phase) {
-    return phase == Phase.FIRST_TERM || phase == Phase.LATER_TERM;
+  private static boolean isPossible(Requirement requirement, Phase phase) {
+    return switch (phase) {
+      case FIRST_TERM, LATER_TERM -> requirement != ELECTION;
+      // Only Lab 3's tests see which index a command gets.
+      case AFTER_TRUNCATION_SNAPSHOT_AND_RESTART -> requirement.lab() == 3;
+      default -> true;
+    };
   }
 
   private static Map<String, Integer> countConditions(String labPackage) {

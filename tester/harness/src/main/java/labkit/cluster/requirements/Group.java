@@ -51,7 +51,7 @@ final class Group {
   }
 
   void onStarted(int id, long nanos) {
-    servers.put(id, new Server(id, nanos, servers.containsKey(id)));
+    servers.put(id, new Server(id, nanos, servers.get(id)));
   }
 
   void onRestoredSnapshot(Server server, int bytes) {
@@ -59,6 +59,17 @@ final class Group {
     // The kit cannot tell where the snapshot ends.
     server.applied = highestApplied;
     server.snapshotIndex = highestApplied;
+  }
+
+  void onAccepted(Server server, int index, int term) {
+    for (Server other : servers.values()) {
+      other.hasLostEntries |= other.acceptedTerm < term && other.acceptedIndex >= index;
+    }
+    if (term > server.acceptedTerm
+        || (term == server.acceptedTerm && index > server.acceptedIndex)) {
+      server.acceptedTerm = term;
+      server.acceptedIndex = index;
+    }
   }
 
   void onApplied(Server server, int index) {
@@ -186,6 +197,9 @@ final class Group {
       }
       if (server.snapshotBytes > 0) {
         phases.add(Phase.AFTER_SNAPSHOT);
+      }
+      if (server.hasRestoredTruncatedLog) {
+        phases.add(Phase.AFTER_TRUNCATION_SNAPSHOT_AND_RESTART);
       }
     }
     return phases;

@@ -13,7 +13,9 @@ public enum Phase {
   FIRST_TERM,
   LATER_TERM,
   AFTER_RESTART,
-  AFTER_SNAPSHOT;
+  AFTER_SNAPSHOT,
+  /** A server had entries overwritten, then saved a snapshot, and then restarted. */
+  AFTER_TRUNCATION_SNAPSHOT_AND_RESTART;
 
   private static final Duration SHORT = Duration.ofSeconds(2);
   private static final Duration LONG = Duration.ofSeconds(10);

@@ -193,6 +193,7 @@ public final class RequirementMonitor {
           group.onRestoredSnapshot(server, restored.snapshotBytes());
       case Event.Saved saved when saved.isNewSnapshot() -> {
         server.snapshotBytes = saved.snapshotBytes();
+        server.hasSnapshotAfterLoss = server.hasLostEntries;
         server.unsavedSnapshotNanos = -1;
       }
       case Event.SnapshotTaken(int _, int index, int bytes) when logs != null ->
@@ -207,19 +208,13 @@ public final class RequirementMonitor {
         server.snapshotIndex = index;
         group.onApplied(server, index);
       }
-      case Event.Accepted(int _, int index, int term) -> onAccepted(server, index, term, nanos);
+      case Event.Accepted(int _, int index, int term) -> {
+        if (leaders != null) {
+          leaders.onAccepted(server, index, nanos);
+        }
+        group.onAccepted(server, index, term);
+      }
       default -> {}
-    }
-  }
-
-  private void onAccepted(Server server, int index, int term, long nanos) {
-    if (leaders != null) {
-      leaders.onAccepted(server, index, nanos);
-    }
-    if (term > server.acceptedTerm
-        || (term == server.acceptedTerm && index > server.acceptedIndex)) {
-      server.acceptedTerm = term;
-      server.acceptedIndex = index;
     }
   }
 

@@ -1,6 +1,7 @@
 package labkit.cluster.requirements;
 
 import labkit.events.ServerId;
+import org.jspecify.annotations.Nullable;
 import raft.RaftState;
 
 /** One server, from its start to its next start. Times are nanoseconds since the run began. */
@@ -9,6 +10,9 @@ final class Server {
   final int id;
   final long startedNanos;
   final boolean hasRestarted;
+
+  /** Whether an earlier instance saved a snapshot after it had {@link #hasLostEntries}. */
+  final boolean hasRestoredTruncatedLog;
 
   /** False once it has crashed or been killed. */
   boolean isRunning = true;
@@ -36,13 +40,19 @@ final class Server {
   int acceptedTerm;
   int acceptedIndex;
 
+  /** Whether a later leader has reused an index that this server had given to a command. */
+  boolean hasLostEntries;
+
+  boolean hasSnapshotAfterLoss;
+
   /** Its service is busy, or a message has reached it late, until this time. */
   long excusedUntilNanos;
 
-  Server(int id, long startedNanos, boolean hasRestarted) {
+  Server(int id, long startedNanos, @Nullable Server previous) {
     this.id = id;
     this.startedNanos = startedNanos;
-    this.hasRestarted = hasRestarted;
+    hasRestarted = previous != null;
+    hasRestoredTruncatedLog = previous != null && previous.hasSnapshotAfterLoss;
   }
 
   int number() {

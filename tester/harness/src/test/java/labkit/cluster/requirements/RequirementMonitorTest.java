@@ -165,6 +165,22 @@ class RequirementMonitorTest {
   }
 
   @Test
+  void aFloodOfHeartbeatsFailsOnlyIfTheFollowerIsConnected() {
+    assertThat(floodWhileIsolating(-1)).startsWith("IDLE_RPCS fails: S0, the leader of term 1");
+    assertThat(floodWhileIsolating(2)).startsWith("IDLE_RPCS gets a note");
+  }
+
+  private static String floodWhileIsolating(int server) {
+    Run run = new Run("raft.ScriptTest");
+    run.isolated = server;
+    run.monitor.onLinksChanged(0);
+    run.pass(1_500, () -> List.of(1, 2).forEach(run::heartbeat));
+    assertThat(run.findings).isEmpty();
+    run.pass(2_000, () -> List.of(1, 2, 2).forEach(run::heartbeat));
+    return run.findings.getFirst();
+  }
+
+  @Test
   void startsThatReturnOutOfOrderDoNotLookLikeASlowLeader() {
     Run run = new Run("raft.ScriptTest");
     for (int index = 2; index < 40; index += 2) {
