@@ -49,10 +49,9 @@ class RequirementsTest {
               .map(title -> PatchedSolution.named(title, catalog))
               .toList();
       if (!row.evidence.matches("(Unobservable|Advice|Not caught): .+")) {
-        boolean needsTwo = row.requirement().isPresent() && !row.evidence.contains("no second");
         assertThat(mutants)
             .as(row.toString())
-            .hasSizeGreaterThanOrEqualTo(needsTwo ? 2 : 1)
+            .hasSizeGreaterThanOrEqualTo(row.requirement().isPresent() ? 2 : 1)
             .anyMatch(mutant -> mutant.detector().symptom() != Detector.Symptom.WARNING);
       }
     }
