@@ -69,7 +69,6 @@ final class Exploration {
   private final ExplorationNotices allNotices = new ExplorationNotices();
   private final Map<String, Integer> scenariosByExtraPlace = new HashMap<>();
   private final Set<String> symptoms = new HashSet<>();
-  private final Set<String> stalledPlaces = new HashSet<>();
   private int planned;
   private int passed;
   private int unreachable;
@@ -114,11 +113,7 @@ final class Exploration {
             trial.result().isFailure() ? List.of() : worthTrying(scenario, trial.stalls().points());
         planned += points.size();
         for (StallPoint point : points) {
-          queue.add(() -> {
-            if (run(scenario, point.number()).stalls().stall().isPresent()) {
-              stalledPlaces.add(point.place());
-            }
-          });
+          queue.add(() -> run(scenario, point.number()));
         }
       });
     }
@@ -263,7 +258,9 @@ final class Exploration {
   private static String sentencesOf(Task run, Trial trial) {
     return String.join(
             " ", Scenario.sentences(Objects.requireNonNull(run.script()), trial.lastLine()))
-        + (trial.wasAttacked() ? " Targeted fault injection takes over at a violation." : "");
+        + (trial.wasAttacked()
+            ? " Once an invariant is violated, more faults try to expose the damage."
+            : "");
   }
 
   private static String replayOf(Task run) {
@@ -342,14 +339,13 @@ final class Exploration {
     int notRun = planned - passed - unreachable - failed;
     int stalls = planned - scenarios.size();
     return Plurals.of(scenarios.size(), "scenario", "scenarios")
-        + (stalls > 0 ? ", " + Plurals.of(stalls, "stall", "stalls") : "")
-        + (stalls > 0 && notRun == 0
-            ? " at " + Plurals.of(stalledPlaces.size(), "place", "places")
+        + (stalls > 0
+            ? ", " + Plurals.of(stalls, "rerun", "reruns") + " with a stalled thread"
             : "")
         + ": "
         + passed
         + " passed"
-        + (unreachable > 0 ? ", " + unreachable + " unreachable" : "")
+        + (unreachable > 0 ? ", " + unreachable + " could not be set up" : "")
         + (failed > 0 ? ", " + failed + " FAILED" : "")
         + (notRun > 0 ? ", " + notRun + " not run" : "");
   }

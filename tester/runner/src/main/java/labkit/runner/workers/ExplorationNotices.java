@@ -39,7 +39,9 @@ final class ExplorationNotices {
   void collect(Scenario scenario, String script, Trial trial) {
     String obstacle = trial.result().skipReason();
     if (obstacle != null) {
-      Notice gap = Notice.warning("unreachable: " + obstacle).about(Notice.Subject.COVERAGE);
+      Notice gap =
+          Notice.warning("the scenario could not be set up: " + obstacle)
+              .about(Notice.Subject.COVERAGE);
       count(obstaclesByKind, gap, script);
     }
     boolean mustPersist = TestName.requiresPersistence(scenario.part());
@@ -50,9 +52,7 @@ final class ExplorationNotices {
             .findFirst();
     if (violation.isPresent()) {
       String outcome =
-          trial.wasAttacked()
-              ? "targeted fault injection did not turn this into a failure"
-              : "this violation did not fail the run";
+          trial.wasAttacked() ? SimulatedReruns.NO_DAMAGE : "this violation did not fail the run";
       Notice warning = Notice.warning(violation.get() + ", but " + outcome);
       count(violationsByKind, warning.about(Notice.Subject.VIOLATION), script);
     }

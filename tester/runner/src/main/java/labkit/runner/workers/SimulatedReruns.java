@@ -58,6 +58,8 @@ record SimulatedReruns(
     Task task,
     Function<Rerun, Optional<Throwable>> failureExtractor) {
 
+  static final String NO_DAMAGE = "the test passed even with extra faults at that moment";
+
   private static final int MAX_ATTACKS = 4;
 
   /**
@@ -189,16 +191,14 @@ record SimulatedReruns(
         report.fail(run.evidence.describeFailure(check));
         return String.format(
             Locale.ROOT,
-            "note: the test passed, but failed when rerun with a targeted fault injected"
-                + " at S%d at %.3f s",
-            attack.violation().servers().getFirst(),
-            attack.violation().nanos() / 1e9);
+            "note: the test passed, but failed when rerun with extra faults at %.3f s, when S%d"
+                + " had violated an invariant",
+            attack.violation().nanos() / 1e9,
+            attack.violation().servers().getFirst());
       }
     }
     Notice note =
-        Notice.note(
-                "%s, but targeted fault injection did not turn this into a failure"
-                    .formatted(violations.getFirst().headline()))
+        Notice.note(violations.getFirst().headline() + ", but " + NO_DAMAGE)
             .about(Notice.Subject.VIOLATION);
     report.warn(note);
     return note.line();

@@ -152,7 +152,8 @@ class ExplorationTest {
     TaskResult result = explore(3, name -> name.endsWith("stall-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.details().notes())
-        .containsExactly("2 scenarios, 3 stalls at 1 place: 4 passed, 1 unreachable");
+        .containsExactly(
+            "2 scenarios, 3 reruns with a stalled thread: 4 passed, 1 could not be set up");
   }
 
   @Test
@@ -205,7 +206,7 @@ class ExplorationTest {
     TaskResult result = explore(30, name -> name.equals("sample-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.details().notes())
         .endsWith(
-            "note in 1 run: unreachable: could not elect S1",
+            "note in 1 run: the scenario could not be set up: could not elect S1",
             "    replay: make SCRIPT=sample-2 SEED=2 VIS_ENABLE=always rsm1");
   }
 
@@ -270,7 +271,8 @@ class ExplorationTest {
   void stopsAfterTenFailuresAndSaysWhatIsLeft() {
     TaskResult result = explore(30, name -> name.contains("stall") ? Kind.FAILED : Kind.PASSED);
     assertThat(result.details().notes())
-        .containsExactly("2 scenarios, 30 stalls: 2 passed, 10 FAILED, 20 not run");
+        .containsExactly(
+            "2 scenarios, 30 reruns with a stalled thread: 2 passed, 10 FAILED, 20 not run");
     assertThat(result.requireFailure().lines()).contains("    stall: held at Rsm.java:1");
   }
 }
