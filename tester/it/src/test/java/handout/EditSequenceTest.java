@@ -117,7 +117,7 @@ class EditSequenceTest {
     write(buggy, handout);
     Output again = handout.run(GRADE);
     assertThat(again.out())
-        .contains("TestContractGet4B still fails.")
+        .anyMatch(row -> row.matches("TestContract\\w+4B still fails\\."))
         .anyMatch(row -> row.matches("4B +FAIL +- of 4 +stopped early"))
         .anyMatch(row -> row.matches("total +- of 8"));
     assertThat(Integer.parseInt(clerkLineIn(again))).isEqualTo(Integer.parseInt(line) + 1);
@@ -178,8 +178,14 @@ class EditSequenceTest {
       String step =
           "seed %d: %s %s".formatted(seed, base, applied.stream().map(Edit::name).toList());
       assertThat(gradeToTheEnd(handout)).as(step).isEqualTo(gradeToTheEnd(clean));
-      // Two runs with the same fingerprint must have had the same events.
-      assertThat(runs(handout)).as(step).containsAll(runs(clean));
+      // Two runs with the same fingerprint must have had the same events. The clean grade may also
+      // have tried later parts before it found the failure.
+      List<Run> warm = runs(handout);
+      assertThat(runs(clean))
+          .as(step)
+          .filteredOn(run -> warm.stream().anyMatch(run::hasSameInputsAs))
+          .isNotEmpty()
+          .isSubsetOf(warm);
       previous = files;
     }
   }
@@ -208,7 +214,13 @@ class EditSequenceTest {
   }
 
   /** A stored run, without what it cost. */
-  private record Run(String test, JsonObject json) {}
+  private record Run(String test, JsonObject json) {
+
+    boolean hasSameInputsAs(Run other) {
+      return json.get("of").equals(other.json.get("of"))
+          && json.get("key").equals(other.json.get("key"));
+    }
+  }
 
   private static List<Run> runs(HandoutCopy handout) throws IOException {
     List<Run> runs = new ArrayList<>();

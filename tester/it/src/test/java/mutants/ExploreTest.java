@@ -117,7 +117,7 @@ class ExploreTest {
     // A drawn design may be unable to reach a scenario, but it violates no invariant.
     assertThat(report).contains("\nPASS\n").doesNotContain("violation");
     assertThat(report).matches(it -> !solution.isEmpty() || it.contains("No bug was found"));
-    assertThat(total(report, "could not")).as(report).isLessThan(total(report, "passed") / 10);
+    assertThat(total(report, "skipped")).as(report).isLessThan(total(report, "passed") / 10);
   }
 
   /** Adds up one of the counts in the tests' summary lines. */

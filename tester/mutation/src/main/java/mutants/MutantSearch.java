@@ -128,6 +128,9 @@ record MutantSearch(
     Lab lab = detector.lab();
     for (int seed : plan.seeds) {
       for (String test : tests) {
+        if (seed != plan.seeds.getFirst() && TestName.of(test).isExploration()) {
+          continue; // its scenarios have seeds of their own
+        }
         ReplayLine replay =
             new ReplayLine(lab.name(), lab.testClass(), List.of("SIM=1"), "-run '^" + test + "$'");
         TaskResult result =

@@ -345,7 +345,7 @@ final class Exploration {
         + ": "
         + passed
         + " passed"
-        + (unreachable > 0 ? ", " + unreachable + " could not be set up" : "")
+        + (unreachable > 0 ? ", " + unreachable + " skipped" : "")
         + (failed > 0 ? ", " + failed + " FAILED" : "")
         + (notRun > 0 ? ", " + notRun + " not run" : "");
   }

@@ -39,9 +39,7 @@ final class ExplorationNotices {
   void collect(Scenario scenario, String script, Trial trial) {
     String obstacle = trial.result().skipReason();
     if (obstacle != null) {
-      Notice gap =
-          Notice.warning("the scenario could not be set up: " + obstacle)
-              .about(Notice.Subject.COVERAGE);
+      Notice gap = Notice.warning("skipped: " + obstacle).about(Notice.Subject.COVERAGE);
       count(obstaclesByKind, gap, script);
     }
     boolean mustPersist = TestName.requiresPersistence(scenario.part());

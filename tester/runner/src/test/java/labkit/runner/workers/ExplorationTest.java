@@ -152,8 +152,7 @@ class ExplorationTest {
     TaskResult result = explore(3, name -> name.endsWith("stall-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.details().notes())
-        .containsExactly(
-            "2 scenarios, 3 reruns with a stalled thread: 4 passed, 1 could not be set up");
+        .containsExactly("2 scenarios, 3 reruns with a stalled thread: 4 passed, 1 skipped");
   }
 
   @Test
@@ -206,7 +205,7 @@ class ExplorationTest {
     TaskResult result = explore(30, name -> name.equals("sample-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.details().notes())
         .endsWith(
-            "note in 1 run: the scenario could not be set up: could not elect S1",
+            "note in 1 run: skipped: could not elect S1",
             "    replay: make SCRIPT=sample-2 SEED=2 VIS_ENABLE=always rsm1");
   }
 
