@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** After any sequence of edits, {@code make grade} says what it would say with an empty cache. */
+/** After any sequence of edits, {@code make grade} finds what it would with an empty cache. */
 @Tag("long")
 class EditSequenceTest {
 
@@ -177,7 +178,7 @@ class EditSequenceTest {
 
       String step =
           "seed %d: %s %s".formatted(seed, base, applied.stream().map(Edit::name).toList());
-      assertThat(gradeToTheEnd(handout)).as(step).isEqualTo(gradeToTheEnd(clean));
+      assertSameResults(step, gradeToTheEnd(handout), gradeToTheEnd(clean));
       // Two runs with the same fingerprint must have had the same events. The clean grade may also
       // have tried later parts before it found the failure.
       List<Run> warm = runs(handout);
@@ -188,6 +189,25 @@ class EditSequenceTest {
           .isSubsetOf(warm);
       previous = files;
     }
+  }
+
+  /** If several tests fail, the history decides which one is shown, and nothing else. */
+  private static void assertSameResults(String step, List<String> warm, List<String> clean) {
+    if (testsIn(warm).stream().findFirst().equals(testsIn(clean).stream().findFirst())) {
+      assertThat(warm).as(step).isEqualTo(clean);
+    } else {
+      assertThat(tableIn(warm)).as(step).isNotEmpty().isEqualTo(tableIn(clean));
+      assertThat(testsIn(warm)).as(step).hasSameElementsAs(testsIn(clean));
+    }
+  }
+
+  private static List<String> tableIn(List<String> report) {
+    return report.stream().filter(row -> row.matches("(code|\\d[A-Z]|total) .*")).toList();
+  }
+
+  private static List<String> testsIn(List<String> report) {
+    Matcher names = Pattern.compile("\\bTest\\w+").matcher(String.join("\n", report));
+    return names.results().map(MatchResult::group).toList();
   }
 
   /** Replaces the sources once the command has read them. */
