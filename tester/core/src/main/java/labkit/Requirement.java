@@ -52,7 +52,7 @@ public enum Requirement {
   ELECTION_RPCS(3, MIT, "TestCount3B allows %d RPCs to elect the first leader", 30),
   IDLE_RPCS(3, MIT, "and %d during an idle second", 60),
   STABLE_LEADER(3, MIT, "A leader remains leader as long as it can reach a majority"),
-  NEWER_TERM(3, MIT, "A server becomes a follower in any newer term"),
+  NEWER_TERM(3, MIT, "A server adopts a newer term from a leader's request"),
   START_RESULT(3, MIT, "it returns the current term and the index the command will have"),
   APPLY_ORDER(3, MIT, "applies every committed command exactly once, in log order"),
   ONLY_STARTED_COMMANDS(3, MIT, "The log contains only commands passed to `start`"),
