@@ -25,7 +25,7 @@ class WithoutVerifierTest {
 
   private static final String ACCEPTS_ALL =
       """
-      package labkit.grader.submissions;
+      package labkit.grader.compilation;
       public final class SandboxedVerifier {
         public SandboxedVerifier(labkit.grader.sandbox.Sandbox sandbox) {}
         VerifierResult verify(java.nio.file.Path classes, java.util.List<String> allowed) {
