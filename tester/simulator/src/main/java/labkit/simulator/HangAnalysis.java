@@ -11,8 +11,8 @@ import labkit.events.ThreadPosition.Activity;
 import labkit.events.Violation;
 import labkit.simulator.slicing.Anchor;
 import labkit.simulator.slicing.Lead;
-import labkit.simulator.slicing.ThreadSteps;
 import labkit.simulator.slicing.ThreadSteps.MissedChange;
+import org.jspecify.annotations.Nullable;
 
 /** Examines a stuck run from one of its own threads, for a held lock or a lost wakeup. */
 final class HangAnalysis {
@@ -48,9 +48,20 @@ final class HangAnalysis {
     }
   }
 
+  /** A thread that the experiment has woken, and where it was waiting. */
+  private record Trial(Waiter waiter, Optional<Anchor> position, boolean wasOverdue) {
+
+    LostWakeup proves(String effect) {
+      String proof = "lost wakeup: a rerun woke a waiting thread, and " + effect;
+      return new LostWakeup(proof, position, waiter.change);
+    }
+  }
+
   private final OpenQuestion.Stuck question;
   private final EventLog log;
   private final LockOrigins locks;
+
+  private @Nullable Trial trial;
 
   HangAnalysis(OpenQuestion.Stuck question, EventLog log, LockOrigins locks) {
     this.question = question;
@@ -130,36 +141,47 @@ final class HangAnalysis {
       if (hasAccount && !isStillStuck()) {
         break;
       }
-      Optional<Anchor> position = suspect.thread.steps().anchor();
-      if (suspect.isStillWaiting() && continuesWhenWoken(suspect) && !isStillStuck()) {
-        String proof =
-            "lost wakeup: a rerun woke a waiting thread, and "
-                + (hasAccount ? "that got things moving again" : "it stopped waiting");
-        return Optional.of(new LostWakeup(proof, position, suspect.change));
+      if (suspect.isStillWaiting()) {
+        trial = new Trial(suspect, suspect.thread.steps().anchor(), hasOverdueChange(suspect));
+        suspect.change.ifPresent(suspect.thread.steps()::watch);
+        SpuriousWakeups.wake(suspect.thread);
+        Thread.sleep(TRIAL);
+        Optional<LostWakeup> found = lostWakeup();
+        if (found.isPresent()) {
+          return found;
+        }
       }
     }
     return Optional.empty();
   }
 
+  /** What waking the latest thread has shown so far. */
+  Optional<LostWakeup> lostWakeup() {
+    if (trial == null) {
+      return Optional.empty();
+    }
+    Waiter waiter = trial.waiter;
+    boolean hasFlipped = waiter.thread.steps().hasWatchedTestFlipped();
+    // A thread that waits for time to pass proves nothing by acting early, unless its test flips.
+    boolean hasContinued = waiter.hasTimeout() ? hasFlipped : !waiter.isStillWaiting();
+    if (question.account().isPresent() && hasContinued && !isStillStuck()) {
+      return Optional.of(trial.proves("that got things moving again"));
+    }
+    // Several threads may have missed the change, so that waking one does not end the hang.
+    return hasFlipped && question.threads().test(waiter.position) && trial.wasOverdue
+        ? Optional.of(trial.proves("it stopped waiting"))
+        : Optional.empty();
+  }
+
+  private boolean hasOverdueChange(Waiter waiter) {
+    return waiter.change.filter(it -> log.nowNanos() - it.nanos() > OVERDUE.toNanos()).isPresent();
+  }
+
   private boolean isSuspect(Waiter waiter) {
     if (question.account().isEmpty()) {
-      return waiter
-          .change
-          .filter(it -> log.nowNanos() - it.nanos() > OVERDUE.toNanos())
-          .isPresent();
+      return hasOverdueChange(waiter);
     }
     return waiter.change.isPresent()
         || (!waiter.hasTimeout() && question.threads().test(waiter.position));
-  }
-
-  /** A thread that waits for time to pass proves nothing by acting early, unless its test flips. */
-  private boolean continuesWhenWoken(Waiter waiter) throws InterruptedException {
-    ThreadSteps steps = waiter.thread.steps();
-    waiter.change.ifPresent(steps::watch);
-    SpuriousWakeups.wake(waiter.thread);
-    Thread.sleep(TRIAL);
-    return waiter.hasTimeout() || question.account().isEmpty()
-        ? steps.hasWatchedTestFlipped()
-        : !waiter.isStillWaiting();
   }
 }

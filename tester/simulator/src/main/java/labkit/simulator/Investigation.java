@@ -80,7 +80,10 @@ public final class Investigation {
   private final List<Lead> heldLocks = new ArrayList<>();
 
   private @Nullable Recording recording;
-  private Optional<String> proof = Optional.empty();
+  private Optional<LostWakeup> lostWakeup = Optional.empty();
+
+  private @Nullable HangAnalysis hang;
+
   private boolean hasFoundBlamed;
   private boolean hasBegun;
   private long nextLookNanos;
@@ -95,11 +98,12 @@ public final class Investigation {
     recorder = new Recorder(program, new RunningThreads());
     Optional<Violation> account =
         question.holdup.flatMap(OpenQuestion::account).or(() -> question.violation);
-    account.ifPresent(it ->
-        symptom.involve(
-            Stream.concat(it.servers().stream(), it.subjects().servers().stream())
-                .distinct()
-                .toList()));
+    List<Integer> servers =
+        account.stream()
+            .flatMap(it -> Stream.concat(it.servers().stream(), it.subjects().servers().stream()))
+            .distinct()
+            .toList();
+    symptom.involve(servers.isEmpty() ? question.hints.servers() : servers);
     if (question.holdup.isPresent()) {
       account.ifPresent(it -> symptom.setStuckSince(it.sinceNanos()));
     }
@@ -170,10 +174,11 @@ public final class Investigation {
     if (recording == null) {
       return new Answer(Optional.empty(), List.of());
     }
+    lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
     return new Answer(
-        proof,
+        lostWakeup.map(LostWakeup::proof),
         heldLocks.isEmpty()
             ? Suspects.leads(recording, symptom, question.hints, showsTimes)
             : heldLocks);
@@ -194,6 +199,7 @@ public final class Investigation {
 
   private Experiment examine(OpenQuestion.Stuck stuck, EventLog log) {
     HangAnalysis analysis = new HangAnalysis(stuck, log, locks);
+    hang = analysis;
     return () -> {
       takeSnapshot();
       heldLocks.addAll(analysis.overdueLocks());
@@ -202,7 +208,14 @@ public final class Investigation {
   }
 
   private void onEvent(EventLog log, RecordedEvent entry) {
-    if (!Simulation.isRunning() || recording != null) {
+    if (!Simulation.isRunning()) {
+      return;
+    }
+    if (recording != null) {
+      // The test may end before the experiment does, if it was waiting only for the woken thread.
+      if (hang != null && lostWakeup.isEmpty() && entry.event().isProgress()) {
+        lostWakeup = hang.lostWakeup();
+      }
       return;
     }
     lastEventNanos = entry.nanos();
@@ -287,9 +300,7 @@ public final class Investigation {
 
   private void conclude(Experiment experiment) {
     try {
-      Optional<LostWakeup> found = experiment.run();
-      proof = found.map(LostWakeup::proof);
-      found.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
+      lostWakeup = experiment.run();
       takeSnapshot();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

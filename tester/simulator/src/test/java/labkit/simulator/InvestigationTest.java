@@ -41,6 +41,11 @@ class InvestigationTest {
   private static final class Run implements EventListener {
     private final Supplier<HangSamples.Server> factory;
     private final int offers;
+
+    /** How often the test first checks whether it can finish. */
+    private int polls;
+
+    private boolean needsMoreThreads;
     private boolean isDone;
     private long failureNanos;
 
@@ -63,6 +68,13 @@ class InvestigationTest {
         host.adoptCurrentThread();
         serve(factory.get());
       });
+      for (int i = 0; i < polls; i++) {
+        Thread.sleep(100);
+        log.add(new Event.Step("polling", Event.StepResult.NONE));
+        if (isDone) {
+          return;
+        }
+      }
       Thread.sleep(Duration.ofSeconds(2));
       failureNanos = log.nowNanos();
       Investigation.beforeFailure(log);
@@ -103,7 +115,7 @@ class InvestigationTest {
 
     @Override
     public Optional<Violation> account(long nanos, @Nullable Harm harm, List<ThreadPosition> all) {
-      return Optional.of(ACCOUNT).filter(_ -> !isDone);
+      return Optional.of(ACCOUNT).filter(_ -> !isDone || needsMoreThreads);
     }
 
     @Override
@@ -145,6 +157,24 @@ class InvestigationTest {
             "lost wakeup: a rerun woke a waiting thread, and that got things moving again",
             "NoNotify.offer: set offered to 1, but the waiting thread was not woken")
         .contains("NoNotify.work: a thread began to wait here");
+  }
+
+  @Test
+  void provesAMissingNotifyEvenIfTheTestThenFinishes() {
+    Run run = new Run(HangSamples.NoNotify::new, 1);
+    run.polls = 60;
+
+    assertThat(run.answer(STUCK, Duration.ofMinutes(1)))
+        .startsWith("lost wakeup: a rerun woke a waiting thread, and that got things moving again");
+  }
+
+  @Test
+  void provesAMissingSignalEvenIfWakingOneThreadDoesNotEndTheHang() {
+    Run run = new Run(HangSamples.NoSignal::new, 1);
+    run.needsMoreThreads = true;
+
+    assertThat(run.answer(STUCK, Duration.ofMinutes(1)))
+        .startsWith("lost wakeup: a rerun woke a waiting thread, and it stopped waiting");
   }
 
   @Test

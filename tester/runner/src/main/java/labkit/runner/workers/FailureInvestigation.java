@@ -85,7 +85,11 @@ final class FailureInvestigation {
     Diagnosis diagnosis = log.diagnosis();
     Optional<Violation> violation = diagnosis.explanation().stream().findFirst();
     List<RecordedEvent> entries = log.entries();
-    boolean hasThrown = failure.kind() == Failure.Kind.PANIC;
+    // One of the test's own checks may also fail inside a call from the solution.
+    boolean hasThrown =
+        failure.kind() == Failure.Kind.PANIC
+            || (failure.kind() == Failure.Kind.ASSERTION
+                && entries.stream().anyMatch(it -> it.event() instanceof Event.Threw));
     return new Investigation.Question(
         violation,
         violation

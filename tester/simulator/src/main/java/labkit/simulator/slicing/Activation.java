@@ -55,9 +55,9 @@ final class Activation implements StepHooks.Frame {
   public void step(int number) {
     thread.top = this; // an exception may have ended the activations above it
     Site site = recorder.program.sites.get(number);
-    site.count++;
     Step previous = current;
     Step step = start(site);
+    site.firstNanos = site.count++ == 0 ? step.nanos : site.firstNanos;
     if (previous != null) {
       finish(previous, site);
       if (site.continuesExpression || previous.exit == null) {
@@ -286,12 +286,9 @@ final class Activation implements StepHooks.Frame {
   public void exit() {
     thread.top = parent;
     Step last = current;
-    if (last == null) {
-      return;
-    }
-    if (parent == null) {
-      recorder.onReturnFromSolution(last);
-    } else if (last.site.returnsValue || last.site.method.isConstructor()) {
+    if (last != null
+        && parent != null
+        && (last.site.returnsValue || last.site.method.isConstructor())) {
       parent.link(Link.RESULT, last);
     }
   }

@@ -9,55 +9,66 @@ enum Clue {
   // ---- From the slice of the wrong event, the exception or the lost wakeup
 
   /** It threw the exception, or is at either end of a lost wakeup. It is always shown. */
-  ORIGIN(3.8),
-  IN_SLICE(1.8),
-  WROTE_INTO_SLICE(2.4),
+  ORIGIN(1.3),
+
+  /** Some line of its method is in the slice, as one nearly always is in the faulty method. */
+  METHOD_IN_SLICE(1.9),
+
+  IN_SLICE(0.5),
+
+  /** It is close to the symptom and has rarely run, so it has had few chances to fail sooner. */
+  RARE_IN_SLICE(1.1),
+
+  WROTE_INTO_SLICE(0.9),
 
   /** It wrote into the slice by dropping data. */
-  DISCARDED_DATA(4.7),
+  DISCARDED_DATA(3.4),
 
   /** It wrote into the slice over a value that another method had set, and nothing had read. */
-  OVERWROTE_UNREAD_VALUE(4.7),
+  OVERWROTE_UNREAD_VALUE(7.3),
 
   /** It replaced an object that it could have passed on with a new one of the same type. */
-  REBUILT_VALUE(4.2),
+  REBUILT_VALUE(5.2),
 
-  // ---- From the slice of the waiting threads and of the last messages and results
+  // ---- From the threads that are waiting
 
-  IN_WIDER_SLICE(0.3),
+  IN_SLICE_OF_HANG(0.8),
 
-  /** In either slice, it skipped a change. */
-  SKIPPED_CHANGE(0.3),
+  /** A thread has been waiting in its method for a long time. */
+  IN_WAITING_METHOD(1.1),
 
   // ---- From comparing parts of the run
 
-  RAN_NEAR_THE_SYMPTOM(1.6),
-  RAN_DURING_HANG(1.6),
+  RAN_NEAR_THE_SYMPTOM(1.2),
+  RAN_DURING_HANG(0.6),
 
   /** It has mostly gone one way since the hang began, and rarely did before. */
-  NEW_HABIT(2.4),
+  NEW_HABIT(1.1),
 
   /** Because of such a habit, it keeps assigning the value that a variable already has. */
-  FUTILE_WRITE(7.0),
+  FUTILE_WRITE(4.0),
 
-  /** It is among the last branches to have gone some way for the first time. */
-  NEW_PATH(1.2),
+  /** Much other code had run before it first did. */
+  FIRST_RAN_LATE(1.3),
 
-  /** Code that runs all the time has had many chances to fail sooner. */
-  RAN_OFTEN(-1.3),
+  /** Hardly any code has run for the first time since it did. */
+  FIRST_RAN_LAST(1.7),
 
   // ---- From the code alone
 
-  IN_SUSPECTED_LAYER(3.5),
-  TESTS(1.5),
-  COMPUTES(1.1),
-  IN_METHOD_WITH_UNUSED_PARAMETER(2.6),
+  IN_SUSPECTED_LAYER(2.6),
+  TESTS(1.1),
+  COMPARES_ORDER(0.4),
+  COMPUTES(1.3),
+  REPEATS_LOOP(-0.5),
+  IN_METHOD_WITH_UNUSED_PARAMETER(2.0),
 
   // ---- From the words that its identifiers share with the report
 
-  METHOD_MATCHES_FAILURE(1.3),
-  LINE_MATCHES_FAILURE(0.5),
-  MATCHES_TEST_NAME(2.9);
+  CLASS_MATCHES_FAILURE(0.5),
+  METHOD_MATCHES_FAILURE(1.0),
+  BODY_MATCHES_FAILURE(1.6),
+  MATCHES_TEST_NAME(1.7);
 
   final double weight;
 

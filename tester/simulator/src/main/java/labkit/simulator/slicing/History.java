@@ -31,7 +31,7 @@ final class History {
       Step before = latest.computeIfAbsent(site, _ -> new HashMap<>()).put(step.server, step);
       previous[step.number - firstNumber] = before == null ? NEVER : before.number;
       boolean isComplete = step.exit != null || site.exits.isEmpty();
-      if (step.server < 0 || symptom.servers.isEmpty() || symptom.servers.contains(step.server)) {
+      if (symptom.involves(step)) {
         latestInvolved.merge(site, step, (old, _) -> isComplete ? step : old);
       }
       if (step.exit != null && site.isBranch() && step.nanos >= hangNanos) {

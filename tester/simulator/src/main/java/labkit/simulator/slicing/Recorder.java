@@ -1,14 +1,15 @@
 package labkit.simulator.slicing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.simulator.hooks.StepHooks;
-import labkit.simulator.slicing.Output.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,15 +33,15 @@ public final class Recorder implements StepHooks.Listener {
   /** Older steps forget what they depend on, which bounds the memory at about 100 MB. */
   private static final int MAX_STEPS = 400_000;
 
-  private static final int MAX_OUTPUTS = 20_000;
+  private static final Set<String> NOT_TO_THE_SERVICE = Set.of("ClientEnd", "Persister");
 
   private static final class Rpc {
 
     final ThreadSteps caller;
-    final Output request;
+    final Step request;
     @Nullable Step reply;
 
-    Rpc(ThreadSteps caller, Output request) {
+    Rpc(ThreadSteps caller, Step request) {
       this.caller = caller;
       this.request = request;
     }
@@ -51,12 +52,13 @@ public final class Recorder implements StepHooks.Listener {
   final Lambdas lambdas = new Lambdas();
 
   private final Threads threads;
-  private final Ring<Step> steps = new Ring<>(MAX_STEPS);
-  private final Ring<Output> outputs = new Ring<>(MAX_OUTPUTS);
+
+  /** A ring buffer, once it is full. */
+  private final List<Step> steps = new ArrayList<>();
 
   private final Map<Long, Rpc> inFlight = new HashMap<>();
 
-  /** By server, its last step that handed something to the kit, other than an RPC. */
+  /** By server, its last step that handed something to the service. */
   private final Map<Integer, Step> lastHandOvers = new HashMap<>();
 
   /** By class name, the last step that created one; absent if several sites do. */
@@ -87,9 +89,10 @@ public final class Recorder implements StepHooks.Listener {
 
   Step newStep(Site site, int thread, int server) {
     Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
-    Step evicted = steps.add(step);
-    if (evicted != null) {
-      evicted.forgetPast();
+    if (steps.size() < MAX_STEPS) {
+      steps.add(step);
+    } else {
+      steps.set(step.number % MAX_STEPS, step).forgetPast();
     }
     return step;
   }
@@ -108,20 +111,8 @@ public final class Recorder implements StepHooks.Listener {
 
   void onForeignCall(Step step, ForeignCall call) {
     Variable channel = call.channel();
-    if (channel != null
-        && channel.kind() == Variable.Kind.INTERFACE
-        && !channel.name().equals("ClientEnd")) {
-      outputs.add(new Output(Kind.CALL, channel.name(), step, Caller.TESTER));
-      if (!channel.name().equals("Persister")) {
-        lastHandOvers.put(step.server, step);
-      }
-    }
-  }
-
-  void onReturnFromSolution(Step step) {
-    ThreadSteps thread = threads.running();
-    if (thread != null && thread.request == null && step.site.returnsValue) {
-      outputs.add(new Output(Kind.RESULT, step.site.method.name, step, Caller.TESTER));
+    if (channel != null && call.isOutput() && !NOT_TO_THE_SERVICE.contains(channel.name())) {
+      lastHandOvers.put(step.server, step);
     }
   }
 
@@ -137,22 +128,15 @@ public final class Recorder implements StepHooks.Listener {
     }
     Step step = thread.position().orElse(thread.latest);
     switch (event) {
-      case Event.Sent sent when step != null -> {
-        Output request = new Output(Kind.REQUEST, sent.method(), step, sent.to());
-        outputs.add(request);
-        inFlight.put(sent.rpc(), new Rpc(thread, request));
-      }
+      case Event.Sent sent when step != null -> inFlight.put(sent.rpc(), new Rpc(thread, step));
       case Event.Delivered delivered -> {
         Rpc rpc = inFlight.get(delivered.rpc());
-        thread.request = rpc == null ? null : rpc.request.step();
+        thread.request = rpc == null ? null : rpc.request;
       }
-      case Event.Answered answered when step != null -> {
+      case Event.Answered answered -> {
         Rpc rpc = inFlight.get(answered.rpc());
-        if (rpc != null) {
-          outputs.add(new Output(Kind.REPLY, rpc.request.name(), step, rpc.request.step().server));
+        if (rpc != null) { // else it is the test's own request, or a duplicate
           rpc.reply = step;
-        } else { // the test's own request, or a duplicate
-          outputs.add(new Output(Kind.REPLY, step.site.method.name, step, Caller.TESTER));
         }
       }
       case Event.Arrived arrived -> {
@@ -173,41 +157,11 @@ public final class Recorder implements StepHooks.Listener {
     return Optional.ofNullable(cause).map(Anchor::new);
   }
 
-  /** The steps and outputs up to a moment, as far as they are still kept. */
+  /** The steps up to a moment, as far as they are still kept. */
   public Recording snapshot(long endNanos) {
+    List<Step> kept = new ArrayList<>(steps);
+    Collections.rotate(kept, -stepCount);
     return new Recording(
-        program,
-        steps.toList().stream().takeWhile(step -> step.nanos <= endNanos).toList(),
-        outputs.toList().stream().filter(output -> output.step().nanos <= endNanos).toList(),
-        endNanos);
-  }
-
-  /** The newest elements of a sequence. */
-  private static final class Ring<T> {
-
-    private final int capacity;
-    private final List<T> elements = new ArrayList<>();
-    private int oldest;
-
-    Ring(int capacity) {
-      this.capacity = capacity;
-    }
-
-    /** Returns the element that has made room, if one had to. */
-    @Nullable T add(T element) {
-      if (elements.size() < capacity) {
-        elements.add(element);
-        return null;
-      }
-      T evicted = elements.set(oldest, element);
-      oldest = (oldest + 1) % capacity;
-      return evicted;
-    }
-
-    List<T> toList() {
-      List<T> all = new ArrayList<>(elements.subList(oldest, elements.size()));
-      all.addAll(elements.subList(0, oldest));
-      return all;
-    }
+        program, kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(), endNanos);
   }
 }

@@ -7,13 +7,16 @@ public final class Recording {
 
   final Program program;
   final List<Step> steps;
-  final List<Output> outputs;
   final long endNanos;
 
-  Recording(Program program, List<Step> steps, List<Output> outputs, long endNanos) {
+  Recording(Program program, List<Step> steps, long endNanos) {
     this.program = program;
     this.steps = steps;
-    this.outputs = outputs;
     this.endNanos = endNanos;
+  }
+
+  /** An experiment may have run others since. */
+  List<Site> sitesRun() {
+    return program.sites.stream().filter(it -> it.count > 0 && it.firstNanos <= endNanos).toList();
   }
 }

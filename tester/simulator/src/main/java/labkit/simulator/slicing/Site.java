@@ -1,5 +1,6 @@
 package labkit.simulator.slicing;
 
+import java.lang.classfile.Instruction;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class Site {
 
   boolean returnsValue;
 
+  final List<Instruction> code = new ArrayList<>();
   final List<Integer> localsRead = new ArrayList<>();
   final List<Integer> localsWritten = new ArrayList<>();
 
@@ -40,8 +42,10 @@ final class Site {
   /** The ways out of branches that decide whether it runs. */
   final List<Edge> guards = new ArrayList<>();
 
-  /** How often the recorded run has executed it. */
+  /** How often the recorded run has executed it, and when it first did. */
   int count;
+
+  long firstNanos;
 
   @Nullable Step latest;
 

@@ -168,6 +168,7 @@ final class SiteReader {
   }
 
   private void note(Site site, Instruction instruction) {
+    site.code.add(instruction);
     switch (instruction) {
       case LoadInstruction load -> noteLocalRead(site, load.slot());
       case StoreInstruction store -> site.localsWritten.add(store.slot());

@@ -92,7 +92,7 @@ final class Skips {
     return depths;
   }
 
-  boolean isNeverTaken(Site.Edge edge) {
+  private boolean isNeverTaken(Site.Edge edge) {
     return edge.count == 0 || edge.firstNanos > recording.endNanos;
   }
 

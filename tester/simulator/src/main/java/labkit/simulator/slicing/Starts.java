@@ -1,21 +1,10 @@
 package labkit.simulator.slicing;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Chooses the steps from which a symptom's two slices start. */
 record Starts(Recording recording, Symptom symptom) {
-
-  /** How much the wider slice counts if there is an exact one. */
-  private static final double BESIDE_EXACT = 0.3;
-
-  private static final double OTHER_THREAD = 0.4;
-  private static final double ONE_SERVER_INVOLVED = 0.6;
-  private static final double NO_SERVER_INVOLVED = 0.3;
-  private static final double BEFORE_THE_HANG = 0.6;
-  private static final double AGE_DISCOUNT = 0.1;
 
   /** How far back to look for the step that has thrown. */
   private static final int MAX_STEPS_AFTER_THROW = 20_000;
@@ -54,55 +43,17 @@ record Starts(Recording recording, Symptom symptom) {
     }
   }
 
-  /** The waiting threads, the last output of each kind, and in a hang, what was not sent. */
-  void addWider(Slice slice) {
-    boolean isHang = symptom.stuckSinceNanos.isPresent();
-    boolean hasExact = symptom.blamed != null || symptom.unwoken != null || thrower().isPresent();
-    double scale = hasExact ? BESIDE_EXACT : 1;
-    symptom.stuckThreads.forEach(step -> slice.add(step, scale * (isHang ? 1 : OTHER_THREAD)));
-    symptom.otherThreads.stream()
-        .filter(step -> step.server < 0 || symptom.servers.contains(step.server))
-        .forEach(step -> slice.add(step, scale * OTHER_THREAD));
-    Set<List<Object>> kinds = new HashSet<>();
-    for (Output output : recording.outputs.reversed()) {
-      Step step = output.step();
-      if (kinds.add(List.of(output.kind().name(), output.name(), step.server, output.peer()))) {
-        slice.add(step, scale * involvementOf(output) * timelinessOf(step));
-      }
-    }
-    for (int server : isHang ? symptom.servers : List.<Integer>of()) {
+  /** The threads that could end a hang, and the branches that have kept a server from sending. */
+  void addStalled(Slice slice) {
+    symptom.stuckThreads.forEach(step -> slice.add(step, 1));
+    for (int server : symptom.stuckSinceNanos.isPresent() ? symptom.servers : List.<Integer>of()) {
       for (Variable variable : variablesOf(Variable.Kind.INTERFACE)) {
-        slice.addSkips(variable, server, -1, Integer.MAX_VALUE, scale);
+        slice.addSkips(variable, server, -1, Integer.MAX_VALUE, 1);
       }
     }
   }
 
   private List<Variable> variablesOf(Variable.Kind kind) {
     return recording.program.variables.stream().filter(it -> it.kind() == kind).toList();
-  }
-
-  private double involvementOf(Output output) {
-    List<Integer> servers = symptom.servers;
-    if (servers.isEmpty() || output.step().server < 0) {
-      return 1;
-    }
-    boolean isFromOne = servers.contains(output.step().server);
-    boolean isToOne = servers.contains(output.peer());
-    if (isFromOne && (isToOne || servers.size() == 1 || output.peer() < 0)) {
-      return 1;
-    }
-    return isFromOne || isToOne ? ONE_SERVER_INVOLVED : NO_SERVER_INVOLVED;
-  }
-
-  private double timelinessOf(Step step) {
-    if (symptom.stuckSinceNanos.isPresent()) {
-      return step.nanos < symptom.stuckSinceNanos.getAsLong() ? BEFORE_THE_HANG : 1;
-    }
-    return 1 / (1 + AGE_DISCOUNT * logDistance(recording.endNanos, step.nanos));
-  }
-
-  /** Grows by 0.7 within about one round trip, and then by 2.3 for each factor of ten. */
-  static double logDistance(long nanos, long otherNanos) {
-    return Math.log1p(Math.abs(nanos - otherNanos) / 1e7);
   }
 }

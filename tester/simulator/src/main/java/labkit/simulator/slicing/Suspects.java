@@ -3,10 +3,12 @@ package labkit.simulator.slicing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.simulator.slicing.Slice.Visit;
@@ -23,9 +25,6 @@ public final class Suspects {
    * reading.
    */
   private static final double MIN_SHARE = 0.25;
-
-  private static final int MIN_COUNT_FOR_HABIT = 3;
-  private static final double PER_NEWER_PATH = 0.9;
 
   /** One statement, with the strongest of each clue to any of its sites. */
   private static final class Line {
@@ -70,6 +69,7 @@ public final class Suspects {
   private final Starts starts;
   private final Map<String, Line> lines = new LinkedHashMap<>();
   private final List<Line> origins = new ArrayList<>();
+  private final Set<String> slicedMethods = new HashSet<>();
 
   private Suspects(Recording recording, Symptom symptom, Hints hints) {
     this.recording = recording;
@@ -79,12 +79,16 @@ public final class Suspects {
     starts = new Starts(recording, symptom);
     addSlices();
     CodeClues code = new CodeClues(recording.program, hints);
-    List<Site> sites = recording.program.sites.stream().filter(site -> site.count > 0).toList();
-    for (Site site : sites) {
+    WordClues words = new WordClues(recording.program, hints);
+    TimingClues timing = new TimingClues(recording, symptom, history, hints);
+    for (Site site : recording.sitesRun()) {
       code.of(site).forEach(lineOf(site)::add);
-      addTiming(site);
+      words.of(site).forEach(lineOf(site)::add);
+      timing.of(site).forEach(lineOf(site)::add);
+      lineOf(site)
+          .add(Clue.METHOD_IN_SLICE, slicedMethods.contains(site.method.sourceName) ? 1 : 0);
+      offerLatest(site);
     }
-    addNewPaths(sites, hints);
   }
 
   /** The likeliest first. */
@@ -107,16 +111,21 @@ public final class Suspects {
     Slice exact = new Slice(skips, history, isHang);
     starts.addExact(exact);
     for (Visit visit : exact.search()) {
-      Line line = addVisit(visit, Clue.IN_SLICE, 2);
-      line.add(Clue.WROTE_INTO_SLICE, visit.write() == null ? 0 : visit.closeness());
+      Line line = offer(visit, 2);
+      slicedMethods.add(line.method());
+      line.add(Clue.IN_SLICE, 1);
+      line.add(Clue.RARE_IN_SLICE, visit.closeness() / (1 + Math.log(visit.step().site.count)));
       if (visit.write() != null) {
+        line.add(Clue.WROTE_INTO_SLICE, visit.closeness());
         addLosses(line, visit.write(), Math.sqrt(visit.closeness())); // they matter even far back
       }
       line.add(Clue.REBUILT_VALUE, visit.step().rebuilt().isEmpty() ? 0 : visit.closeness());
     }
-    Slice wider = new Slice(skips, history, isHang);
-    starts.addWider(wider);
-    wider.search().forEach(visit -> addVisit(visit, Clue.IN_WIDER_SLICE, 1));
+    Slice stalled = new Slice(skips, history, isHang);
+    starts.addStalled(stalled);
+    stalled
+        .search()
+        .forEach(visit -> offer(visit, 1).add(Clue.IN_SLICE_OF_HANG, visit.closeness()));
     starts.thrower().ifPresent(step -> addOrigin(new Visit(step, 1, null, null)));
     if (symptom.missedChange != null) {
       Cell.Write write = symptom.missedChange.write;
@@ -139,10 +148,8 @@ public final class Suspects {
   /**
    * Of a line's executions, the one that is closest and has written or skipped something is told.
    */
-  private Line addVisit(Visit visit, Clue slice, double merit) {
+  private Line offer(Visit visit, double merit) {
     Line line = lineOf(visit.step().site);
-    line.add(slice, visit.closeness());
-    line.add(Clue.SKIPPED_CHANGE, visit.skip() == null ? 0 : visit.closeness());
     boolean hasReason = visit.write() != null || visit.skip() != null;
     line.offer(visit, merit * visit.closeness() * (hasReason ? 2 : 1));
     return line;
@@ -155,50 +162,15 @@ public final class Suspects {
     origins.add(line);
   }
 
-  private void addTiming(Site site) {
+  /** For a line that is in neither slice. */
+  private void offerLatest(Site site) {
     Line line = lineOf(site);
-    line.add(Clue.RAN_OFTEN, Math.log(site.count) / 10);
     if (site.latest != null && site.latest.nanos <= recording.endNanos) {
       line.offer(new Visit(site.latest, 0, null, null), -1);
     }
-    Step latest = history.latestOnInvolvedServer(site).orElse(null);
-    if (latest == null) {
-      return;
-    }
-    line.offer(new Visit(latest, 0, null, null), 0);
-    long symptomNanos =
-        symptom.stuckSinceNanos.orElse(
-            symptom.blamed == null ? recording.endNanos : symptom.blamed.nanos);
-    line.add(Clue.RAN_NEAR_THE_SYMPTOM, 1 / (1 + Starts.logDistance(symptomNanos, latest.nanos)));
-    if (symptom.stuckSinceNanos.isPresent() && latest.nanos >= symptomNanos) {
-      line.add(Clue.RAN_DURING_HANG, 1);
-      site.exits.forEach(edge -> line.add(Clue.NEW_HABIT, noveltyOf(edge, symptomNanos)));
-      Step guard = latest.guard;
-      if (latest.write != null && !latest.write.isChange() && guard != null && guard.exit != null) {
-        line.add(Clue.FUTILE_WRITE, noveltyOf(guard.exit, symptomNanos));
-      }
-    }
-  }
-
-  /** Close to 1 only if the edge was taken many times as often after this moment as before it. */
-  private double noveltyOf(Site.Edge edge, long sinceNanos) {
-    int count = history.countDuringHang(edge);
-    double rateSince = count / (recording.endNanos - sinceNanos + 1.0);
-    double rateBefore = (edge.count - count) / (sinceNanos + 1.0);
-    return count < MIN_COUNT_FOR_HABIT ? 0 : Math.pow(rateSince / (rateSince + rateBefore), 4);
-  }
-
-  private void addNewPaths(List<Site> sites, Hints hints) {
-    List<Site.Edge> newestFirst =
-        sites.stream()
-            .filter(site -> site.isBranch() && hints.layer().test(site.place().getClassName()))
-            .flatMap(site -> site.exits.stream())
-            .filter(edge -> !skips.isNeverTaken(edge))
-            .sorted(Comparator.comparingLong(edge -> -edge.firstNanos))
-            .toList();
-    for (int i = 0; i < newestFirst.size(); i++) {
-      lineOf(newestFirst.get(i).from).add(Clue.NEW_PATH, Math.pow(PER_NEWER_PATH, i));
-    }
+    history
+        .latestOnInvolvedServer(site)
+        .ifPresent(it -> line.offer(new Visit(it, 0, null, null), 0));
   }
 
   /**

@@ -20,6 +20,11 @@ public final class Symptom {
   @Nullable Step unwoken;
   ThreadSteps.@Nullable MissedChange missedChange;
 
+  /** Clients always count, and so does every server if the symptom names none. */
+  boolean involves(Step step) {
+    return step.server < 0 || servers.isEmpty() || servers.contains(step.server);
+  }
+
   /** This step caused the first event that was wrong. */
   public void blame(Anchor anchor) {
     blamed = anchor.step;
