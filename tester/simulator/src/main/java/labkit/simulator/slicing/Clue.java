@@ -30,7 +30,7 @@ enum Clue {
   /** It replaced an object that it could have passed on with a new one of the same type. */
   REBUILT_VALUE(5.2),
 
-  // ---- From the threads that are waiting
+  // ---- From the waiting threads, and the messages that are sent during a hang
 
   IN_SLICE_OF_HANG(0.8),
 

@@ -58,6 +58,9 @@ public final class Recorder implements StepHooks.Listener {
 
   private final Map<Long, Rpc> inFlight = new HashMap<>();
 
+  /** By site, sender and receiver. */
+  private final Map<List<Integer>, Message> lastMessages = new HashMap<>();
+
   /** By server, its last step that handed something to the service. */
   private final Map<Integer, Step> lastHandOvers = new HashMap<>();
 
@@ -128,15 +131,19 @@ public final class Recorder implements StepHooks.Listener {
     }
     Step step = thread.position().orElse(thread.latest);
     switch (event) {
-      case Event.Sent sent when step != null -> inFlight.put(sent.rpc(), new Rpc(thread, step));
+      case Event.Sent sent when step != null -> {
+        inFlight.put(sent.rpc(), new Rpc(thread, step));
+        onMessage(step, sent.to());
+      }
       case Event.Delivered delivered -> {
         Rpc rpc = inFlight.get(delivered.rpc());
         thread.request = rpc == null ? null : rpc.request;
       }
-      case Event.Answered answered -> {
+      case Event.Answered answered when step != null -> {
         Rpc rpc = inFlight.get(answered.rpc());
         if (rpc != null) { // else it is the test's own request, or a duplicate
           rpc.reply = step;
+          onMessage(step, rpc.request.server);
         }
       }
       case Event.Arrived arrived -> {
@@ -157,11 +164,18 @@ public final class Recorder implements StepHooks.Listener {
     return Optional.ofNullable(cause).map(Anchor::new);
   }
 
+  private void onMessage(Step step, int to) {
+    lastMessages.put(List.of(step.site.number, step.server, to), new Message(step, to));
+  }
+
   /** The steps up to a moment, as far as they are still kept. */
   public Recording snapshot(long endNanos) {
     List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);
     return new Recording(
-        program, kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(), endNanos);
+        program,
+        kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(),
+        lastMessages.values().stream().filter(it -> it.step().nanos <= endNanos).toList(),
+        endNanos);
   }
 }

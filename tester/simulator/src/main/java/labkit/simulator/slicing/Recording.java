@@ -7,11 +7,16 @@ public final class Recording {
 
   final Program program;
   final List<Step> steps;
+
+  /** The last one from each line and server to each other server. */
+  final List<Message> lastMessages;
+
   final long endNanos;
 
-  Recording(Program program, List<Step> steps, long endNanos) {
+  Recording(Program program, List<Step> steps, List<Message> lastMessages, long endNanos) {
     this.program = program;
     this.steps = steps;
+    this.lastMessages = lastMessages;
     this.endNanos = endNanos;
   }
 

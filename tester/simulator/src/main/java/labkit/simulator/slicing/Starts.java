@@ -6,6 +6,9 @@ import java.util.Optional;
 /** Chooses the steps from which a symptom's two slices start. */
 record Starts(Recording recording, Symptom symptom) {
 
+  /** Most branches that skip a message do so rightly, so what was sent says more. */
+  private static final double NOT_SENT = 0.6;
+
   /** How far back to look for the step that has thrown. */
   private static final int MAX_STEPS_AFTER_THROW = 20_000;
 
@@ -43,12 +46,20 @@ record Starts(Recording recording, Symptom symptom) {
     }
   }
 
-  /** The threads that could end a hang, and the branches that have kept a server from sending. */
+  /** The waiting threads, and in a hang, what its servers have and have not sent meanwhile. */
   void addStalled(Slice slice) {
     symptom.stuckThreads.forEach(step -> slice.add(step, 1));
-    for (int server : symptom.stuckSinceNanos.isPresent() ? symptom.servers : List.<Integer>of()) {
+    if (symptom.stuckSinceNanos.isEmpty()) {
+      return;
+    }
+    long sinceNanos = symptom.stuckSinceNanos.getAsLong();
+    recording.lastMessages.stream()
+        .filter(it -> it.step().nanos >= sinceNanos && symptom.involves(it.step()))
+        .filter(it -> symptom.servers.size() < 2 || symptom.servers.contains(it.to()))
+        .forEach(it -> slice.add(it.step(), 1));
+    for (int server : symptom.servers) {
       for (Variable variable : variablesOf(Variable.Kind.INTERFACE)) {
-        slice.addSkips(variable, server, -1, Integer.MAX_VALUE, 1);
+        slice.addSkips(variable, server, -1, Integer.MAX_VALUE, NOT_SENT);
       }
     }
   }

@@ -140,7 +140,10 @@ public final class Suspects {
     if (write.effect() == Cell.Effect.DISCARDS) {
       line.add(Clue.DISCARDED_DATA, strength);
     }
-    if (write.replaced() != null && write.replaced().wasWasted()) {
+    Variable variable = write.cell().variable;
+    // A flag is routinely set and cleared while nobody looks.
+    boolean isFlag = write.value() instanceof Boolean || (variable != null && variable.isBoolean());
+    if (write.replaced() != null && write.replaced().wasWasted() && !isFlag) {
       line.add(Clue.OVERWROTE_UNREAD_VALUE, strength);
     }
   }
@@ -174,7 +177,8 @@ public final class Suspects {
   }
 
   /**
-   * The best line of each of the likeliest methods, and then their next best, grouped by method.
+   * The best line of each of the likeliest methods, and then the one of their other likely lines
+   * that is closest to the symptom, grouped by method.
    */
   private List<Line> choose() {
     List<Line> all =
@@ -203,6 +207,7 @@ public final class Suspects {
     all.stream()
         .filter(line -> methods.contains(line.method()) && !chosen.contains(line))
         .filter(line -> line.odds() >= MIN_SHARE * all.getFirst().odds())
+        .sorted(Comparator.comparingDouble(line -> -line.visitMerit))
         .limit(MAX_LINES - chosen.size())
         .toList()
         .forEach(chosen::add);
