@@ -47,10 +47,17 @@ record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
   private static Set<Method> faultyMethods(PatchedSolution mutant) {
     Set<Method> faulty = new HashSet<>();
     PatchedSolution before = PatchedSolution.of(mutant.base());
-    for (Patch patch : mutant.patches()) {
-      PatchedSolution after = before.with(patch);
-      Path file = Path.of(patch.file());
+    PatchedSolution after = before;
+    List<Patch> patches = mutant.patches();
+    for (int i = 0; i < patches.size(); i++) {
+      Patch patch = patches.get(i);
+      after = after.with(patch);
+      // A file may not parse until all of its bug's patches have been applied.
+      if (i + 1 < patches.size() && isSameChange(patch, patches.get(i + 1))) {
+        continue;
+      }
       if (!Catalog.isHarmless(patch)) {
+        Path file = Path.of(patch.file());
         List<String> unchanged =
             SourceMethod.allIn(before.source(file)).stream().map(SourceMethod::code).toList();
         SourceMethod.allIn(after.source(file)).stream()
@@ -60,6 +67,11 @@ record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
       before = after;
     }
     return faulty;
+  }
+
+  private static boolean isSameChange(Patch patch, Patch next) {
+    return patch.file().equals(next.file())
+        && Catalog.isHarmless(patch) == Catalog.isHarmless(next);
   }
 
   private static List<Method> citedMethods(PatchedSolution mutant, List<String> report) {
