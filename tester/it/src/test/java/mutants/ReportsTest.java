@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.ClassList;
 import labkit.Sampled;
 import labkit.events.Headlines;
 import labkit.events.Screen;
@@ -205,6 +206,18 @@ class ReportsTest {
     List<String> report = report(mutant.compile(), mutant.detector());
     assertThat(logOf(report)).anyMatch(it -> it.contains(evidence));
     assertThat(Screen.rows(report)).isLessThanOrEqualTo(Screen.ROWS);
+  }
+
+  /** The test's own state machine rejects the operation, so the failure is not a panic. */
+  @Test
+  @Tag("soak")
+  void tracesAFailedCheckToTheCallThatTriggeredIt() throws IOException {
+    PatchedSolution mutant = Catalog.mutant("no-op-reaches-the-service");
+    Path classes = mutant.compileIn(folder);
+    ClassList.SOLUTION.write(classes, ClassList.namesIn(classes)); // as a student's build does
+
+    assertThat(report(classes, mutant.detector()))
+        .anyMatch(it -> it.matches(" +Rsm\\.apply .*: the exception came from here"));
   }
 
   private static PatchedSolution mutant(BaseSolution base, Patch bug, String lab, String test) {
