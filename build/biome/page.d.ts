@@ -1,6 +1,6 @@
 // The types that tsc checks the pages against. The data mirrors the records in PageData.java,
-// ClusterData.java, ServiceData.java and FieldData.java, which explain each field. A null field is
-// left out.
+// ClusterData.java, ServiceData.java, FieldData.java and CodeTrace.java, which explain each field.
+// A null field is left out.
 
 interface RunData {
   run: { test: string; seed: string; isSimulated: boolean; replay: string; asScript?: ReproScript };
@@ -30,6 +30,7 @@ interface RunData {
   operations: Operation[];
   marks: Mark[];
   recorded: { fields: RecordedField[]; stoppedMicros?: number; notes: string[] };
+  code?: CodeTrace;
   messages: Messages;
   bands: { fromMicros: number; toMicros?: number; kind: string; text: string }[];
   checks: { atMicros: number; text: string; result: 'NONE' | 'OK' | 'FAILED'; more?: string }[];
@@ -75,6 +76,7 @@ interface Mark {
 }
 
 interface Messages {
+  id: number[];
   kinds: { method: string; name: string; what: string }[];
   parties: Party[];
   kind: number[];
@@ -208,6 +210,37 @@ interface RecordedField {
   values: { event: number; atMicros: number; text: string; change: string; origin: string }[];
 }
 
+interface CodeTrace {
+  files: { name: string; text: string }[];
+  methods: { name: string; file: number; isLambda: boolean }[];
+  sites: { method: number; line: number; loopEnd: number; guards: { from: number; to: number }[]; isEmpty: boolean }[];
+  fields: string[];
+  calls: { server: number; thread: number; caller: number; length: number }[];
+  steps: { site: number; call: number; position: number; micros: number; exit: number }[];
+  values: CodeValue[];
+  starts: { reason: string; step: number; remark: string }[];
+  rpcs: { id: number; sender: number; handler: number }[];
+  endMicros: number;
+  isSameRun: boolean;
+}
+
+interface CodeValue {
+  step: number;
+  role: 'ARGUMENT' | 'READ' | 'WRITE' | 'RESULT' | 'LINK';
+  name: string;
+  text: string;
+  origin: string;
+  from: number;
+  producer: number;
+  route: string;
+  access?: { field: number; owner: number; changes: number; isChange: boolean; guards: number[] };
+}
+
+type Place = { step: number; value?: number; field?: number; note?: string };
+
+/** The syntax highlighter, which PageWriter.java puts before the page's own script. */
+declare const Prism: { tokenize(text: string, grammar: object): unknown[]; languages: { java: object } };
+
 /** A point in a run. If it is at a step, `step` is that step's position. */
 type Moment = { micros: number; event: number; step?: number };
 
@@ -218,7 +251,7 @@ type ElementById<Id> = Id extends 'lanes' | 'overview'
     ? HTMLDialogElement
     : Id extends 'find' | 'key' | 'scrubber' | 'name' | 'request-key' | 'lock'
       ? HTMLInputElement
-      : Id extends 'speed' | 'value-key' | 'scripts' | 'count' | 'client' | 'group'
+      : Id extends 'speed' | 'value-key' | 'code-methods' | 'scripts' | 'count' | 'client' | 'group'
         ? HTMLSelectElement
         : Id extends 'script'
           ? HTMLTextAreaElement

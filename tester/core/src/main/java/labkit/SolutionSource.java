@@ -48,7 +48,10 @@ public final class SolutionSource {
   }
 
   /** The statement that starts at a frame's line, on one line; empty if there is no copy. */
-  public static Optional<String> statementAt(StackTraceElement frame) {
+  public static Optional<String> statementAt(StackTraceElement frame) { return fileOf(frame).flatMap(source -> statementAt(source, frame.getLineNumber())); }
+
+/** The text of a frame's source file; empty if there is no copy. */
+public static Optional<String> fileOf(StackTraceElement frame) {
     String type = frame.getClassName();
     String name =
         nameOf(
@@ -57,8 +60,7 @@ public final class SolutionSource {
     try (InputStream in = ClassLoader.getSystemResourceAsStream(FOLDER + "/" + name)) {
       return in == null
           ? Optional.empty()
-          : statementAt(
-              new String(in.readAllBytes(), StandardCharsets.UTF_8), frame.getLineNumber());
+          : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException _) {
       return Optional.empty();
     }

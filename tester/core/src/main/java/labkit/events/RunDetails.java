@@ -20,6 +20,7 @@ public final class RunDetails {
   private volatile int scriptLine;
   private volatile int failedScriptLine;
   private volatile FieldHistory fieldHistory = FieldHistory.NONE;
+private volatile @Nullable CodeTrace codeTrace;
 
   RunDetails() {}
 
@@ -101,4 +102,9 @@ public final class RunDetails {
   public FieldHistory fieldHistory() {
     return fieldHistory;
   }
+
+public void setCodeTrace(CodeTrace trace) { codeTrace = trace; }
+
+/** Empty unless the run was simulated, and was repeated to investigate its failure. */
+public Optional<CodeTrace> codeTrace() { return Optional.ofNullable(codeTrace); }
 }

@@ -1,5 +1,8 @@
 package labkit.simulator;
 
+import labkit.simulator.slicing.CodeTraces;
+import labkit.events.CodeTrace;
+import java.util.Set;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,14 +61,17 @@ public final class Investigation {
    * @param proof what an experiment has shown, if anything
    * @param leads the likeliest first
    */
-  public record Answer(Optional<String> proof, List<Lead> leads) {
+  public record Answer(Optional<String> proof, List<Lead> leads, Optional<CodeTrace> trace) {
 
     public Answer {
       leads = List.copyOf(leads);
     }
   }
 
-  /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
+  /** What an answer may contain besides a proof. */
+public enum Product { SUSPECT_LINES, CODE_TRACE }
+
+/** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
   private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** Causes can form a cycle. */
@@ -118,15 +124,15 @@ public final class Investigation {
    */
   public static Answer answer(
       Question question,
-      List<String> classes,
-      Duration cpuLimit,
+      List<String> classes, Set<Product> wanted, Duration cpuLimit,
       Supplier<Optional<Throwable>> replay) {
     Simulation.setCpuLimit(cpuLimit);
     try {
       Program program = new Program(classes, ClassLoader.getSystemClassLoader());
-      Investigation investigation = new Investigation(question, program);
+      if (wanted.contains(Product.CODE_TRACE)) { program.includeValues(); }
+Investigation investigation = new Investigation(question, program);
       StepRecording.withHooks(program, () -> investigation.follow(replay));
-      return investigation.conclusion();
+      return investigation.conclusion(wanted);
     } finally {
       Simulation.setCpuLimit(null);
     }
@@ -170,18 +176,18 @@ public final class Investigation {
         .orElse(List.of());
   }
 
-  private Answer conclusion() {
+  private Answer conclusion(Set<Product> wanted) {
     if (recording == null) {
-      return new Answer(Optional.empty(), List.of());
+      return new Answer(Optional.empty(), List.of(), Optional.empty());
     }
     lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
-    return new Answer(
-        lostWakeup.map(LostWakeup::proof),
-        heldLocks.isEmpty()
-            ? Suspects.leads(recording, symptom, question.hints, showsTimes)
-            : heldLocks);
+    List<Lead> leads = List.of();
+if (wanted.contains(Product.SUSPECT_LINES)) {
+ leads = heldLocks.isEmpty() ? Suspects.leads(recording, symptom, question.hints, showsTimes) : heldLocks;
+}
+return new Answer(lostWakeup.map(LostWakeup::proof), leads, wanted.contains(Product.CODE_TRACE) ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes) : Optional.empty());
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */

@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import java.util.EnumSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -103,7 +104,7 @@ class InvestigationTest {
                   /* hasThrown= */ false,
                   Hints.NONE,
                   failureNanos),
-              classesIn(HangSamples.class),
+              classesIn(HangSamples.class), EnumSet.allOf(Investigation.Product.class),
               cpuLimit,
               () -> {
                 simulate();

@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import java.util.EnumSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -80,7 +81,7 @@ class SuspectLinesTest {
     Investigation.Answer answer =
         Investigation.answer(
             question,
-            InvestigationTest.classesIn(WrongResults.class),
+            InvestigationTest.classesIn(WrongResults.class), EnumSet.allOf(Investigation.Product.class),
             Duration.ofMinutes(1),
             () -> Optional.ofNullable(run.simulate().failure()));
     assertThat(run.simulate().hash()).as("the same run afterward").isEqualTo(original.hash());

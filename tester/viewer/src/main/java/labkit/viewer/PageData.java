@@ -1,5 +1,6 @@
 package labkit.viewer;
 
+import labkit.events.CodeTrace;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonSerializer;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code cluster} has
  * the servers' states and logs over time, {@code service} follows the operations through those
- * logs, {@code recorded} has the solution's own fields, {@code notes} say what was omitted, and
+ * logs, {@code recorded} has the solution's own fields, {@code code} its source and steps, {@code notes} say what was omitted, and
  * {@code beside} is a run that is shown next to this one.
  */
 public record PageData(
@@ -42,7 +43,7 @@ public record PageData(
     List<Check> checks,
     ClusterData cluster,
     ServiceData service,
-    FieldData recorded,
+    FieldData recorded, @Nullable CodeTrace code,
     List<String> notes,
     @Nullable Comparison beside) {
 
@@ -201,7 +202,7 @@ public record PageData(
   public record Messages(
       List<MessageKind> kinds,
       List<Caller> parties,
-      int[] kind,
+      long[] id, int[] kind,
       int[] from,
       int[] to,
       long[] sentMicros,

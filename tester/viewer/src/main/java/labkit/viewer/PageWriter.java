@@ -29,7 +29,7 @@ final class PageWriter {
   private static final String RESOURCE_FOLDER = "/labkit/viewer/";
 
   private static final List<String> STYLES =
-      List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css");
+      List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css", "page/code.css");
 
   private static final String MAIN_MODULE = "main.js";
 
@@ -77,13 +77,22 @@ final class PageWriter {
   private static String script() throws IOException {
     String script = linkedScript;
     if (script == null) {
-      script = PageScript.link(MAIN_MODULE, name -> resource("page/" + name));
+      script = highlighter() + PageScript.link(MAIN_MODULE, name -> resource("page/" + name));
       linkedScript = script;
     }
     return script;
   }
 
-  private static String resource(String name) throws IOException {
+  /** Prism and its license, which the build has unpacked; see this module's pom.xml. */
+private static String highlighter() throws IOException {
+ StringBuilder script = new StringBuilder("/* Prism, prismjs.com\n" + resource("prism/LICENSE") + "*/\n");
+ for (String part : List.of("core", "clike", "java")) {
+  script.append(resource("prism/prism-" + part + ".min.js")).append('\n');
+ }
+ return script.toString();
+}
+
+private static String resource(String name) throws IOException {
     try (InputStream in = PageWriter.class.getResourceAsStream(RESOURCE_FOLDER + name)) {
       if (in == null) {
         throw new IOException("the kit is missing " + RESOURCE_FOLDER + name);

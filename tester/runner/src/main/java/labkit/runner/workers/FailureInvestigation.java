@@ -1,5 +1,9 @@
 package labkit.runner.workers;
 
+import labkit.runner.execution.FailureArtifacts;
+import labkit.simulator.Investigation.Product;
+import labkit.events.CodeTrace;
+import java.util.EnumSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,23 +63,26 @@ final class FailureInvestigation {
   }
 
   /**
-   * Returns the lines to add. {@code replay} repeats the run that produced the log, and returns its
+   * Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline. {@code replay} repeats the run that produced the log, and returns its
    * failure.
    */
   static List<String> explain(
-      Investigation.Question question, Duration runCpuTime, Supplier<Optional<Throwable>> replay) {
+      WorkerSetup setup, EventLog log, Investigation.Question question, Duration runCpuTime, Supplier<Optional<Throwable>> replay) {
     List<String> classes =
         ClassList.SOLUTION.read().stream()
             .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
             .toList();
-    Investigation.Answer answer =
-        Investigation.answer(
-            question,
-            classes,
-            Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(runCpuTime.multipliedBy(MAX_SLOWDOWN)),
-            replay);
+    Set<Product> wanted = EnumSet.noneOf(Product.class);
+Duration cpuLimit = Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(runCpuTime.multipliedBy(MAX_SLOWDOWN));
+if (Adaptations.current().showsSuspectLines()) { wanted.add(Product.SUSPECT_LINES); }
+if (setup.artifacts().timelinePolicy() != FailureArtifacts.TimelinePolicy.NONE) {
+ wanted.add(Product.CODE_TRACE);
+ cpuLimit = cpuLimit.multipliedBy(2); // so that recording values never costs the suspect lines
+}
+Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
+answer.trace().ifPresent(log.details()::setCodeTrace);
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
-    if (!answer.leads().isEmpty() && Adaptations.current().showsSuspectLines()) {
+    if (!answer.leads().isEmpty()) {
       lines.add(Failure.SUSPECTS_HEADING);
       answer.leads().forEach(lead -> lines.addAll(describe(lead)));
     }

@@ -28,7 +28,10 @@ final class Activation implements StepHooks.Frame {
   /** By site, its latest step if it is a branch. */
   private final @Nullable Step[] branches;
 
-  private @Nullable Step current;
+  /** Null unless the Code view needs this method's values. */
+private final @Nullable ValueFrame values;
+
+private @Nullable Step current;
 
   // The call that is in progress outside the solution, if any.
   private @Nullable ForeignCall call;
@@ -45,6 +48,7 @@ final class Activation implements StepHooks.Frame {
     caller = parent != null ? parent.current : creator != null ? creator : thread.request;
     locals = new Step[method.localCount];
     branches = new Step[method.sites.size()];
+values = method.expressions.isEmpty() || recorder.isOver ? null : new ValueFrame(recorder.values, method, server, parent == null ? null : parent.values, creator);
   }
 
   @Nullable Step current() {
@@ -85,7 +89,12 @@ final class Activation implements StepHooks.Frame {
   private Step start(Site site) {
     Step step = recorder.newStep(site, thread.number, server);
     step.caller = caller;
-    site.latest = step;
+    if (current == null) {
+ step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
+} else if (!recorder.isOver) {
+ step.follow(current);
+}
+site.latest = step;
     current = step;
     thread.latest = step;
     return step;
@@ -139,7 +148,8 @@ final class Activation implements StepHooks.Frame {
   @Override
   public void read(@Nullable Object owner, int number) {
     Variable field = recorder.program.variables.get(number);
-    Shadow shadow = recorder.heap.find(owner, server);
+    if (values != null) { values.onFieldRead(field); }
+Shadow shadow = recorder.heap.find(owner, server);
     Cell cell = shadow == null ? null : shadow.findField(field);
     if (field.kind() == Variable.Kind.FIELD && cell == null) {
       cell = recorder.heap.of(owner, server).field(field);
@@ -249,6 +259,7 @@ final class Activation implements StepHooks.Frame {
     }
     thread.latest = current;
     link(Link.RESULT, thread.reply);
+if (values != null) { values.onReply(thread.reply); }
     thread.reply = null;
     if (receiver != null
         && call.changed().isEmpty()
@@ -284,6 +295,16 @@ final class Activation implements StepHooks.Frame {
   }
 
   @Override
+public void evaluated(@Nullable Object result, int expression) {
+ if (values != null && !recorder.isOver) { values.onEvaluated(current, expression, result); }
+}
+
+@Override
+public void invoking(int expression) {
+ if (values != null && current != null && !recorder.isOver) { values.beforeCall(current, expression); }
+}
+
+@Override
   public void exit() {
     thread.top = parent;
     Step last = current;

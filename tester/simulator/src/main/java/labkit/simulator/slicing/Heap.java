@@ -19,7 +19,10 @@ final class Heap {
     /** Null if code outside the solution has created it. */
     @Nullable Step creation;
 
-    final Cell contents = new Cell(null, Cell.WHOLE);
+    /** Null unless the Code view follows values through it. */
+@Nullable Contents values;
+
+final Cell contents = new Cell(null, Cell.WHOLE);
     private final List<Cell> parts = new ArrayList<>(0);
 
     @Nullable Cell findField(Variable field) {

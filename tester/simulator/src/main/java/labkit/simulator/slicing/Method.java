@@ -1,5 +1,7 @@
 package labkit.simulator.slicing;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
@@ -44,6 +46,11 @@ final class Method {
 
   /** Empty unless its shape is {@link Shape#OTHER}. */
   final List<Site> sites = new ArrayList<>();
+
+// Empty unless values are recorded.
+final List<Expression> expressions = new ArrayList<>();
+final List<Expression> parameters = new ArrayList<>();
+final Map<Integer, Expression> expressionsByInstruction = new HashMap<>();
 
   /** How many of its arguments, including {@code this}, a lambda captures. */
   int capturedCount = NOT_A_LAMBDA;
@@ -91,7 +98,10 @@ final class Method {
     };
   }
 
-  boolean isConstructor() {
+  /** Such as {@code raft/Raft.java}. */
+String path() { return owner.substring(0, owner.lastIndexOf('/') + 1) + file; }
+
+boolean isConstructor() {
     return name.equals(ConstantDescs.INIT_NAME);
   }
 

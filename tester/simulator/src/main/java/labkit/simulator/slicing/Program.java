@@ -1,5 +1,10 @@
 package labkit.simulator.slicing;
 
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
@@ -62,7 +67,12 @@ public final class Program {
     }
   }
 
-  public boolean contains(String className) {
+  /** Makes the hooks report values too, which only the Code view needs. */
+public void includeValues() {
+ methods.stream().filter(it -> it.shape == Method.Shape.OTHER).forEach(it -> ExpressionReader.read(this, it));
+}
+
+public boolean contains(String className) {
     return classes.containsKey(className);
   }
 
@@ -93,7 +103,36 @@ public final class Program {
     return targetsOf(call.owner().asInternalName(), call.name().stringValue() + call.type());
   }
 
-  /** The lambda's body, or the method that a reference names, if it is the solution's. */
+  /** By field, the index of the argument that a constructor simply stores there. */
+Map<String, Integer> fieldsSetBy(InvokeInstruction call) {
+ String owner = call.owner().asInternalName();
+ List<Instruction> code =
+   Optional.ofNullable(classes.get(owner))
+     .or(() -> owner.startsWith("java/") ? Optional.empty() : ClassFiles.parse(loader, owner))
+     .stream()
+     .flatMap(type -> type.methods().stream())
+     .filter(it -> it.methodName().equalsString(ConstantDescs.INIT_NAME) && it.methodTypeSymbol().equals(call.typeSymbol()))
+     .flatMap(it -> it.code().orElseThrow().elementStream())
+     .filter(Instruction.class::isInstance)
+     .map(Instruction.class::cast)
+     .toList();
+ Map<Integer, Integer> argumentsBySlot = new HashMap<>();
+ int slot = 1;
+ for (ClassDesc type : call.typeSymbol().parameterList()) {
+  argumentsBySlot.put(slot, argumentsBySlot.size());
+  slot += TypeKind.from(type).slotSize();
+ }
+ Map<String, Integer> fields = new TreeMap<>();
+ for (int i = 1; i < code.size(); i++) {
+  if (code.get(i) instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD
+      && code.get(i - 1) instanceof LoadInstruction load && argumentsBySlot.containsKey(load.slot())) {
+   fields.put(field.name().stringValue(), argumentsBySlot.get(load.slot()));
+  }
+ }
+ return fields;
+}
+
+/** The lambda's body, or the method that a reference names, if it is the solution's. */
   Optional<Method> bodyOf(InvokeDynamicInstruction lambda) {
     if (lambda.bootstrapMethod().methodName().endsWith("etafactory")
         && lambda.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc body) {

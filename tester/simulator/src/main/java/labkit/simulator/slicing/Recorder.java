@@ -50,6 +50,10 @@ public final class Recorder implements StepHooks.Listener {
   final Program program;
   final Heap heap = new Heap();
   final Lambdas lambdas = new Lambdas();
+final ValueStore values;
+
+/** Whether the snapshot has been taken. What an experiment does afterward is not part of the run. */
+boolean isOver;
 
   private final Threads threads;
 
@@ -76,6 +80,7 @@ public final class Recorder implements StepHooks.Listener {
   public Recorder(Program program, Threads threads) {
     this.program = program;
     this.threads = threads;
+values = new ValueStore(program, heap);
   }
 
   @Override
@@ -137,11 +142,13 @@ public final class Recorder implements StepHooks.Listener {
     switch (event) {
       case Event.Sent sent when step != null -> {
         inFlight.put(sent.rpc(), new Rpc(thread, step));
-        onMessage(step, sent.to());
+        step.sentRpc = thread.top == null ? step.sentRpc : sent.rpc();
+onMessage(step, sent.to());
       }
       case Event.Delivered delivered -> {
         Rpc rpc = inFlight.get(delivered.rpc());
         thread.request = rpc == null ? null : rpc.request;
+thread.requestId = delivered.rpc();
       }
       case Event.Answered answered when step != null -> {
         Rpc rpc = inFlight.get(answered.rpc());
@@ -176,7 +183,8 @@ public final class Recorder implements StepHooks.Listener {
 
   /** The steps up to a moment, as far as they are still kept. */
   public Recording snapshot(long endNanos) {
-    List<Step> kept = new ArrayList<>(steps);
+    isOver = true;
+List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);
     return new Recording(
         program,

@@ -1,5 +1,6 @@
 package labkit.simulator.slicing;
 
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ public final class Recording {
 
   final long endNanos;
   private final Map<Integer, Integer> restarts;
+private @Nullable Skips skips;
 
   Recording(
       Program program,
@@ -31,7 +33,9 @@ public final class Recording {
     this.endNanos = endNanos;
   }
 
-  /** An experiment may have run others since. */
+  Skips skips() { if (skips == null) { skips = new Skips(this); } return skips; }
+
+/** An experiment may have run others since. */
   List<Site> sitesRun() {
     return program.sites.stream().filter(it -> it.count > 0 && it.firstNanos <= endNanos).toList();
   }

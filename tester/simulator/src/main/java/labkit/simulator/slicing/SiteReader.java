@@ -67,12 +67,12 @@ final class SiteReader {
     code.exceptionHandlers().forEach(caught -> targets.add(code.labelToBci(caught.handler())));
     for (CodeElement element : code) {
       if (element instanceof Instruction instruction) {
-        targets.addAll(jumpsOf(instruction));
+        targets.addAll(jumpsOf(code, instruction));
       }
     }
   }
 
-  private List<Integer> jumpsOf(Instruction instruction) {
+  static List<Integer> jumpsOf(CodeAttribute code, Instruction instruction) {
     Stream<Label> labels =
         switch (instruction) {
           case BranchInstruction jump -> Stream.of(jump.target());
@@ -104,7 +104,7 @@ final class SiteReader {
         note(method.sites.getLast(), instruction);
         offset += instruction.sizeInBytes();
         count++;
-        List<Integer> next = new ArrayList<>(jumpsOf(instruction));
+        List<Integer> next = new ArrayList<>(jumpsOf(code, instruction));
         endsSite = !next.isEmpty() || !fallsThrough(instruction);
         if (fallsThrough(instruction)) {
           next.add(offset);
@@ -135,7 +135,7 @@ final class SiteReader {
     return instruction.opcode() == Opcode.GOTO || instruction.opcode() == Opcode.GOTO_W;
   }
 
-  private static boolean fallsThrough(Instruction instruction) {
+  static boolean fallsThrough(Instruction instruction) {
     return switch (instruction) {
       case ReturnInstruction _,
           ThrowInstruction _,

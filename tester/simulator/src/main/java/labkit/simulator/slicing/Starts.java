@@ -89,7 +89,7 @@ record Starts(Recording recording, Symptom symptom, Hints hints) {
   }
 
   /** A site has the first line of its statement, but a frame may have a later one. */
-  private static boolean isAt(Site site, StackTraceElement frame) {
+  static boolean isAt(Site site, StackTraceElement frame) {
     int line = frame.getLineNumber();
     return site.method.name.equals(frame.getMethodName())
         && site.line <= line

@@ -41,7 +41,20 @@ final class Step {
       Cell.@Nullable Write write,
       @Nullable Input next) {}
 
-  private static final int MAX_PARTS = 16;
+  /** What the steps of one call of a method share. */
+static final class Call {
+ final Step first;
+ Step last;
+
+ /** The ID of the request, if the method is its handler. */
+ long handledRpc = NO_RPC;
+
+ Call(Step first) { this.first = first; last = first; }
+}
+
+static final long NO_RPC = -1;
+
+private static final int MAX_PARTS = 16;
 
   /** Its position in the run. */
   final int number;
@@ -74,13 +87,44 @@ final class Step {
   /** The type of the last object that it created. */
   @Nullable Class<?> created;
 
+// Its place in its call, and its values. Only the Code view needs these.
+Call call;
+int position;
+@Nullable Step previous;
+@Nullable Step next;
+@Nullable Value lastValue;
+long sentRpc = NO_RPC;
+boolean isForgotten;
+
   Step(int number, Site site, int thread, int server, long nanos) {
     this.number = number;
     this.site = site;
     this.thread = thread;
     this.server = server;
     this.nanos = nanos;
-  }
+call = new Call(this);
+}
+
+/** Makes this the next step of another step's call. */
+void follow(Step before) {
+ call = before.call;
+ call.last = this;
+ position = before.position + 1;
+ previous = before;
+ before.next = before.isForgotten ? null : this;
+}
+
+/** Whether its call has just jumped backward. */
+boolean startsIteration() {
+ return previous != null && previous.exit != null && site.index <= previous.site.index;
+}
+
+/** Oldest first. */
+List<Value> values() {
+ List<Value> all = new ArrayList<>();
+ for (Value value = lastValue; value != null; value = value.previous) { all.add(value); }
+ return all.reversed();
+}
 
   List<Input> allInputs() {
     List<Input> all = new ArrayList<>();
@@ -139,7 +183,11 @@ final class Step {
     guard = null;
     caller = null;
     inputs = null;
-  }
+previous = null;
+next = null;
+isForgotten = true;
+for (Value value = lastValue; value != null; value = value.previous) { value.forgetPast(); }
+}
 
   /** Overridden because all identity hashes are 1 in this JVM. */
   @Override

@@ -1,5 +1,6 @@
 package labkit.simulator.slicing;
 
+import org.jspecify.annotations.Nullable;
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
@@ -98,6 +99,7 @@ final class StepInstrumenter implements CodeTransform {
       code.invokestatic(HOOKS, "enter", MethodTypeDesc.of(FRAME, OBJECTS, CD_int));
     }
     code.astore(frameSlot);
+method.parameters.forEach(parameter -> reportValue(code, parameter));
   }
 
   private void loadCapturedValues(CodeBuilder code) {
@@ -126,8 +128,29 @@ final class StepInstrumenter implements CodeTransform {
       code.aload(frameSlot).loadConstant(method.sites.get(nextSite++).number);
       callHook(code, "step", CD_int);
     }
-    instructionCount++;
-    switch (instruction) {
+    Expression expression = method.expressionsByInstruction.get(instructionCount++);
+boolean returns = instruction instanceof ReturnInstruction;
+if (expression != null && returns) { reportValue(code, expression); }
+emit(code, instruction, expression);
+if (expression != null && !returns) { reportValue(code, expression); }
+}
+
+/** Anything but a local variable or a result on the stack is known from its operands. */
+private void reportValue(CodeBuilder code, Expression expression) {
+ TypeKind kind = kindOf(expression.type);
+ if (expression.kind == Expression.Kind.PARAMETER || expression.kind == Expression.Kind.SET_LOCAL) {
+  HookEmitter.box(code.loadLocal(kind, expression.slot), kind);
+ } else if (expression.hasResult()) {
+  HookEmitter.box(kind.slotSize() == 2 ? code.dup2() : code.dup(), kind);
+ } else {
+  code.aconst_null();
+ }
+ code.aload(frameSlot).loadConstant(expression.number);
+ code.invokestatic(HOOKS, "evaluated", MethodTypeDesc.of(CD_void, CD_Object, FRAME, CD_int));
+}
+
+private void emit(CodeBuilder code, Instruction instruction, @Nullable Expression expression) {
+switch (instruction) {
       case FieldInstruction field when !isBeforeSuperCall ->
           program.variableOf(field).ifPresent(variable -> beforeAccess(code, field, variable));
       case ArrayLoadInstruction _ ->
@@ -138,7 +161,7 @@ final class StepInstrumenter implements CodeTransform {
       case ReturnInstruction _ when method.shape == Method.Shape.OTHER ->
           callHook(code.aload(frameSlot), "exit");
       case InvokeInstruction call -> {
-        emitCall(code, call);
+        emitCall(code, call, expression);
         return;
       }
       default -> {}
@@ -182,10 +205,14 @@ final class StepInstrumenter implements CodeTransform {
         });
   }
 
-  private void emitCall(CodeBuilder code, InvokeInstruction call) {
+  private void emitCall(CodeBuilder code, InvokeInstruction call, @Nullable Expression expression) {
     Optional<Integer> foreign = program.foreignCallNumber(call);
     foreign.ifPresent(number -> beforeForeignCall(code, call, number));
-    code.with(call);
+    if (expression != null && expression.kind != Expression.Kind.CONVERSION) {
+ code.aload(frameSlot).loadConstant(expression.number);
+ code.invokestatic(HOOKS, "invoking", MethodTypeDesc.of(CD_void, FRAME, CD_int));
+}
+code.with(call);
     if (call.name().equalsString(ConstantDescs.INIT_NAME)) {
       if (unconstructed == 0) {
         isBeforeSuperCall = false;

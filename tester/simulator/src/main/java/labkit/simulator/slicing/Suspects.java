@@ -77,7 +77,7 @@ public final class Suspects {
       boolean isBrace = SolutionSource.statementAt(site.place()).equals(Optional.of("}"));
       return Optional.ofNullable(visit)
           .filter(_ -> !isBrace)
-          .flatMap(it -> facts.describe(it).map(fact -> new Lead(it.step().site.place(), fact)));
+          .flatMap(it -> facts.describe(it).map(fact -> new Lead(it.step(), fact)));
     }
 
     boolean isLinked() {
@@ -102,7 +102,7 @@ public final class Suspects {
     this.recording = recording;
     this.symptom = symptom;
     history = new History(recording, symptom);
-    skips = new Skips(recording);
+    skips = recording.skips();
     starts = new Starts(recording, symptom, hints);
     addSlices();
     CodeClues code = new CodeClues(recording.program, hints);

@@ -1,6 +1,7 @@
 // Starts the page: reads the run, and draws the first frame.
 
 import { element } from './lib/dom.js';
+import { indexCode, trace } from './data/code.js';
 import { measureFlights } from './data/flights.js';
 import { canReach, groupsAt, indexNestedCalls } from './data/moment.js';
 import {
@@ -29,6 +30,7 @@ import { extendWith, selectedServers, toggleServer } from './state/mode.js';
 import { goToStep, stepPosition } from './state/navigation.js';
 import { drawn, lanes, pane } from './state/pane.js';
 import { panes, startPanes } from './state/panes.js';
+import { codePlace, resetPlace, startPlaces } from './state/place.js';
 import { selected } from './state/selection.js';
 import { follow, followed } from './state/story.js';
 import { showStart, view, zoom } from './state/viewport.js';
@@ -39,6 +41,8 @@ import { rewindStepList } from './views/steps.js';
 import { startStories } from './views/story.js';
 import { fillKeyPicker } from './views/cluster/replica-values.js';
 import { invalidateStoryboard, storyboardSvg } from './views/cluster/storyboard.js';
+import { fillCode, linksAt, startCode } from './views/code/code.js';
+import { pageWithoutCode } from './views/code/sharing.js';
 import { fillDifference } from './views/timeline/beside.js';
 import { choose } from './views/timeline/details.js';
 import { invalidateOverview } from './views/timeline/overview.js';
@@ -80,6 +84,9 @@ function replaceRun(run) {
   Object.assign(shown, filters);
   fillTools();
   fillKeyPicker();
+  indexCode();
+  resetPlace();
+  fillCode();
   fillHeader();
   indexSteps();
   rewindStepList();
@@ -115,6 +122,8 @@ async function start() {
   element('app').hidden = false;
   startShell();
   startMenus();
+  startCode();
+  startPlaces(setView);
   startStories();
   startTools();
   startPointer();
@@ -123,8 +132,8 @@ async function start() {
   // Without logs, a script or a story, as in MapReduce, the timeline has more to say.
   const hasPicture = hasLogs() || isScript() || hasProof() || followed !== null;
   const wanted = addressValue('view') ?? (hasPicture ? 'cluster' : 'timeline');
-  setView(wanted === 'timeline' ? wanted : 'cluster');
-  readAddress();
+  setView(wanted === 'timeline' || (wanted === 'code' && trace) ? wanted : 'cluster');
+  if (wanted !== 'code') readAddress();
   drawNow();
   await new Promise(requestAnimationFrame);
   timings.firstFrameMillis = performance.now();
@@ -150,6 +159,9 @@ export const viewer = {
     return steps;
   },
   goToStep,
+  get code() {
+    return { trace, place: codePlace, linksAt, pageWithoutCode };
+  },
   get followed() {
     return followed;
   },

@@ -33,6 +33,15 @@ export async function readData() {
   return new Response(stream).json();
 }
 
+/** The reverse of readData. */
+export async function encodeData(run) {
+  const stream = new Blob([JSON.stringify(run)])
+    .stream()
+    .pipeThrough(new CompressionStream('gzip'));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  return btoa(Array.from(bytes, (it) => String.fromCharCode(it)).join(''));
+}
+
 function decodeBase64(text) {
   if (Uint8Array.fromBase64) return Uint8Array.fromBase64(text);
   const packed = atob(text);

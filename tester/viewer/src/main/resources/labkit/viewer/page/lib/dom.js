@@ -79,10 +79,12 @@ export function reveal(node, container) {
     Math.min(0, inner.left - outer.left) + Math.max(0, inner.right - outer.right);
 }
 
-export function downloadSvg(text, name) {
+export const downloadSvg = (text, name) => download(text, 'image/svg+xml', `${name}.svg`);
+
+export function download(text, type, name) {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: 'image/svg+xml' }));
-  link.download = `${name}.svg`.replace(/[^\w.-]/g, '_');
+  link.href = URL.createObjectURL(new Blob([text], { type }));
+  link.download = name.replace(/[^\w.-]/g, '_');
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }

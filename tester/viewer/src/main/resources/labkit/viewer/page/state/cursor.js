@@ -1,4 +1,4 @@
-// The time cursor, which both views share.
+// The time cursor, which all views share.
 
 import { clamp } from '../lib/dom.js';
 import { at } from '../lib/text.js';
@@ -62,7 +62,7 @@ export function saveAddress() {
       address.set('to', seconds(view.toMicros));
     }
     try {
-      history.replaceState(null, '', '#' + address);
+      history.replaceState(history.state, '', '#' + address);
     } catch {
       // Some browsers do not allow this for files.
     }

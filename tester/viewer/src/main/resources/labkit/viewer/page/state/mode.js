@@ -2,7 +2,7 @@
 
 import { redraw } from './frames.js';
 
-/** 'cluster' or 'timeline'. */
+/** 'cluster', 'timeline' or 'code'. */
 export let currentView = 'cluster';
 
 export function setCurrentView(name) {

@@ -1,10 +1,12 @@
 // The top of the page: what ran, how it ended, and the first thing that went wrong.
 
-import { classes, element } from '../lib/dom.js';
+import { classes, element, patch } from '../lib/dom.js';
 import { at, oneLine } from '../lib/text.js';
 import { hasProof, isHistory, isScript, mainRun } from '../data/run.js';
 import { findingOf } from '../data/service.js';
 import { playground } from '../state/mode.js';
+import { placeLink } from './code/links.js';
+import { QUOTED_SOURCE } from './code/sharing.js';
 
 const BADGES = { PASSED: 'passed', FAILED: 'failed', INTERRUPTED: 'warning', SKIPPED: 'warning' };
 
@@ -28,12 +30,23 @@ export function fillHeader() {
   element('replay').textContent = run.replay;
   element('again').hidden = run.replay === '';
   element('notes').textContent = notes.map(oneLine).join('\n');
-  element('lines').textContent = verdict.lines.join('\n');
+  patch(
+    element('lines'),
+    verdict.lines.map((line, i) => [i > 0 && '\n', reportLine(line, verdict.lines[i + 1])]),
+  );
   element('found').textContent = verdict.found.join('\n');
   for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
   element('show-report').hidden = verdict.lines.length + verdict.found.length + notes.length === 0;
   fillVerdict();
   fillScript(run.asScript);
+}
+
+/** A suspect line, which is followed by its remark, is a link to the Code view. */
+function reportLine(line, next = '') {
+  const suspect = mainRun.code?.starts.find(
+    ({ remark }) => remark !== '' && remark === next.trim(),
+  );
+  return suspect && QUOTED_SOURCE.test(line) ? placeLink({ step: suspect.step }, {}, line) : line;
 }
 
 const hasDoneNothing = () =>

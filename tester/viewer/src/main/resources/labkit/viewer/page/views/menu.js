@@ -16,6 +16,7 @@ import { panes } from '../state/panes.js';
 import { callText } from '../state/progress.js';
 import { followed, openStory } from '../state/story.js';
 import { fieldParts, goToClickedChange } from './fields.js';
+import { codeActions } from './code/links.js';
 
 /** The element whose panel is open. It gets the focus back afterward. */
 let menuOwner = null;
@@ -94,7 +95,11 @@ function messageMenu(index, isReply) {
     title: (isReply ? 'Reply to ' : '') + messageTitle(index),
     facts: TYPES.message.facts({ index }).slice(1),
     texts: TYPES.message.texts({ index }),
-    actions: [...(playground.message?.(index, isReply) ?? []), ...storyActions(operation[index])],
+    actions: [
+      ...(playground.message?.(index, isReply) ?? []),
+      ...storyActions(operation[index]),
+      ...codeActions(index),
+    ],
   };
 }
 

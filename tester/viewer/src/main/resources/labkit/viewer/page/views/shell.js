@@ -1,6 +1,7 @@
-// What the two views share: switching between them, redrawing, the color scheme and the keys.
+// What the views share: switching between them, redrawing, the color scheme and the keys.
 
 import { closestData, downloadSvg, element, setAria, uiScale } from '../lib/dom.js';
+import { trace } from '../data/code.js';
 import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
 import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
 import { steps } from '../data/steps.js';
@@ -17,6 +18,7 @@ import {
   stepCursor,
 } from '../state/navigation.js';
 import { enter } from '../state/pane.js';
+import { shareMoment } from '../state/place.js';
 import { togglePlaying } from '../state/playback.js';
 import { selected, selectedIn } from '../state/selection.js';
 import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
@@ -36,6 +38,7 @@ import {
   storyScenes,
   storyboardSvg,
 } from './cluster/storyboard.js';
+import { CODE_KEYS, drawCode } from './code/code.js';
 import { drawDetailFields } from './timeline/details.js';
 import { TIMELINE_KEYS } from './timeline/controls.js';
 import { invalidateOverview } from './timeline/overview.js';
@@ -55,6 +58,10 @@ export const timings = { firstFrameMillis: 0, lastDrawMillis: 0 };
 
 function drawPage() {
   if (!mainRun) return;
+  if (currentView === 'code') {
+    drawCode();
+    return;
+  }
   const beginMillis = performance.now();
   const groups = groupsAt(cursor);
   const isCluster = currentView === 'cluster';
@@ -136,11 +143,12 @@ function logsHeight() {
 export function setView(name) {
   setCurrentView(name);
   document.body.dataset.view = name;
-  for (const each of ['cluster', 'timeline']) {
+  for (const each of ['cluster', 'timeline', 'code']) {
     setAria(element('show-' + each), 'pressed', each === name);
   }
   closeMenu();
   if (!mainRun) return;
+  if (name === 'code') shareMoment();
   if (name === 'timeline') {
     fitCanvas();
     followCursor();
@@ -180,7 +188,8 @@ function setScheme(scheme) {
 // ---- Keys and buttons
 
 const SHARED_KEYS = {
-  ' ': togglePlaying,
+  ' ': () => currentView !== 'code' && togglePlaying(),
+  c: () => trace && switchView('code'),
   ']': () => stepCursor(1, false),
   '[': () => stepCursor(-1, false),
   t: () => switchView(currentView === 'cluster' ? 'timeline' : 'cluster'),
@@ -223,6 +232,7 @@ function onKey(event) {
     return;
   const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps, select');
   const action =
+    (currentView === 'code' ? CODE_KEYS[key] : undefined) ??
     SHARED_KEYS[key] ??
     (steppingKeys ? CLUSTER_KEYS[key] : undefined) ??
     (currentView === 'timeline' ? TIMELINE_KEYS[key] : undefined);
@@ -241,13 +251,14 @@ export function startShell() {
   const buttons = {
     'show-cluster': () => switchView('cluster'),
     'show-timeline': () => switchView('timeline'),
+    'show-code': () => switchView('code'),
     'previous-step': withRun(() => stepBy(-1)),
     'next-step': withRun(() => stepBy(1)),
     play: withRun(togglePlaying),
     present: togglePresenting,
     scheme: () => setScheme(document.documentElement.dataset.scheme === 'dark' ? 'light' : 'dark'),
     'keys-help': () => element('help').showModal(),
-    'go-to-problem': goToProblem,
+    'go-to-problem': () => (currentView === 'code' ? CODE_KEYS.v() : goToProblem()),
     'show-proof': goToProof,
     'show-report': () => element('report').showModal(),
     'show-script': () => element('as-script').showModal(),

@@ -12,6 +12,7 @@ import { follow, followed } from '../../state/story.js';
 import { fieldParts } from '../fields.js';
 import { actionButton } from '../menu.js';
 import { storyParts } from '../story.js';
+import { codeActions } from '../code/links.js';
 import { fitCanvas } from './timeline.js';
 
 export function choose(one) {
@@ -51,8 +52,9 @@ function fillDetails(one, hasStory) {
   const type = TYPES[one.type];
   element('title').textContent = type.title(one);
   announce(type.title(one));
-  const actions = one.type === 'message' ? playground.message?.(one.index, false) : undefined;
-  element('details-actions').replaceChildren(...(actions ?? []).map(actionButton));
+  const actions = isOfMessage ? (playground.message?.(one.index, false) ?? []) : [];
+  if (isOfMessage && pane === panes[0]) actions.push(...codeActions(one.index));
+  element('details-actions').replaceChildren(...actions.map(actionButton));
   element('facts').replaceChildren(...namedValues(type.facts(one), 'dt', 'dd').flat());
   element('texts').replaceChildren(...namedValues(type.texts(one), 'h3', 'pre').flat());
 }

@@ -1,0 +1,137 @@
+// The Code view: draws one call, and moves between steps.
+
+import { announce, closestData, element, html, patch, reveal, setAria } from '../../lib/dom.js';
+import { at } from '../../lib/text.js';
+import {
+  adjacentLine,
+  calleesOf,
+  callOfStep,
+  isSameExecution,
+  linesAround,
+  methodOfStep,
+  nearestStep,
+  omittedBetween,
+  siteOfStep,
+  trace,
+} from '../../data/code.js';
+import { codePlace, moveWithin, visit } from '../../state/place.js';
+import { evidenceParts } from './evidence.js';
+import { fileAndLine, methodTitle, whereAndWhen } from './links.js';
+import { saveWithoutCode } from './sharing.js';
+import { argumentChips, linksInSource, sourceRows } from './source.js';
+
+let drawnPlace;
+
+const otherRun = (step, by) =>
+  nearestStep(step, by, (it) => siteOfStep(it) === siteOfStep(step) && !isSameExecution(it, step));
+
+const callerOf = (step) => (callOfStep(step).caller >= 0 ? callOfStep(step).caller : undefined);
+
+/** By button, the step that it leads to. Either end of a call leads to its caller. */
+const MOVES = {
+  'code-back': (step) => adjacentLine(step, -1) ?? callerOf(step),
+  'code-forward': (step) => adjacentLine(step, 1) ?? callerOf(step),
+  'code-into': (step) => calleesOf(linesAround(step).get(siteOfStep(step).line)?.steps ?? [])[0],
+  'code-out': callerOf,
+  'code-earlier': (step) => otherRun(step, -1),
+  'code-again': (step) => otherRun(step, 1),
+};
+
+function moveBy(button) {
+  const { step } = codePlace;
+  const target = MOVES[button](step);
+  if (target === undefined) return;
+  if (callOfStep(target) !== callOfStep(step)) visit({ step: target });
+  else if (omittedBetween(step, target) === 0) moveWithin(target);
+  else moveWithin(target, 'The steps in between are not in this page.');
+}
+
+export const CODE_KEYS = {
+  ArrowUp: () => moveBy('code-back'),
+  ArrowDown: () => moveBy('code-forward'),
+  ArrowRight: () => moveBy('code-into'),
+  ArrowLeft: () => moveBy('code-out'),
+  '[': () => moveBy('code-earlier'),
+  ']': () => moveBy('code-again'),
+  v: () => visit({ step: trace.starts[0].step }),
+};
+
+/** Prefers the current server, and the past. */
+function visitNearest(...tests) {
+  const { step } = codePlace;
+  const target = [
+    ...[-1, 1].flatMap((by) => tests.map((test) => nearestStep(step, by, test))),
+    ...tests.map((test) => trace.steps.findLastIndex((_, it) => test(it))),
+  ].find((it) => it >= 0);
+  if (target === undefined) moveWithin(step, 'This page has no call of that method.');
+  else visit({ step: target, note: 'This is the nearest such call that this page has.' });
+}
+
+function visitOtherMethod(line) {
+  const { file } = methodOfStep(codePlace.step);
+  const site = trace.sites.find((it) => it.line === line && trace.methods[it.method].file === file);
+  if (!site || site.method === siteOfStep(codePlace.step).method) return;
+  const isInMethod = (step) => siteOfStep(step).method === site.method;
+  visitNearest((step) => isInMethod(step) && siteOfStep(step).line === line, isInMethod);
+}
+
+export function startCode() {
+  document.addEventListener('click', ({ target }) => {
+    const { place } = closestData(target, '[data-place]');
+    const { line } = closestData(target, '#code-source [data-line]');
+    if (place) {
+      element('report').close();
+      visit(JSON.parse(place));
+    } else if (line && getSelection().isCollapsed) visitOtherMethod(Number(line));
+  });
+  for (const id of Object.keys(MOVES)) element(id).onclick = () => moveBy(id);
+  element('code-methods').onchange = () =>
+    visitNearest((step) => methodOfStep(step).name === element('code-methods').value);
+  element('save-without-code').onclick = saveWithoutCode;
+}
+
+export function fillCode() {
+  for (const id of ['show-code', 'has-code']) element(id).hidden = !trace;
+  if (!trace) return;
+  const names = [...new Set(trace.steps.map((_, step) => methodOfStep(step).name))].sort();
+  patch(
+    element('code-methods'),
+    names.map((name) => html('option', {}, name)),
+  );
+  element('code-extent').textContent = trace.isSameRun
+    ? `The record ends at ${at(trace.endMicros)}.`
+    : 'This is a rerun in which waiting threads were woken early, so its times and values differ from the other views.';
+}
+
+export function drawCode() {
+  if (drawnPlace === codePlace) return;
+  const { step, note, value, field } = codePlace;
+  const [source, evidence] = [element('code-source'), element('code-evidence')];
+  const title = `${methodTitle(methodOfStep(step))} (${fileAndLine(step)}) on ${whereAndWhen(step)}`;
+  const keepsFocus = document.activeElement.closest(
+    '#code-tools, #code-path, #code-changes, #code-later',
+  );
+  element('code-title').textContent = title;
+  element('code-note').textContent = note ?? '';
+  element('code-methods').value = methodOfStep(step).name;
+  for (const [id, move] of Object.entries(MOVES))
+    setAria(element(id), 'disabled', move(step) === undefined);
+  patch(element('code-arguments'), argumentChips(codePlace));
+  patch(source, sourceRows(codePlace));
+  patch(evidence, evidenceParts(codePlace));
+  if (value !== drawnPlace?.value || field !== drawnPlace?.field) evidence.scrollTop = 0;
+  const row = source.querySelector('.current');
+  if (row && drawnPlace && methodOfStep(drawnPlace.step) === methodOfStep(step))
+    reveal(row, source);
+  else row?.scrollIntoView({ block: 'center' });
+  // From there, Tab leads to the line's values.
+  if (!keepsFocus) (row?.querySelector('button') ?? source).focus({ preventScroll: true });
+  announce(`${title}. ${note ?? ''}`);
+  drawnPlace = codePlace;
+}
+
+/** Where the links at a place lead. The benchmark counts clicks with this. */
+export function linksAt(place) {
+  const parts = html('div', {}, argumentChips(place), linksInSource(place), evidenceParts(place));
+  return [...parts.querySelectorAll('button')].map((it) => JSON.parse(it.dataset.place));
+}
