@@ -1,5 +1,6 @@
 package mutants;
 
+import labkit.runner.execution.FailureArtifacts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,9 @@ record MutantSearch(
     return run(mutant, Plan.report(mutant, LAST_SEED, Minimization.NONE));
   }
 
-  static MutantSearch run(PatchedSolution mutant, Plan plan) {
+  static MutantSearch run(PatchedSolution mutant, Plan plan) { return run(mutant, plan, FailureArtifacts.NO_FILES); }
+
+static MutantSearch run(PatchedSolution mutant, Plan plan, FailureArtifacts files) {
     Detector detector = mutant.detector();
     String testClass = detector.lab().testClassOf(detector.test());
     Path classes =
@@ -96,7 +99,7 @@ record MutantSearch(
         plan.reportEffort.filter(_ -> detector.failsWithoutRaceDetection());
     try (SimulationWorker process =
         effort.isPresent()
-            ? SimulationWorker.forReports(classes, testClass, effort.get())
+            ? SimulationWorker.forReports(classes, testClass, effort.get(), files)
             : new SimulationWorker(
                 Optional.of(classes),
                 testClass,

@@ -98,10 +98,9 @@ final class SimulationWorker implements AutoCloseable {
   }
 
   /**
-   * Starts a worker that explains each failure in full, as for one seed, but writes no timeline.
+   * Starts a worker that explains each failure in full, as for one seed.
    */
-  static SimulationWorker forReports(Path classes, String testClass, Minimization search) {
-    List<String> command = new ArrayList<>(command(Optional.of(classes), RaceDetection.OFF));
+  static SimulationWorker forReports(Path classes, String testClass, Minimization search, FailureArtifacts files) { List<String> command = new ArrayList<>(command(Optional.of(classes), RaceDetection.OFF));
     command.add(
         command.indexOf("-cp"),
         "-D" + Suspects.CLUES_FILE + "=" + classes.resolveSibling(ClueWeights.FILE));
@@ -112,7 +111,7 @@ final class SimulationWorker implements AutoCloseable {
             /* monitorMode= */ null,
             WorkerSetup.Tracing.FOR_FAILURES,
             Set.of(),
-            FailureArtifacts.NO_FILES,
+            files,
             ProcessMode.NONE,
             simulation(RaceDetection.OFF, "", search),
             List.of()),

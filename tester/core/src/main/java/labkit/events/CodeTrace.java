@@ -53,7 +53,7 @@ public record CodeTrace(
    * @param caller the step that made the call, sent the request or created the lambda
    * @param length how many steps it took, including the omitted ones
    */
-  public record Call(int server, int thread, int caller, int length) {}
+  public record Call(int server, int thread, int caller, int length, boolean hasReturned) {}
 
   /**
    * One execution of a site.

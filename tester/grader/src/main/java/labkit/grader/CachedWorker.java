@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.runner.execution.FailureArtifacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -169,10 +170,10 @@ final class CachedWorker implements AutoCloseable {
    * Runs a task that is known to fail, as a replay would. A warm worker saves time, but is not
    * needed. Empty if the worker dies, and skipped if it takes too long.
    */
-  Optional<TaskResult> runWithTraces(RunRequest request, InitializerOrders orders)
+  Optional<TaskResult> runWithTraces(RunRequest request, FailureArtifacts files, InitializerOrders orders)
       throws MachineException {
     Program program = request.program();
-    WorkerSetup traced = setupOf(program).forKnownFailure(limits.timeout());
+    WorkerSetup traced = setupOf(program).forKnownFailure(limits.timeout(), files);
     List<String> order = orders.get(program);
     SandboxedWorker running = worker;
     try {

@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.runner.execution.FailureArtifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -349,10 +350,10 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Repeats a failed run, or only its failed scenario, without recording it. */
   public Optional<TaskResult> repeatWithTraces(
-      CompletedRun run, Optional<Search.Run> scenario, SubmissionRunner runner)
+      CompletedRun run, Optional<Search.Run> scenario, Path timeline, String replayProgram, SubmissionRunner runner)
       throws MachineException {
-    RunRequest whole = request(run.key(), runner);
-    return runner.runWithTraces(scenario.map(Search::only).map(whole::searching).orElse(whole));
+    RunRequest whole = request(run.key(), runner).replayedBy(replayProgram);
+    return runner.runWithTraces(scenario.map(Search::only).map(whole::searching).orElse(whole), FailureArtifacts.pageOnly(timeline));
   }
 
   /** Repeats a run with race detection, without recording it. */

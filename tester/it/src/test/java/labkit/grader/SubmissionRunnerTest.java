@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.runner.execution.FailureArtifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -263,7 +264,7 @@ class SubmissionRunnerTest {
   void tracesAFailureWithoutAWarmWorker() throws Exception {
     RunKey key = new RunKey("tellsItsRules", RaftImplementation.OWN, 1);
 
-    assertThat(runner.runWithTraces(runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1)))
+    assertThat(runner.runWithTraces(runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1), FailureArtifacts.NO_FILES))
         .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("true"));
   }
 

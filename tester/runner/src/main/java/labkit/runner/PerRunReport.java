@@ -46,6 +46,7 @@ final class PerRunReport extends Reporter {
   private long runningSinceNanos;
   private boolean hasRunningTestFailed; // and its worker is analyzing the failure
   private @Nullable String unannouncedVerdict;
+private List<String> openingRows = List.of(); // of the running test's report, already printed
   private double totalRunSeconds;
 
   PerRunReport(Flags flags, Console console) {
@@ -72,7 +73,7 @@ final class PerRunReport extends Reporter {
     running = run;
     runningSinceNanos = sinceNanos;
     bufferedLines.clear();
-    hasRunningTestFailed = false;
+    hasRunningTestFailed = false; openingRows = List.of();
     unannouncedVerdict = null;
     console.testStarted(run.test());
     if (flags.verbose) {
@@ -99,7 +100,15 @@ final class PerRunReport extends Reporter {
   /** The full report usually follows at once, and would make an early verdict redundant. */
   @Override
   public synchronized void failed(Worker.Verdict verdict) {
-    if (!hasRunningTestFailed) {
+if (!verdict.opening().isEmpty()) {
+ hasRunningTestFailed = true;
+ // A later failure may be abbreviated, which leaves out its notes.
+ if (flags.verbose && !hasFailed) {
+  unannouncedVerdict = null;
+  openingRows = fitted(verdict.opening());
+  openingRows.forEach(this::printed);
+ }
+} else if (!hasRunningTestFailed) {
       hasRunningTestFailed = true;
       unannouncedVerdict = verdict.line();
       if (verdict.isCostly()) {
@@ -192,8 +201,7 @@ final class PerRunReport extends Reporter {
               stoppedLines(endedRun, result).forEach(console::println);
               yield "STOPPED";
             }
-            (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
-                .forEach(console::println);
+            (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result)).stream().dropWhile(openingRows::contains).forEach(console::println);
             yield "FAIL";
           }
         };

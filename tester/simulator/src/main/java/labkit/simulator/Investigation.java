@@ -60,8 +60,9 @@ public final class Investigation {
    *
    * @param proof what an experiment has shown, if anything
    * @param leads the likeliest first
+ * @param traceError the kit's own error, if that is why there is no trace
    */
-  public record Answer(Optional<String> proof, List<Lead> leads, Optional<CodeTrace> trace) {
+  public record Answer(Optional<String> proof, List<Lead> leads, Optional<CodeTrace> trace, Optional<Throwable> traceError) {
 
     public Answer {
       leads = List.copyOf(leads);
@@ -131,7 +132,10 @@ public enum Product { SUSPECT_LINES, CODE_TRACE }
       Program program = new Program(classes, ClassLoader.getSystemClassLoader());
       if (wanted.contains(Product.CODE_TRACE)) { program.includeValues(); }
 Investigation investigation = new Investigation(question, program);
-      StepRecording.withHooks(program, () -> investigation.follow(replay));
+      if (!StepRecording.withHooks(program, () -> investigation.follow(replay)) && wanted.size() > 1) {
+ // A huge method may have room for the hooks for steps, but not for those for values.
+ return answer(question, classes, Set.of(Product.SUSPECT_LINES), cpuLimit, replay);
+}
       return investigation.conclusion(wanted);
     } finally {
       Simulation.setCpuLimit(null);
@@ -178,7 +182,7 @@ Investigation investigation = new Investigation(question, program);
 
   private Answer conclusion(Set<Product> wanted) {
     if (recording == null) {
-      return new Answer(Optional.empty(), List.of(), Optional.empty());
+      return new Answer(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
     }
     lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
     // Waking threads throughout a slow run has changed its times.
@@ -187,7 +191,7 @@ Investigation investigation = new Investigation(question, program);
 if (wanted.contains(Product.SUSPECT_LINES)) {
  leads = heldLocks.isEmpty() ? Suspects.leads(recording, symptom, question.hints, showsTimes) : heldLocks;
 }
-return new Answer(lostWakeup.map(LostWakeup::proof), leads, wanted.contains(Product.CODE_TRACE) ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes) : Optional.empty());
+return new Answer(lostWakeup.map(LostWakeup::proof), leads, wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty() ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes) : Optional.empty(), recorder.valueError());
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */

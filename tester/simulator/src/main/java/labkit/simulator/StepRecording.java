@@ -15,14 +15,13 @@ final class StepRecording {
 
   private StepRecording() {}
 
-  /** Does not run the code if a class cannot be instrumented. */
-  static void withHooks(Program solution, Runnable code) {
+  /** Returns false, without running the code, if a class cannot be instrumented. */
+  static boolean withHooks(Program solution, Runnable code) {
     program = solution;
     hasFailed = false;
     try {
       if (tryRetransform(solution) && !hasFailed) {
-        code.run();
-      }
+        code.run(); return true; } return false;
     } finally {
       program = null;
       boolean _ = tryRetransform(solution); // hooks that remain do nothing without a listener

@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param notes the kit's other remarks on the run
  * @param scenario the run that failed, if the test is an exploration
  * @param lacksTraces whether repeating the run with full traces would add to them
+ * @param timelineChecksum empty if that rerun has written no timeline
  */
 record FailureReport(
     RunKey key,
     List<String> lines,
     List<String> notes,
     @Nullable FailedScenario scenario,
-    boolean lacksTraces) {
+    boolean lacksTraces, String timelineChecksum) {
 
   /** Recording a full trace takes several times as long as the run did. */
   private static final Duration MAX_RUN_TO_TRACE = Duration.ofSeconds(10);
@@ -48,18 +49,18 @@ record FailureReport(
         notesOf(result),
         scenario,
         run.outcome() == Outcome.FAILED
-            && (scenario != null || run.cpuMs() < MAX_RUN_TO_TRACE.toMillis()));
+            && (scenario != null || run.cpuMs() < MAX_RUN_TO_TRACE.toMillis()), /* timelineChecksum= */ "");
   }
 
   /** Takes the lines and the notes from a rerun with full traces, if any. */
-  FailureReport withTraces(Optional<TaskResult> rerun) {
+  FailureReport withTraces(Optional<TaskResult> rerun, String newChecksum) {
     Optional<TaskResult> failed = rerun.filter(it -> it.kind() == TaskResult.Kind.FAILED);
     return new FailureReport(
         key,
         failed.map(TaskResult::reportLines).orElse(lines),
         failed.map(FailureReport::notesOf).orElse(notes),
         scenario,
-        /* lacksTraces= */ false);
+        /* lacksTraces= */ false, failed.isPresent() ? newChecksum : "");
   }
 
   Optional<Search.Run> failedScenario() {
@@ -77,6 +78,6 @@ record FailureReport(
   static FailureReport of(CompletedRun run) {
     List<String> lines = List.of("Fatal: " + run.reason());
     return new FailureReport(
-        run.key(), lines, List.of(), /* scenario= */ null, /* lacksTraces= */ false);
+        run.key(), lines, List.of(), /* scenario= */ null, /* lacksTraces= */ false, /* timelineChecksum= */ "");
   }
 }

@@ -42,7 +42,10 @@ record ReplayCommands(HandoutCourse course, Request request) {
         raft, "make PROCESS=all RUN=\"-run '^%s$'\" %s".formatted(TestList.methodName(test), lab));
   }
 
-  /** Adds the plan's rules, the solution and its Raft to a plain {@code make} command. */
+  /** How every command for this Raft begins. */
+String program(RaftImplementation raft) { return withSettings(raft, "").strip(); }
+
+/** Adds the plan's rules, the solution and its Raft to a plain {@code make} command. */
   private String withSettings(RaftImplementation raft, String command) {
     return request.program()
         + " "

@@ -103,7 +103,7 @@ final class RunCache implements AutoCloseable {
     if (!run.hasFailed()) {
       return true;
     }
-    Optional<FailureReport> report = CachedRecord.read(reportFile(run), FailureReport.class);
+    Optional<FailureReport> report = CachedRecord.read(reportFile(run), FailureReport.class).filter(it -> it.timelineChecksum().isEmpty() || it.timelineChecksum().equals(timelineChecksum(run)));
     report.ifPresent(it -> reports.put(run.key(), it));
     return report.isPresent();
   }
@@ -141,7 +141,7 @@ final class RunCache implements AutoCloseable {
             .map(result -> FailureReport.of(run, result))
             .orElseGet(() -> FailureReport.of(run));
     if (runner.mayDependOnMachine(run)) {
-      remember(report.withTraces(Optional.empty()));
+      remember(report.withTraces(Optional.empty(), ""));
     } else if (scope == Search.Scope.AROUND_SUSPECT) { // an earlier scenario may fail too
       remember(report);
     } else {
@@ -213,7 +213,16 @@ final class RunCache implements AutoCloseable {
     return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".json");
   }
 
-  // ---- Race detection
+  Path timelineFile(CompletedRun failure) {
+ return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".html");
+}
+
+/** Empty if there is no timeline. */
+String timelineChecksum(CompletedRun failure) {
+ return CacheFolder.read(timelineFile(failure)).map(ShortHash::of).orElse("");
+}
+
+// ---- Race detection
 
   private record RaceNotes(List<RunNote> notes) {}
 

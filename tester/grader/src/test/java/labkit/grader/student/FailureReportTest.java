@@ -18,11 +18,11 @@ class FailureReportTest {
   void aRerunsReportReplacesTheBareOne() {
     FailureReport report = report("Fatal: no");
 
-    assertThat(report.withTraces(Optional.of(failure("Fatal: no", "at A.java:1"))).lines())
+    assertThat(report.withTraces(Optional.of(failure("Fatal: no", "at A.java:1")), "").lines())
         .containsExactly("Fatal: no", "at A.java:1");
-    assertThat(report.withTraces(Optional.of(failure("Fatal: no; S1 is stuck"))).lines())
+    assertThat(report.withTraces(Optional.of(failure("Fatal: no; S1 is stuck")), "").lines())
         .containsExactly("Fatal: no; S1 is stuck");
-    assertThat(report.withTraces(Optional.empty()).lines()).containsExactly("Fatal: no");
+    assertThat(report.withTraces(Optional.empty(), "").lines()).containsExactly("Fatal: no");
   }
 
   @Test
@@ -34,7 +34,7 @@ class FailureReportTest {
         new TaskResult(
             1, bare.kind(), null, bare.failure(), 0, null, List.of(), bare.work(), details);
 
-    assertThat(report("Fatal: no").withTraces(Optional.of(traced)).lines())
+    assertThat(report("Fatal: no").withTraces(Optional.of(traced), "").lines())
         .containsExactly("Fatal: no", "note: unread");
   }
 

@@ -24,7 +24,7 @@ class RunCacheTest {
   private static final CompletedRun FAILURE = RunFixtures.failed("TestA", 2, "no");
   private static final FailureReport REPORT =
       new FailureReport(
-          FAILURE.key(), List.of("Fatal: no", "at Raft.java:7"), List.of(), null, false);
+          FAILURE.key(), List.of("Fatal: no", "at Raft.java:7"), List.of(), null, false, "");
 
   @TempDir private Path root;
 

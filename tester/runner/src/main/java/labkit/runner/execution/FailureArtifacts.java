@@ -31,7 +31,9 @@ public record FailureArtifacts(
     ALL,
     FAILED,
     NONE,
-    /** Every run, but only as JSON for the playground. */
+    /** Failed runs, without the log and the script, which people may edit. */
+FAILED_PAGE_ONLY,
+/** Every run, but only as JSON for the playground. */
     PLAYGROUND_JSON
   }
 
@@ -41,7 +43,9 @@ public record FailureArtifacts(
   public static final FailureArtifacts NO_FILES =
       new FailureArtifacts(TimelinePolicy.NONE, null, MessageDetail.SHORT);
 
-  public boolean includesPassingRuns() {
+  public static FailureArtifacts pageOnly(Path file) { return new FailureArtifacts(TimelinePolicy.FAILED_PAGE_ONLY, file.toAbsolutePath().toString(), MessageDetail.SHORT); }
+
+public boolean includesPassingRuns() {
     return timelinePolicy == TimelinePolicy.ALL || timelinePolicy == TimelinePolicy.PLAYGROUND_JSON;
   }
 
@@ -74,7 +78,7 @@ public record FailureArtifacts(
         summary.result() == RunSummary.Result.FAILED
             || summary.result() == RunSummary.Result.INTERRUPTED;
     boolean isWanted =
-        includesPassingRuns() || (timelinePolicy == TimelinePolicy.FAILED && hasFailed);
+        includesPassingRuns() || (timelinePolicy != TimelinePolicy.NONE && hasFailed);
     Optional<RecordedRun> recording = recording(run);
     // Simulated threads can't do this kind of I/O.
     if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {
@@ -90,7 +94,8 @@ public record FailureArtifacts(
       RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
       RunSummary full =
           hasFailed ? summary.plusLines(evidence(run, FailureSummary::full)) : summary;
-      Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
+      if (timelinePolicy == TimelinePolicy.FAILED_PAGE_ONLY) { RunFiles.writePage(recording.get(), full, file.orElseThrow()); return List.of(); }
+Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
       return List.of("info: wrote history visualization to " + page);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return List.of("info: could not write the history visualization: " + e);

@@ -82,7 +82,8 @@ if (setup.artifacts().timelinePolicy() != FailureArtifacts.TimelinePolicy.NONE) 
 Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
 answer.trace().ifPresent(log.details()::setCodeTrace);
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
-    if (!answer.leads().isEmpty()) {
+    answer.traceError().ifPresent(it -> lines.add("note: an internal error left the timeline without its Code view: " + OneLine.of(it.toString())));
+if (!answer.leads().isEmpty()) {
       lines.add(Failure.SUSPECTS_HEADING);
       answer.leads().forEach(lead -> lines.addAll(describe(lead)));
     }

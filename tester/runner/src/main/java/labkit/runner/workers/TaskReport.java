@@ -125,7 +125,9 @@ final class TaskReport {
     this.similarRun = similarRun;
   }
 
-  TaskResult result(TestOutcome outcome) {
+  boolean isMinimized() { return minimized != null; }
+
+TaskResult result(TestOutcome outcome) {
     Kind kind = Kind.SKIPPED;
     Details details = Details.NONE;
     if (failure != null) {

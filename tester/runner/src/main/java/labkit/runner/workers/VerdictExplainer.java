@@ -1,5 +1,7 @@
 package labkit.runner.workers;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -66,7 +68,8 @@ record VerdictExplainer(
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
     } else if (FailureInvestigation.isPossible(setup)) {
-      reruns.ifPresent(it -> it.investigate(report));
+      report.failure().filter(_ -> !task.isExploredScenario()).ifPresent(it -> announceOpening(task, it, report));
+reruns.ifPresent(it -> it.investigate(report));
     }
   }
 
@@ -154,4 +157,13 @@ record VerdictExplainer(
     toParent.accept(WorkerMessage.verdict(SimulatedReruns.verdict(failure, report)));
     toParent.accept(WorkerMessage.activity(activity));
   }
+
+/** Lets the user start reading while the solution's steps are being recorded. */
+private void announceOpening(Task task, Failure failure, TaskReport report) {
+ if (!report.isMinimized()) { // or else the report may be about another seed
+ List<String> lines = new ArrayList<>(report.evidence().notes());
+ lines.add(failure.linesWithSeed(task.seed()).getFirst());
+ toParent.accept(WorkerMessage.verdict(new Worker.Verdict(lines.getLast(), /* isCostly= */ false, lines)));
+ }
+}
 }

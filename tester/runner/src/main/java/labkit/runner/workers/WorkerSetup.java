@@ -212,21 +212,19 @@ public record WorkerSetup(
 
   /** For simulating a test that failed in real time. The report is full, but no file is kept. */
   public WorkerSetup forDiagnosis(Duration hangTimeout) {
-    return forDiagnosis(hangTimeout, Tracing.FOR_FAILURES);
+    return forDiagnosis(hangTimeout, Tracing.FOR_FAILURES, FailureArtifacts.NO_FILES);
   }
 
   /** The same for a simulated run that is known to fail. */
-  public WorkerSetup forKnownFailure(Duration hangTimeout) {
-    return forDiagnosis(hangTimeout, Tracing.ALWAYS);
+  public WorkerSetup forKnownFailure(Duration hangTimeout, FailureArtifacts files) {
+    return forDiagnosis(hangTimeout, Tracing.ALWAYS, files);
   }
 
-  private WorkerSetup forDiagnosis(Duration hangTimeout, Tracing diagnosis) {
+  private WorkerSetup forDiagnosis(Duration hangTimeout, Tracing diagnosis, FailureArtifacts files) {
     return new WorkerSetup(
         testClass,
         monitorMode,
-        diagnosis,
-        Set.of(),
-        FailureArtifacts.NO_FILES,
+        diagnosis, Set.of(), files,
         ProcessMode.NONE,
         SimulationSetup.defaults(hangTimeout),
         List.of());

@@ -1,5 +1,6 @@
 package labkit.runner.workers;
 
+import labkit.runner.execution.FailureArtifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -51,7 +52,7 @@ class WorkerSetupTest {
 
   @Test
   void tracesAKnownFailureAtOnceWithoutJudgingItDifferently() {
-    WorkerSetup setup = sweep("raft.RaftTest").forKnownFailure(TIMEOUT);
+    WorkerSetup setup = sweep("raft.RaftTest").forKnownFailure(TIMEOUT, FailureArtifacts.NO_FILES);
     Task task = new Task(1, "TestBasicAgree3B", 1, REPLAY);
 
     assertThat(setup.tracesForVerdict(task)).isEqualTo(TraceLevel.FULL);

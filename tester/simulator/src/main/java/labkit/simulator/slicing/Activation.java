@@ -296,18 +296,18 @@ if (values != null) { values.onReply(thread.reply); }
 
   @Override
 public void evaluated(@Nullable Object result, int expression) {
- if (values != null && !recorder.isOver) { values.onEvaluated(current, expression, result); }
+ try { if (values != null && recorder.isRecordingValues()) { values.onEvaluated(current, expression, result); } } catch (RuntimeException | LinkageError e) { recorder.valueError = e; }
 }
 
 @Override
 public void invoking(int expression) {
- if (values != null && current != null && !recorder.isOver) { values.beforeCall(current, expression); }
+ try { if (values != null && current != null && recorder.isRecordingValues()) { values.beforeCall(current, expression); } } catch (RuntimeException | LinkageError e) { recorder.valueError = e; }
 }
 
 @Override
   public void exit() {
     thread.top = parent;
-    Step last = current;
+    Step last = current; if (last != null && !recorder.isOver) { last.call.hasReturned = true; }
     if (last != null
         && parent != null
         && (last.site.returnsValue || last.site.method.isConstructor())) {

@@ -94,7 +94,7 @@ public final class CodeTraces {
     for (Step step : steps.reversed()) { // a call's oldest steps may have forgotten their caller
       if (callIndexes.putIfAbsent(step.call.first, calls.size()) == null) {
         int caller = step.isForgotten ? OMITTED : indexOf(step.caller);
-        calls.add(new CodeTrace.Call(step.server, step.thread, caller, step.call.last.position + 1));
+        calls.add(new CodeTrace.Call(step.server, step.thread, caller, step.call.last.position + 1, step.call.hasReturned));
       }
       int exit = step.next != null ? step.next.site.number : step.isForgotten ? OMITTED : ABSENT;
       rows.add(new CodeTrace.Step(step.site.number, callIndexes.getOrDefault(step.call.first, 0), step.position, step.nanos / 1000, exit));

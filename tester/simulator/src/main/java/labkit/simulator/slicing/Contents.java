@@ -28,6 +28,9 @@ final class Contents {
 /** For an array or a library's object. */
   @Nullable Value lastChange;
 
+/** The last one that may have affected every key, such as {@code putAll}. */
+@Nullable Value lastBulkChange;
+
   private final List<Insertion> insertions = new ArrayList<>(0);
 
   Contents(int id) {

@@ -45,7 +45,7 @@ final class Previews {
   private static final Pattern PLAIN_COLLECTION =
       Pattern.compile(
           "java\\.util\\.((Array|Linked)List|ArrayList\\$SubList|Arrays\\$ArrayList|ArrayDeque|(Linked)?Hash(Map|Set)|TreeMap"
-              + "|ImmutableCollections\\$.*|concurrent\\.ConcurrentHashMap)");
+              + "|ImmutableCollections\\$(SubList|(List|Set|Map)[12N]+)|concurrent\\.ConcurrentHashMap)");
 
   /** Their state is hidden, but it matters where they came from and who has changed them. */
   private static final Pattern CONTAINER =

@@ -55,6 +55,9 @@ final ValueStore values;
 /** Whether the snapshot has been taken. What an experiment does afterward is not part of the run. */
 boolean isOver;
 
+/** Kept rather than thrown, or it would pass for the solution's exception. */
+@Nullable Throwable valueError;
+
   private final Threads threads;
 
   /** A ring buffer, once it is full. */
@@ -99,7 +102,12 @@ values = new ValueStore(program, heap);
     return thread == null || thread.top == null ? StepHooks.Frame.UNRECORDED : thread.top;
   }
 
-  Step newStep(Site site, int thread, int server) {
+  boolean isRecordingValues() { return !isOver && valueError == null; }
+
+/** What has cut the recording of values short, if anything. */
+public Optional<Throwable> valueError() { return Optional.ofNullable(valueError); }
+
+Step newStep(Site site, int thread, int server) {
     Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
     if (steps.size() < MAX_STEPS) {
       steps.add(step);

@@ -44,7 +44,7 @@ final class Step {
   /** What the steps of one call of a method share. */
 static final class Call {
  final Step first;
- Step last;
+ Step last; boolean hasReturned;
 
  /** The ID of the request, if the method is its handler. */
  long handledRpc = NO_RPC;

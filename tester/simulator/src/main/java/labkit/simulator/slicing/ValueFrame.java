@@ -285,7 +285,7 @@ Expression expression = method.expressions.get(number);
     } else if (!expression.isJdkCall()) {
       value.origin = receiver instanceof Record || receiver instanceof Enum ? Origin.COMPUTED : Origin.OUTSIDE;
     } else if (!tryLinkCreation(value) && isContainer(receiver)) {
-      boolean isSummary = Previews.isScalar(result) && !hasChangedIt;
+      boolean isSummary = Previews.isScalar(result) && !hasChangedIt && keyOf(expression) == null;
       if (!(isSummary && value.tryLink(Origin.LAST_CHANGE, lastChange))) {
         value.tryLink(Origin.PART, operand(value.step, expression, 0));
       }
@@ -345,7 +345,7 @@ Expression expression = method.expressions.get(number);
   private @Nullable Value atKey(Expression expression) {
     Object key = keyOf(expression);
     Contents container = key == null ? null : store.findContents(object(expression, 0), server);
-    return container == null ? null : container.parts.get(key);
+    return container == null ? null : container.parts.getOrDefault(key, container.lastBulkChange);
   }
 
   private Object index(Expression element) {

@@ -150,7 +150,7 @@ contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty()
     Contents contents = contentsOf(container, server);
     contents.lastChange = value;
     if (key == null) {
-      contents.parts.clear();
+      contents.parts.clear(); contents.lastBulkChange = value;
     } else {
       contents.parts.put(key, value);
       value.key = container instanceof Map ? key : null;

@@ -113,6 +113,17 @@ function iteration(step, loop) {
   return { range: all.slice(first, end), isWhole: startsAt(first) && hasEnded };
 }
 
+export function endOfPreviousIteration(step) {
+  const all = stepsBeside(step);
+  const first = all.findIndex((it) => laps[it] === laps[step]);
+  if (first === 0 || !follows(all[first - 1], all[first])) return undefined;
+  return all.slice(0, first).findLast((it) => /\w/.test(sourceLine(it)));
+}
+
+/** Its thread was waiting there when the record ended, or had crashed or thrown. */
+export const isLastOfUnfinishedCall = (step) =>
+  trace.steps[step].exit === ABSENT && !callOfStep(step).hasReturned;
+
 /** Climbs from sites that did not run to the last branch that turned away from them. */
 function conditionAgainst(sites, range) {
   const unreached = new Set(sites);
@@ -129,11 +140,14 @@ function conditionAgainst(sites, range) {
 
 /** The values that some steps read and wrote, without repetitions. */
 export function shownValues(someSteps) {
+  const all = someSteps.flatMap(valuesByStep);
+  const stored = all.map((it) => trace.values[it]).filter(({ role }) => role === 'WRITE' || role === 'RESULT');
   const seen = new Set();
-  return someSteps.flatMap(valuesByStep).filter((value) => {
-    const { role, name, text } = trace.values[value];
+  return all.filter((value) => {
+    const { role, name, text, access } = trace.values[value];
     const key = [role, name, text].join('\n');
-    return role !== 'LINK' && role !== 'ARGUMENT' && !seen.has(key) && seen.add(key);
+    const isEcho = role === 'READ' && !access && text.endsWith(']') && stored.some((it) => it.text === text);
+    return role !== 'LINK' && role !== 'ARGUMENT' && !isEcho && !seen.has(key) && seen.add(key);
   });
 }
 

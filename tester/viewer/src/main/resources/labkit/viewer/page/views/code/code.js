@@ -131,7 +131,8 @@ export function drawCode() {
 }
 
 /** Where the links at a place lead. The benchmark counts clicks with this. */
-export function linksAt(place) {
+export function linksAt(place, includesStarts) {
   const parts = html('div', {}, argumentChips(place), linksInSource(place), evidenceParts(place));
-  return [...parts.querySelectorAll('button')].map((it) => JSON.parse(it.dataset.place));
+  if (!includesStarts) parts.querySelector('#code-starts').remove();
+  return [...parts.querySelectorAll('button:not([tabindex])')].map((it) => JSON.parse(it.dataset.place));
 }

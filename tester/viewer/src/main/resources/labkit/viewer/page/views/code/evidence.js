@@ -29,7 +29,7 @@ const REASONS = {
 };
 
 const LINKS = {
-  PART: 'It was inside',
+  PART: 'It was read from',
   LAST_CHANGE: 'The last call that may have changed it',
   LOOKALIKE:
     'A guess: it passed through precompiled code or the test, which got an equal value here',

@@ -1,0 +1,198 @@
+package labkit.viewer;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.runner.ShellCommand;
+import labkit.FileTree;
+import mutants.Patch;
+import mutants.PatchedSolution;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Follows real failures through the Code view, by clicking as a student would. */
+@Tag("long")
+class CodeViewTest extends BrowserTest {
+
+  private static final Path SCREENSHOTS = Path.of("target", "screenshots");
+
+  /** A reply goes to whoever is waiting for the clerk, even if it is for an earlier request. */
+  private static final List<Patch> WAITER_PER_CLERK =
+      List.of(
+          new Patch("kvraft/KvServer.java", "PutArgs.class);", "PutArgs.class, Request.class);"),
+          new Patch("kvraft/KvServer.java", "import java.util.Map;", "import java.util.Map;\nimport java.util.concurrent.*;"),
+          new Patch(
+              "kvraft/KvServer.java",
+              "private GetReply doGet(",
+              """
+              record Request(long clerk, Object args) {} // </script><b id="injected">
+
+                private final Map<Long, CompletableFuture<GetReply>> waiters = new ConcurrentHashMap<>();
+
+                public GetReply request(Request request) {
+                  CompletableFuture<GetReply> waiter = new CompletableFuture<>();
+                  waiters.put(request.clerk, waiter);
+                  rsm.submit(request);
+                  return waiter.getNow(new GetReply("", 0, Err.ErrWrongLeader));
+                }
+
+                private GetReply answer(Request request) {
+                  Object result = doOp(request.args);
+                  GetReply reply = result instanceof PutReply put ? new GetReply("", 0, put.err()) : (GetReply) result;
+                  CompletableFuture<GetReply> waiter = waiters.get(request.clerk);
+                  if (waiter == null) {
+                    return reply;
+                  }
+                  waiter.complete(reply);
+                  return reply;
+                }
+
+                private GetReply doGet(\
+              """),
+          new Patch("kvraft/KvServer.java", "case GetArgs get ->", "case Request request -> answer(request);\n      case GetArgs get ->"),
+          new Patch("kvraft/Clerk.java", "private int leader;", "private int leader;\n  private final long id = new java.util.Random().nextLong();"),
+          new Patch("kvraft/Clerk.java", "\"KvServer.get\", new GetArgs(key)", "\"KvServer.request\", new KvServer.Request(id, new GetArgs(key))"),
+          new Patch(
+              "kvraft/Clerk.java",
+              "Response<PutReply> response = callLeader(\"KvServer.put\", args, PutReply.class, PutReply::err);",
+              "var response = callLeader(\"KvServer.request\", new KvServer.Request(id, args), GetReply.class, GetReply::err);"));
+
+  /** A String does not keep bytes that are not valid UTF-8. */
+  private static final List<Patch> INDEX_STORED_AS_TEXT =
+      List.of(
+          new Patch("rsm/Rsm.java", "import java.util.Map;", "import java.util.Map;\nimport java.nio.ByteBuffer;"),
+          new Patch("rsm/Rsm.java", "stateMachine.restore(persister.readSnapshot());", "restore(persister.readSnapshot());"),
+          new Patch(
+              "rsm/Rsm.java",
+              "private int opsSinceSnapshot;",
+              """
+              private int opsSinceSnapshot;
+                private int lastApplied;
+
+                private record Image(String applied, byte[] state) {}
+
+                private byte[] save() {
+                  byte[] index = ByteBuffer.allocate(4).putInt(Integer.reverseBytes(lastApplied)).array();
+                  return Codec.encode(new Image(new String(index), stateMachine.snapshot()));
+                }\
+              """),
+          new Patch("rsm/Rsm.java", "raft.snapshot(index, stateMachine.snapshot());", "raft.snapshot(index, save());"),
+          new Patch("rsm/Rsm.java", "opsSinceSnapshot++;", "if (index <= lastApplied) {\n      return;\n    }\n    lastApplied = index;\n    opsSinceSnapshot++;"),
+          new Patch(
+              "rsm/Rsm.java",
+              "stateMachine.restore(snapshot);",
+              """
+              Image image = Codec.decode(snapshot, Image.class);
+                  lastApplied = Integer.reverseBytes(ByteBuffer.wrap(image.applied().getBytes()).getInt());
+                  stateMachine.restore(image.state());\
+              """));
+
+  private static String replay(String name, List<Patch> bug, String arguments) throws Exception {
+    Path folder = Path.of("target", "code-view-test", name);
+ FileTree.delete(folder);
+Path sources = folder.resolve("src");
+    Path page = folder.resolve("page.html");
+    PatchedSolution.ofReference(name, bug).write(sources);
+    String printed = ShellCommand.run("make SIM=1 SEED=1 SOLUTION=%s VIS_FILE=%s %s".formatted(sources, page, arguments)).text();
+    assertThat(page).as(printed).exists();
+    browser().open(page, WIDTH, HEIGHT);
+    browser().press("c");
+    return printed;
+  }
+
+  private static void follow(String selector) {
+    browser().clickOn("#code " + selector);
+    browser().frame();
+  }
+
+  private static String currentLine() {
+    return texts("#code-source .current code").getFirst().strip();
+  }
+
+  private static void checkBothThemes(String name) throws IOException {
+    for (String scheme : List.of("dark", "light")) {
+      browser().prefer(scheme);
+      browser().frame();
+      Files.write(Files.createDirectories(SCREENSHOTS).resolve(name + "-" + scheme + ".png"), browser().png());
+      assertAccessible();
+    }
+  }
+
+  @Test
+  void followsAReplyToTheLineThatHandedItOver() throws Exception {
+    String printed = replay("waiter-per-clerk", WAITER_PER_CLERK, "RUN='-run TestTorturePuts4B' torture4");
+    assertThat(printed).containsOnlyOnce("seed 1: Fatal: ");
+    assertThat(textOf("code-title")).startsWith("Clerk.get ");
+
+    follow(".current .result .content");
+    assertThat(currentLine()).isEqualTo("waiter.complete(reply);");
+    assertThat(textOf("code-arguments")).contains("args=PutArgs[");
+    assertThat(textOf("code-path")).contains("KvServer.request", "computed on that line");
+    assertThat(number("page.cursor.micros")).isEqualTo(number("page.code.trace.steps[page.code.place.step].micros"));
+    assertThat(count("#injected")).isZero();
+    checkBothThemes("waiter-per-clerk");
+
+    follow(".skipped .text");
+    assertThat(currentLine()).isEqualTo("if (waiter == null) {");
+    assertThat(textOf("code-note")).contains("did not run in this call");
+    browser().evaluate("history.back()");
+    browser().await(element("code-note") + ".textContent === ''");
+    assertThat(currentLine()).isEqualTo("waiter.complete(reply);");
+
+    browser().press("ArrowDown");
+    assertThat(currentLine()).isEqualTo("return reply;");
+    browser().press("ArrowLeft");
+    assertThat(currentLine()).startsWith("case Request request");
+    browser().press("ArrowRight");
+    assertThat(textOf("code-title")).startsWith("KvServer.answer ");
+
+    checkLinksFromOtherViews();
+    checkCopyWithoutCode();
+  }
+
+  private static void checkLinksFromOtherViews() {
+    browser().clickOn("#show-report");
+    browser().clickOn("#lines button");
+    assertThat(texts("#lines button").getFirst()).contains(StringUtils.substringBefore(textOf("code-title"), " on "));
+
+    browser().press("t");
+    browser().press("Escape");
+    browser().press("Home");
+    browser().press("m");
+    browser().clickOn("#message-list [data-message]");
+    browser().clickOn("#menu .actions button:last-child");
+    assertThat(text("document.body.dataset.view")).isEqualTo("code");
+    assertThat(textOf("code-callers")).contains("Sent or started by");
+  }
+
+  private void checkCopyWithoutCode() throws IOException {
+    assertThat(textOf("lines")).contains(") | ");
+    String copy = browser().text("page.code.pageWithoutCode()");
+    assertThat(copy).doesNotContain("KvServer");
+    browser().open(Files.writeString(folder.resolve("copy.html"), copy), WIDTH, HEIGHT);
+    assertThat(text("page.code.trace")).isEqualTo("undefined");
+    assertThat(textOf("lines")).contains("suspect lines").doesNotContain(") | ");
+    assertThat(count("#show-code[hidden], #has-code[hidden]")).isEqualTo(2);
+  }
+
+  @Test
+  void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
+    replay("index-stored-as-text", INDEX_STORED_AS_TEXT, "RUN='-run TestContractSnapshotIndex4C' rsm1");
+    browser().evaluate("%1$s.value = 'Rsm.execute'; %1$s.onchange()".formatted(element("code-methods")));
+    browser().frame();
+
+    follow("[data-name=lastApplied] .name");
+    assertThat(texts("#code-changes li").getFirst()).matches("lastApplied ← \\d{8}.*Rsm.restore.*");
+    assertThat(textOf("code-changes")).contains("Before a restart");
+
+    follow("[data-name=lastApplied] .content");
+    assertThat(currentLine()).startsWith("lastApplied = Integer.reverseBytes(");
+    follow(".current [data-name^=image] .content");
+    assertThat(currentLine()).contains("new Image(new String(index)");
+    assertThat(textOf("code-path")).contains("restarted");
+    checkBothThemes("index-stored-as-text");
+  }
+}
