@@ -306,6 +306,19 @@ class HandoutTest {
     }
   }
 
+  @Test
+  void helpOffersRaftsTestsOnlyToAStudentWhoWritesRaft() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared("4").copy("help");
+    assertThat(String.join("\n", handout.run("make").out()))
+        .contains(" rsm1 ", " kvraft1 ", " torture4 ")
+        .doesNotContain("Lab 3");
+
+    Files.copy(
+        CURRENT.skeletons().resolve("raft/Raft.java"),
+        handout.folder().resolve("src/main/java/raft/Raft.java"));
+    assertThat(String.join("\n", handout.run("make").out())).contains(" raft1 ", " torture ");
+  }
+
   @Tag("soak")
   @Test
   void aStudentsOwnRaftOverridesTheCompiledOne() throws IOException {

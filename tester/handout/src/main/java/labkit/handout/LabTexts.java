@@ -121,7 +121,7 @@ record LabTexts(
           files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
         }
       }
-      lines.add("  You implement " + String.join(", ", files) + ".");
+      lines.add("  You implement " + String.join(", and ", files) + ".");
     }
     if (!precompiled.isEmpty()) {
       List<Lab> all = Lab.all(project);
