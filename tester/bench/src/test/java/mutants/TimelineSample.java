@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.ShortHash;
+import labkit.grader.grades.ShortHash;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.WorkerSetup.Minimization;
 
@@ -19,7 +19,9 @@ public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods
   /** The mutants of Labs 3 and 4 whose bug is in a method, in a fixed but arbitrary order. */
   public static Stream<PatchedSolution> mutants(boolean isHeldOut) {
     return Catalog.mutants().stream()
-        .filter(it -> it.detector().failsWithoutRaceDetection() && Citations.isHeldOut(it.title()) == isHeldOut)
+        .filter(it ->
+            it.detector().failsWithoutRaceDetection()
+                && Citations.isHeldOut(it.title()) == isHeldOut)
         .filter(it -> List.of("3", "4").contains(it.detector().lab().part()))
         .sorted(Comparator.comparing(it -> ShortHash.of(it.title())))
         .filter(it -> !Citations.faultyMethods(it).isEmpty());
@@ -37,8 +39,13 @@ public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods
     for (Citations.Method method : Citations.faultyMethods(mutant)) {
       SourceMethod.allIn(mutant.source(method.file())).stream()
           .filter(it -> it.name().equals(method.name()))
-          .forEach(it -> faulty.add(new Lines(method.file().toString(), it.firstLine(), it.lastLine())));
+          .forEach(
+              it -> faulty.add(new Lines(method.file().toString(), it.firstLine(), it.lastLine())));
     }
-    return new TimelineSample(mutant.title(), page, faulty, search.citations().filter(Citations::citesFaultyMethod).isPresent());
+    return new TimelineSample(
+        mutant.title(),
+        page,
+        faulty,
+        search.citations().filter(Citations::citesFaultyMethod).isPresent());
   }
 }

@@ -48,10 +48,12 @@ public final class SolutionSource {
   }
 
   /** The statement that starts at a frame's line, on one line; empty if there is no copy. */
-  public static Optional<String> statementAt(StackTraceElement frame) { return fileOf(frame).flatMap(source -> statementAt(source, frame.getLineNumber())); }
+  public static Optional<String> statementAt(StackTraceElement frame) {
+    return fileOf(frame).flatMap(source -> statementAt(source, frame.getLineNumber()));
+  }
 
-/** The text of a frame's source file; empty if there is no copy. */
-public static Optional<String> fileOf(StackTraceElement frame) {
+  /** The text of a frame's source file; empty if there is no copy. */
+  public static Optional<String> fileOf(StackTraceElement frame) {
     String type = frame.getClassName();
     String name =
         nameOf(

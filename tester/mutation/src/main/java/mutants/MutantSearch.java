@@ -1,6 +1,5 @@
 package mutants;
 
-import labkit.runner.execution.FailureArtifacts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.IntStream;
 import labkit.Lab;
 import labkit.TestName;
 import labkit.events.Notice;
+import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.WorkerSetup.Minimization;
@@ -88,9 +88,11 @@ record MutantSearch(
     return run(mutant, Plan.report(mutant, LAST_SEED, Minimization.NONE));
   }
 
-  static MutantSearch run(PatchedSolution mutant, Plan plan) { return run(mutant, plan, FailureArtifacts.NO_FILES); }
+  static MutantSearch run(PatchedSolution mutant, Plan plan) {
+    return run(mutant, plan, FailureArtifacts.NO_FILES);
+  }
 
-static MutantSearch run(PatchedSolution mutant, Plan plan, FailureArtifacts files) {
+  static MutantSearch run(PatchedSolution mutant, Plan plan, FailureArtifacts files) {
     Detector detector = mutant.detector();
     String testClass = detector.lab().testClassOf(detector.test());
     Path classes =

@@ -97,10 +97,10 @@ final class SimulationWorker implements AutoCloseable {
     worker = start();
   }
 
-  /**
-   * Starts a worker that explains each failure in full, as for one seed.
-   */
-  static SimulationWorker forReports(Path classes, String testClass, Minimization search, FailureArtifacts files) { List<String> command = new ArrayList<>(command(Optional.of(classes), RaceDetection.OFF));
+  /** Starts a worker that explains each failure in full, as for one seed. */
+  static SimulationWorker forReports(
+      Path classes, String testClass, Minimization search, FailureArtifacts files) {
+    List<String> command = new ArrayList<>(command(Optional.of(classes), RaceDetection.OFF));
     command.add(
         command.indexOf("-cp"),
         "-D" + Suspects.CLUES_FILE + "=" + classes.resolveSibling(ClueWeights.FILE));

@@ -10,7 +10,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Ways for a value to reach {@link #arrive}. Each has a decoy, which handles an equal value later. */
+/**
+ * Ways for a value to reach {@link #arrive}. Each has a decoy, which handles an equal value later.
+ */
 public final class Journeys {
 
   private record Pair(long first, long second) {}

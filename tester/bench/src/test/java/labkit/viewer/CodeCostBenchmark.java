@@ -20,8 +20,9 @@ import mutants.Patch;
 import mutants.PatchedSolution;
 
 /**
- * {@code make code-bench}: how long a replay takes to print its verdict and its suspect lines and to
- * write its page, and what that page costs. It alternates with any other checkouts that it is given.
+ * {@code make code-bench}: how long a replay takes to print its verdict and its suspect lines and
+ * to write its page, and what that page costs. It alternates with any other checkouts that it is
+ * given.
  */
 public final class CodeCostBenchmark {
 
@@ -30,7 +31,8 @@ public final class CodeCostBenchmark {
   private static final int ROUNDS = 3;
 
   /** What the timed lines of output contain. */
-  private static final List<String> MILESTONES = List.of("seed 1: ", Failure.SUSPECTS_HEADING, "info: wrote");
+  private static final List<String> MILESTONES =
+      List.of("seed 1: ", Failure.SUSPECTS_HEADING, "info: wrote");
 
   private record Replay(PatchedSolution solution, String test, String lab) {}
 
@@ -44,7 +46,8 @@ public final class CodeCostBenchmark {
             new Replay(failingAt(400), "TestConcurrent4B", "kvraft1"),
             new Replay(failingAt(4000), "TestConcurrent4B", "kvraft1"));
     List<String> checkouts = Stream.concat(Stream.of(baselines), Stream.of(".")).toList();
-    System.out.println("| bug | checkout | verdict s | suspect lines s | page s | MB | opens in s |");
+    System.out.println(
+        "| bug | checkout | verdict s | suspect lines s | page s | MB | opens in s |");
     System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: |");
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
       for (Replay replay : replays) {
@@ -52,11 +55,14 @@ public final class CodeCostBenchmark {
         replay.solution.write(FOLDER.resolve(replay.solution.title()));
         for (int i = 0; i < ROUNDS; i++) {
           for (String checkout : checkouts) {
-            rounds.computeIfAbsent(checkout, _ -> new ArrayList<>()).add(measure(replay, checkout, browser));
+            rounds
+                .computeIfAbsent(checkout, _ -> new ArrayList<>())
+                .add(measure(replay, checkout, browser));
           }
         }
         rounds.forEach((checkout, figures) ->
-            System.out.printf("| `%s` | %s | %s |%n", replay.solution.title(), checkout, medians(figures)));
+            System.out.printf(
+                "| `%s` | %s | %s |%n", replay.solution.title(), checkout, medians(figures)));
       }
     }
     System.exit(0);
@@ -67,7 +73,11 @@ public final class CodeCostBenchmark {
     String line = "opsSinceSnapshot++;";
     return PatchedSolution.ofReference(
         "throws-at-index-" + index,
-        List.of(new Patch("rsm/Rsm.java", line, line + " java.util.Objects.checkIndex(index, " + index + ");")));
+        List.of(
+            new Patch(
+                "rsm/Rsm.java",
+                line,
+                line + " java.util.Objects.checkIndex(index, " + index + ");")));
   }
 
   /** Times count from the test's first line, since compiling is no part of this. */
@@ -77,8 +87,16 @@ public final class CodeCostBenchmark {
     double[] figures = new double[MILESTONES.size() + 2];
     Arrays.fill(figures, Double.NaN);
     Process make =
-        new ProcessBuilder("make", "-C", checkout, "SIM=1", "SEED=1", "VIS_FILE=" + PAGE,
-                "SOLUTION=" + FOLDER.resolve(replay.solution.title()), "RUN=-run " + replay.test, replay.lab)
+        new ProcessBuilder(
+                "make",
+                "-C",
+                checkout,
+                "SIM=1",
+                "SEED=1",
+                "VIS_FILE=" + PAGE,
+                "SOLUTION=" + FOLDER.resolve(replay.solution.title()),
+                "RUN=-run " + replay.test,
+                replay.lab)
             .redirectErrorStream(true)
             .start();
     try (BufferedReader output = make.inputReader()) {
@@ -86,7 +104,10 @@ public final class CodeCostBenchmark {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         startNanos = line.startsWith("=== RUN") ? System.nanoTime() : startNanos;
         for (int i = 0; i < MILESTONES.size(); i++) {
-          figures[i] = line.contains(MILESTONES.get(i)) ? (System.nanoTime() - startNanos) / 1e9 : figures[i];
+          figures[i] =
+              line.contains(MILESTONES.get(i))
+                  ? (System.nanoTime() - startNanos) / 1e9
+                  : figures[i];
         }
       }
     }

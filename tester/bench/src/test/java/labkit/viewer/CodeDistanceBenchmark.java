@@ -16,9 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code make code-clicks}: how many clicks lead from where the Code view opens to a mutant's faulty
- * method. It follows the links that the page really draws, but not its stepping buttons, nor its
- * list of methods, which reaches everything.
+ * {@code make code-clicks}: how many clicks lead from where the Code view opens to a mutant's
+ * faulty method. It follows the links that the page really draws, but not its stepping buttons, nor
+ * its list of methods, which reaches everything.
  */
 @Command(name = "code-clicks")
 public final class CodeDistanceBenchmark implements Callable<Integer> {
@@ -62,7 +62,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
       """;
 
   /** {@code clicks} is negative if the method is out of reach. The counts of methods include it. */
-  private record Distance(int clicks, int methodsAsNear, int methodsInReach, int methodsRun, int choices) {}
+  private record Distance(
+      int clicks, int methodsAsNear, int methodsInReach, int methodsRun, int choices) {}
 
   @Option(names = "-mutants")
   private int count = 60;
@@ -81,7 +82,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
   public Integer call() throws IOException {
     List<Distance> withStarts = new ArrayList<>();
     List<Distance> withoutStarts = new ArrayList<>();
-    System.out.println("| mutant | cited by the report | clicks | without the other places to start | methods as near | MB |");
+    System.out.println(
+        "| mutant | cited by the report | clicks | without the other places to start | methods as near | MB |");
     System.out.println("| --- | --- | ---: | ---: | ---: | ---: |");
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
       for (PatchedSolution mutant : TimelineSample.mutants(!isTraining).limit(count).toList()) {
@@ -110,7 +112,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
     }
     Gson gson = new Gson();
     browser.open(sample.page(), BrowserTest.WIDTH, BrowserTest.HEIGHT);
-    String arguments = "(%s, %d, %b)".formatted(gson.toJson(sample.faultyMethods()), MAX_CLICKS, usesStarts);
+    String arguments =
+        "(%s, %d, %b)".formatted(gson.toJson(sample.faultyMethods()), MAX_CLICKS, usesStarts);
     return gson.fromJson(browser.evaluate(SEARCH + arguments), Distance.class);
   }
 
@@ -118,9 +121,15 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
     List<Distance> found = all.stream().filter(it -> it.clicks >= 0).toList();
     System.out.printf(
         "%s: %d of %d within %d clicks%n  medians: %d clicks, %d links per place, %d methods as near, %d of %d within %4$d clicks%n",
-        label, found.size(), all.size(), MAX_CLICKS,
-        median(found, Distance::clicks), median(found, Distance::choices), median(found, Distance::methodsAsNear),
-        median(found, Distance::methodsInReach), median(found, Distance::methodsRun));
+        label,
+        found.size(),
+        all.size(),
+        MAX_CLICKS,
+        median(found, Distance::clicks),
+        median(found, Distance::choices),
+        median(found, Distance::methodsAsNear),
+        median(found, Distance::methodsInReach),
+        median(found, Distance::methodsRun));
   }
 
   private static int median(List<Distance> all, ToIntFunction<Distance> figure) {

@@ -20,7 +20,7 @@ public final class RunDetails {
   private volatile int scriptLine;
   private volatile int failedScriptLine;
   private volatile FieldHistory fieldHistory = FieldHistory.NONE;
-private volatile @Nullable CodeTrace codeTrace;
+  private volatile @Nullable CodeTrace codeTrace;
 
   RunDetails() {}
 
@@ -103,8 +103,12 @@ private volatile @Nullable CodeTrace codeTrace;
     return fieldHistory;
   }
 
-public void setCodeTrace(CodeTrace trace) { codeTrace = trace; }
+  public void setCodeTrace(CodeTrace trace) {
+    codeTrace = trace;
+  }
 
-/** Empty unless the run was simulated, and was repeated to investigate its failure. */
-public Optional<CodeTrace> codeTrace() { return Optional.ofNullable(codeTrace); }
+  /** Empty unless the run was simulated, and was repeated to investigate its failure. */
+  public Optional<CodeTrace> codeTrace() {
+    return Optional.ofNullable(codeTrace);
+  }
 }

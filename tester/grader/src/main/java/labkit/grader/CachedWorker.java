@@ -1,6 +1,5 @@
 package labkit.grader;
 
-import labkit.runner.execution.FailureArtifacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
@@ -170,7 +170,8 @@ final class CachedWorker implements AutoCloseable {
    * Runs a task that is known to fail, as a replay would. A warm worker saves time, but is not
    * needed. Empty if the worker dies, and skipped if it takes too long.
    */
-  Optional<TaskResult> runWithTraces(RunRequest request, FailureArtifacts files, InitializerOrders orders)
+  Optional<TaskResult> runWithTraces(
+      RunRequest request, FailureArtifacts files, InitializerOrders orders)
       throws MachineException {
     Program program = request.program();
     WorkerSetup traced = setupOf(program).forKnownFailure(limits.timeout(), files);

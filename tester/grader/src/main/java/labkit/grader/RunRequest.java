@@ -16,9 +16,11 @@ public record RunRequest(
     return new RunRequest(program, task.searching(search), converter, maxTime);
   }
 
-  RunRequest replayedBy(String replayProgram) { return new RunRequest(program, task.replayedBy(replayProgram), converter, maxTime); }
+  RunRequest replayedBy(String replayProgram) {
+    return new RunRequest(program, task.replayedBy(replayProgram), converter, maxTime);
+  }
 
-/** The same run of other code. */
+  /** The same run of other code. */
   RunRequest on(String classPath) {
     return new RunRequest(new Program(classPath, program.testClass()), task, converter, maxTime);
   }

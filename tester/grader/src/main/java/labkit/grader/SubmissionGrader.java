@@ -1,6 +1,5 @@
 package labkit.grader;
 
-import labkit.runner.execution.FailureArtifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +44,7 @@ import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
+import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.Search;
@@ -350,10 +350,16 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Repeats a failed run, or only its failed scenario, without recording it. */
   public Optional<TaskResult> repeatWithTraces(
-      CompletedRun run, Optional<Search.Run> scenario, Path timeline, String replayProgram, SubmissionRunner runner)
+      CompletedRun run,
+      Optional<Search.Run> scenario,
+      Path timeline,
+      String replayProgram,
+      SubmissionRunner runner)
       throws MachineException {
     RunRequest whole = request(run.key(), runner).replayedBy(replayProgram);
-    return runner.runWithTraces(scenario.map(Search::only).map(whole::searching).orElse(whole), FailureArtifacts.pageOnly(timeline));
+    return runner.runWithTraces(
+        scenario.map(Search::only).map(whole::searching).orElse(whole),
+        FailureArtifacts.pageOnly(timeline));
   }
 
   /** Repeats a run with race detection, without recording it. */

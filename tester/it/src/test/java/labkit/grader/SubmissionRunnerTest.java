@@ -1,6 +1,5 @@
 package labkit.grader;
 
-import labkit.runner.execution.FailureArtifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +25,7 @@ import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.runner.BuiltKit;
+import labkit.runner.execution.FailureArtifacts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -264,7 +264,10 @@ class SubmissionRunnerTest {
   void tracesAFailureWithoutAWarmWorker() throws Exception {
     RunKey key = new RunKey("tellsItsRules", RaftImplementation.OWN, 1);
 
-    assertThat(runner.runWithTraces(runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1), FailureArtifacts.NO_FILES))
+    assertThat(
+            runner.runWithTraces(
+                runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1),
+                FailureArtifacts.NO_FILES))
         .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("true"));
   }
 

@@ -1,17 +1,18 @@
 package labkit.viewer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.runner.ShellCommand;
 import labkit.FileTree;
+import labkit.runner.ShellCommand;
 import mutants.Patch;
 import mutants.PatchedSolution;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows real failures through the Code view, by clicking as a student would. */
 @Tag("long")
@@ -23,7 +24,10 @@ class CodeViewTest extends BrowserTest {
   private static final List<Patch> WAITER_PER_CLERK =
       List.of(
           new Patch("kvraft/KvServer.java", "PutArgs.class);", "PutArgs.class, Request.class);"),
-          new Patch("kvraft/KvServer.java", "import java.util.Map;", "import java.util.Map;\nimport java.util.concurrent.*;"),
+          new Patch(
+              "kvraft/KvServer.java",
+              "import java.util.Map;",
+              "import java.util.Map;\nimport java.util.concurrent.*;"),
           new Patch(
               "kvraft/KvServer.java",
               "private GetReply doGet(",
@@ -52,9 +56,18 @@ class CodeViewTest extends BrowserTest {
 
                 private GetReply doGet(\
               """),
-          new Patch("kvraft/KvServer.java", "case GetArgs get ->", "case Request request -> answer(request);\n      case GetArgs get ->"),
-          new Patch("kvraft/Clerk.java", "private int leader;", "private int leader;\n  private final long id = new java.util.Random().nextLong();"),
-          new Patch("kvraft/Clerk.java", "\"KvServer.get\", new GetArgs(key)", "\"KvServer.request\", new KvServer.Request(id, new GetArgs(key))"),
+          new Patch(
+              "kvraft/KvServer.java",
+              "case GetArgs get ->",
+              "case Request request -> answer(request);\n      case GetArgs get ->"),
+          new Patch(
+              "kvraft/Clerk.java",
+              "private int leader;",
+              "private int leader;\n  private final long id = new java.util.Random().nextLong();"),
+          new Patch(
+              "kvraft/Clerk.java",
+              "\"KvServer.get\", new GetArgs(key)",
+              "\"KvServer.request\", new KvServer.Request(id, new GetArgs(key))"),
           new Patch(
               "kvraft/Clerk.java",
               "Response<PutReply> response = callLeader(\"KvServer.put\", args, PutReply.class, PutReply::err);",
@@ -63,8 +76,14 @@ class CodeViewTest extends BrowserTest {
   /** A String does not keep bytes that are not valid UTF-8. */
   private static final List<Patch> INDEX_STORED_AS_TEXT =
       List.of(
-          new Patch("rsm/Rsm.java", "import java.util.Map;", "import java.util.Map;\nimport java.nio.ByteBuffer;"),
-          new Patch("rsm/Rsm.java", "stateMachine.restore(persister.readSnapshot());", "restore(persister.readSnapshot());"),
+          new Patch(
+              "rsm/Rsm.java",
+              "import java.util.Map;",
+              "import java.util.Map;\nimport java.nio.ByteBuffer;"),
+          new Patch(
+              "rsm/Rsm.java",
+              "stateMachine.restore(persister.readSnapshot());",
+              "restore(persister.readSnapshot());"),
           new Patch(
               "rsm/Rsm.java",
               "private int opsSinceSnapshot;",
@@ -79,8 +98,14 @@ class CodeViewTest extends BrowserTest {
                   return Codec.encode(new Image(new String(index), stateMachine.snapshot()));
                 }\
               """),
-          new Patch("rsm/Rsm.java", "raft.snapshot(index, stateMachine.snapshot());", "raft.snapshot(index, save());"),
-          new Patch("rsm/Rsm.java", "opsSinceSnapshot++;", "if (index <= lastApplied) {\n      return;\n    }\n    lastApplied = index;\n    opsSinceSnapshot++;"),
+          new Patch(
+              "rsm/Rsm.java",
+              "raft.snapshot(index, stateMachine.snapshot());",
+              "raft.snapshot(index, save());"),
+          new Patch(
+              "rsm/Rsm.java",
+              "opsSinceSnapshot++;",
+              "if (index <= lastApplied) {\n      return;\n    }\n    lastApplied = index;\n    opsSinceSnapshot++;"),
           new Patch(
               "rsm/Rsm.java",
               "stateMachine.restore(snapshot);",
@@ -92,11 +117,14 @@ class CodeViewTest extends BrowserTest {
 
   private static String replay(String name, List<Patch> bug, String arguments) throws Exception {
     Path folder = Path.of("target", "code-view-test", name);
- FileTree.delete(folder);
-Path sources = folder.resolve("src");
+    FileTree.delete(folder);
+    Path sources = folder.resolve("src");
     Path page = folder.resolve("page.html");
     PatchedSolution.ofReference(name, bug).write(sources);
-    String printed = ShellCommand.run("make SIM=1 SEED=1 SOLUTION=%s VIS_FILE=%s %s".formatted(sources, page, arguments)).text();
+    String printed =
+        ShellCommand.run(
+                "make SIM=1 SEED=1 SOLUTION=%s VIS_FILE=%s %s".formatted(sources, page, arguments))
+            .text();
     assertThat(page).as(printed).exists();
     browser().open(page, WIDTH, HEIGHT);
     browser().press("c");
@@ -116,14 +144,17 @@ Path sources = folder.resolve("src");
     for (String scheme : List.of("dark", "light")) {
       browser().prefer(scheme);
       browser().frame();
-      Files.write(Files.createDirectories(SCREENSHOTS).resolve(name + "-" + scheme + ".png"), browser().png());
+      Files.write(
+          Files.createDirectories(SCREENSHOTS).resolve(name + "-" + scheme + ".png"),
+          browser().png());
       assertAccessible();
     }
   }
 
   @Test
   void followsAReplyToTheLineThatHandedItOver() throws Exception {
-    String printed = replay("waiter-per-clerk", WAITER_PER_CLERK, "RUN='-run TestTorturePuts4B' torture4");
+    String printed =
+        replay("waiter-per-clerk", WAITER_PER_CLERK, "RUN='-run TestTorturePuts4B' torture4");
     assertThat(printed).containsOnlyOnce("seed 1: Fatal: ");
     assertThat(textOf("code-title")).startsWith("Clerk.get ");
 
@@ -131,7 +162,8 @@ Path sources = folder.resolve("src");
     assertThat(currentLine()).isEqualTo("waiter.complete(reply);");
     assertThat(textOf("code-arguments")).contains("args=PutArgs[");
     assertThat(textOf("code-path")).contains("KvServer.request", "computed on that line");
-    assertThat(number("page.cursor.micros")).isEqualTo(number("page.code.trace.steps[page.code.place.step].micros"));
+    assertThat(number("page.cursor.micros"))
+        .isEqualTo(number("page.code.trace.steps[page.code.place.step].micros"));
     assertThat(count("#injected")).isZero();
     checkBothThemes("waiter-per-clerk");
 
@@ -156,7 +188,8 @@ Path sources = folder.resolve("src");
   private static void checkLinksFromOtherViews() {
     browser().clickOn("#show-report");
     browser().clickOn("#lines button");
-    assertThat(texts("#lines button").getFirst()).contains(StringUtils.substringBefore(textOf("code-title"), " on "));
+    assertThat(texts("#lines button").getFirst())
+        .contains(StringUtils.substringBefore(textOf("code-title"), " on "));
 
     browser().press("t");
     browser().press("Escape");
@@ -180,8 +213,12 @@ Path sources = folder.resolve("src");
 
   @Test
   void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
-    replay("index-stored-as-text", INDEX_STORED_AS_TEXT, "RUN='-run TestContractSnapshotIndex4C' rsm1");
-    browser().evaluate("%1$s.value = 'Rsm.execute'; %1$s.onchange()".formatted(element("code-methods")));
+    replay(
+        "index-stored-as-text",
+        INDEX_STORED_AS_TEXT,
+        "RUN='-run TestContractSnapshotIndex4C' rsm1");
+    browser()
+        .evaluate("%1$s.value = 'Rsm.execute'; %1$s.onchange()".formatted(element("code-methods")));
     browser().frame();
 
     follow("[data-name=lastApplied] .name");

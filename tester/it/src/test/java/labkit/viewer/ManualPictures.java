@@ -54,8 +54,12 @@ final class ManualPictures {
               "same-timeouts",
               makeArguments("TestInitialElection3A", "raft1"),
               TIMELINE),
-          new Picture("code-view", "versions-not-in-snapshot", makeArguments("TestSnapshotRecover4C", "kvraft1"), "code"),
-new Picture(
+          new Picture(
+              "code-view",
+              "versions-not-in-snapshot",
+              makeArguments("TestSnapshotRecover4C", "kvraft1"),
+              "code"),
+          new Picture(
               "story", "retry-not-maybe", makeArguments("DuplicatePut4B", "kvraft1"), CLUSTER),
           new Picture(
               "stale-read", "local-get", makeArguments("TestOnePartition4B", "kvraft1"), CLUSTER));

@@ -46,7 +46,7 @@ final class PerRunReport extends Reporter {
   private long runningSinceNanos;
   private boolean hasRunningTestFailed; // and its worker is analyzing the failure
   private @Nullable String unannouncedVerdict;
-private List<String> openingRows = List.of(); // of the running test's report, already printed
+  private List<String> openingRows = List.of(); // of the running test's report, already printed
   private double totalRunSeconds;
 
   PerRunReport(Flags flags, Console console) {
@@ -73,7 +73,8 @@ private List<String> openingRows = List.of(); // of the running test's report, a
     running = run;
     runningSinceNanos = sinceNanos;
     bufferedLines.clear();
-    hasRunningTestFailed = false; openingRows = List.of();
+    hasRunningTestFailed = false;
+    openingRows = List.of();
     unannouncedVerdict = null;
     console.testStarted(run.test());
     if (flags.verbose) {
@@ -100,15 +101,15 @@ private List<String> openingRows = List.of(); // of the running test's report, a
   /** The full report usually follows at once, and would make an early verdict redundant. */
   @Override
   public synchronized void failed(Worker.Verdict verdict) {
-if (!verdict.opening().isEmpty()) {
- hasRunningTestFailed = true;
- // A later failure may be abbreviated, which leaves out its notes.
- if (flags.verbose && !hasFailed) {
-  unannouncedVerdict = null;
-  openingRows = fitted(verdict.opening());
-  openingRows.forEach(this::printed);
- }
-} else if (!hasRunningTestFailed) {
+    if (!verdict.opening().isEmpty()) {
+      hasRunningTestFailed = true;
+      // A later failure may be abbreviated, which leaves out its notes.
+      if (flags.verbose && !hasFailed) {
+        unannouncedVerdict = null;
+        openingRows = fitted(verdict.opening());
+        openingRows.forEach(this::printed);
+      }
+    } else if (!hasRunningTestFailed) {
       hasRunningTestFailed = true;
       unannouncedVerdict = verdict.line();
       if (verdict.isCostly()) {
@@ -201,7 +202,8 @@ if (!verdict.opening().isEmpty()) {
               stoppedLines(endedRun, result).forEach(console::println);
               yield "STOPPED";
             }
-            (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result)).stream().dropWhile(openingRows::contains).forEach(console::println);
+            (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
+                .stream().dropWhile(openingRows::contains).forEach(console::println);
             yield "FAIL";
           }
         };

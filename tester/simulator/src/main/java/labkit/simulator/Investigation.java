@@ -1,18 +1,17 @@
 package labkit.simulator;
 
-import labkit.simulator.slicing.CodeTraces;
-import labkit.events.CodeTrace;
-import java.util.Set;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.UserCode;
 import labkit.events.Caller;
+import labkit.events.CodeTrace;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventLog;
@@ -22,6 +21,7 @@ import labkit.events.ThreadPosition;
 import labkit.events.Violation;
 import labkit.simulator.hooks.StepHooks;
 import labkit.simulator.slicing.Anchor;
+import labkit.simulator.slicing.CodeTraces;
 import labkit.simulator.slicing.Hints;
 import labkit.simulator.slicing.Lead;
 import labkit.simulator.slicing.Program;
@@ -60,9 +60,13 @@ public final class Investigation {
    *
    * @param proof what an experiment has shown, if anything
    * @param leads the likeliest first
- * @param traceError the kit's own error, if that is why there is no trace
+   * @param traceError the kit's own error, if that is why there is no trace
    */
-  public record Answer(Optional<String> proof, List<Lead> leads, Optional<CodeTrace> trace, Optional<Throwable> traceError) {
+  public record Answer(
+      Optional<String> proof,
+      List<Lead> leads,
+      Optional<CodeTrace> trace,
+      Optional<Throwable> traceError) {
 
     public Answer {
       leads = List.copyOf(leads);
@@ -70,9 +74,12 @@ public final class Investigation {
   }
 
   /** What an answer may contain besides a proof. */
-public enum Product { SUSPECT_LINES, CODE_TRACE }
+  public enum Product {
+    SUSPECT_LINES,
+    CODE_TRACE
+  }
 
-/** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
+  /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
   private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** Causes can form a cycle. */
@@ -125,17 +132,22 @@ public enum Product { SUSPECT_LINES, CODE_TRACE }
    */
   public static Answer answer(
       Question question,
-      List<String> classes, Set<Product> wanted, Duration cpuLimit,
+      List<String> classes,
+      Set<Product> wanted,
+      Duration cpuLimit,
       Supplier<Optional<Throwable>> replay) {
     Simulation.setCpuLimit(cpuLimit);
     try {
       Program program = new Program(classes, ClassLoader.getSystemClassLoader());
-      if (wanted.contains(Product.CODE_TRACE)) { program.includeValues(); }
-Investigation investigation = new Investigation(question, program);
-      if (!StepRecording.withHooks(program, () -> investigation.follow(replay)) && wanted.size() > 1) {
- // A huge method may have room for the hooks for steps, but not for those for values.
- return answer(question, classes, Set.of(Product.SUSPECT_LINES), cpuLimit, replay);
-}
+      if (wanted.contains(Product.CODE_TRACE)) {
+        program.includeValues();
+      }
+      Investigation investigation = new Investigation(question, program);
+      if (!StepRecording.withHooks(program, () -> investigation.follow(replay))
+          && wanted.size() > 1) {
+        // A huge method may have room for the hooks for steps, but not for those for values.
+        return answer(question, classes, Set.of(Product.SUSPECT_LINES), cpuLimit, replay);
+      }
       return investigation.conclusion(wanted);
     } finally {
       Simulation.setCpuLimit(null);
@@ -188,10 +200,19 @@ Investigation investigation = new Investigation(question, program);
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
     List<Lead> leads = List.of();
-if (wanted.contains(Product.SUSPECT_LINES)) {
- leads = heldLocks.isEmpty() ? Suspects.leads(recording, symptom, question.hints, showsTimes) : heldLocks;
-}
-return new Answer(lostWakeup.map(LostWakeup::proof), leads, wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty() ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes) : Optional.empty(), recorder.valueError());
+    if (wanted.contains(Product.SUSPECT_LINES)) {
+      leads =
+          heldLocks.isEmpty()
+              ? Suspects.leads(recording, symptom, question.hints, showsTimes)
+              : heldLocks;
+    }
+    return new Answer(
+        lostWakeup.map(LostWakeup::proof),
+        leads,
+        wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty()
+            ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes)
+            : Optional.empty(),
+        recorder.valueError());
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */

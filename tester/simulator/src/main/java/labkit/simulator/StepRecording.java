@@ -21,7 +21,10 @@ final class StepRecording {
     hasFailed = false;
     try {
       if (tryRetransform(solution) && !hasFailed) {
-        code.run(); return true; } return false;
+        code.run();
+        return true;
+      }
+      return false;
     } finally {
       program = null;
       boolean _ = tryRetransform(solution); // hooks that remain do nothing without a listener

@@ -1,6 +1,7 @@
 package labkit.simulator;
 
-import org.junit.jupiter.api.Tag;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -10,11 +11,11 @@ import labkit.events.EventLog;
 import labkit.events.TraceLevel;
 import labkit.simulator.Investigation.Product;
 import labkit.simulator.slicing.Hints;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import simulated.Journeys;
-import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("simulated")
 class CodeTraceTest {
@@ -38,7 +39,8 @@ class CodeTraceTest {
     Simulation.Outcome original = simulate(route);
     assertThat(original.failure()).isNull();
     return Investigation.answer(
-            new Investigation.Question(Optional.empty(), Optional.empty(), Optional.empty(), false, Hints.NONE, 0),
+            new Investigation.Question(
+                Optional.empty(), Optional.empty(), Optional.empty(), false, Hints.NONE, 0),
             InvestigationTest.classesIn(Journeys.class),
             wanted,
             Duration.ofMinutes(1),
@@ -51,14 +53,21 @@ class CodeTraceTest {
   }
 
   private static CodeTrace.Value producerOfArrival(CodeTrace trace) {
-    CodeTrace.Value arrival = trace.values().stream().filter(it -> methodOf(trace, it).equals("Journeys.arrive")).findFirst().orElseThrow();
+    CodeTrace.Value arrival =
+        trace.values().stream()
+            .filter(it -> methodOf(trace, it).equals("Journeys.arrive"))
+            .findFirst()
+            .orElseThrow();
     assertThat(arrival.name() + " = " + arrival.text()).isEqualTo("value = 7");
     assertThat(arrival.route()).isEqualTo(CodeTrace.Origin.COPY);
     return trace.values().get(arrival.producer());
   }
 
   private static String methodOf(CodeTrace trace, CodeTrace.Value value) {
-    return trace.methods().get(trace.sites().get(trace.steps().get(value.step()).site()).method()).name();
+    return trace
+        .methods()
+        .get(trace.sites().get(trace.steps().get(value.step()).site()).method())
+        .name();
   }
 
   @ParameterizedTest
@@ -74,7 +83,8 @@ class CodeTraceTest {
     CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
     CodeTrace.Value stored = producerOfArrival(trace);
     assertThat(methodOf(trace, stored)).isEqualTo("Journeys.store");
-    assertThat(methodOf(trace, trace.values().get(stored.producer()))).isEqualTo("Journeys.produce");
+    assertThat(methodOf(trace, trace.values().get(stored.producer())))
+        .isEqualTo("Journeys.produce");
   }
 
   @Test
@@ -87,7 +97,9 @@ class CodeTraceTest {
 
   @Test
   void hasSuspectLinesOnlyIfTheyAreWanted() {
-    assertThat(record("field", Set.of(Product.values())).starts()).anyMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
-    assertThat(record("field", Set.of(Product.CODE_TRACE)).starts()).noneMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
+    assertThat(record("field", Set.of(Product.values())).starts())
+        .anyMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
+    assertThat(record("field", Set.of(Product.CODE_TRACE)).starts())
+        .noneMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
   }
 }

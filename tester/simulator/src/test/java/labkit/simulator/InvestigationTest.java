@@ -1,9 +1,9 @@
 package labkit.simulator;
 
-import java.util.EnumSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -104,7 +104,8 @@ class InvestigationTest {
                   /* hasThrown= */ false,
                   Hints.NONE,
                   failureNanos),
-              classesIn(HangSamples.class), EnumSet.allOf(Investigation.Product.class),
+              classesIn(HangSamples.class),
+              EnumSet.allOf(Investigation.Product.class),
               cpuLimit,
               () -> {
                 simulate();

@@ -1,9 +1,9 @@
 package labkit.simulator;
 
-import java.util.EnumSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,7 +81,8 @@ class SuspectLinesTest {
     Investigation.Answer answer =
         Investigation.answer(
             question,
-            InvestigationTest.classesIn(WrongResults.class), EnumSet.allOf(Investigation.Product.class),
+            InvestigationTest.classesIn(WrongResults.class),
+            EnumSet.allOf(Investigation.Product.class),
             Duration.ofMinutes(1),
             () -> Optional.ofNullable(run.simulate().failure()));
     assertThat(run.simulate().hash()).as("the same run afterward").isEqualTo(original.hash());

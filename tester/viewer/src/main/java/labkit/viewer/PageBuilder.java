@@ -86,7 +86,8 @@ final class PageBuilder {
         servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
         PageService.toData(timeline, service, rpcs, guilty),
         FieldData.of(recording.log().details().fieldHistory()),
-        recording.log().details().codeTrace().orElse(null), thinning.notes(),
+        recording.log().details().codeTrace().orElse(null),
+        thinning.notes(),
         similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
   }
 

@@ -1,12 +1,12 @@
 package labkit.viewer;
 
-import labkit.events.CodeTrace;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonSerializer;
 import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
+import labkit.events.CodeTrace;
 import labkit.events.Event;
 import labkit.messages.RaftMessage;
 import labkit.report.ReproScript;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code cluster} has
  * the servers' states and logs over time, {@code service} follows the operations through those
- * logs, {@code recorded} has the solution's own fields, {@code code} its source and steps, {@code notes} say what was omitted, and
- * {@code beside} is a run that is shown next to this one.
+ * logs, {@code recorded} has the solution's own fields, {@code code} its source and steps, {@code
+ * notes} say what was omitted, and {@code beside} is a run that is shown next to this one.
  */
 public record PageData(
     Run run,
@@ -43,7 +43,8 @@ public record PageData(
     List<Check> checks,
     ClusterData cluster,
     ServiceData service,
-    FieldData recorded, @Nullable CodeTrace code,
+    FieldData recorded,
+    @Nullable CodeTrace code,
     List<String> notes,
     @Nullable Comparison beside) {
 
@@ -202,7 +203,8 @@ public record PageData(
   public record Messages(
       List<MessageKind> kinds,
       List<Caller> parties,
-      long[] id, int[] kind,
+      long[] id,
+      int[] kind,
       int[] from,
       int[] to,
       long[] sentMicros,

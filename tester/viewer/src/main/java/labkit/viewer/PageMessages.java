@@ -78,7 +78,8 @@ final class PageMessages {
     int[] to = ints(rpc -> addAndGetIndex(participants, Caller.server(rpc.sent().to())));
     return new PageData.Messages(
         List.copyOf(kinds.keySet()),
-        List.copyOf(participants.keySet()), rpcs.stream().mapToLong(rpc -> rpc.sent().rpc()).toArray(),
+        List.copyOf(participants.keySet()),
+        rpcs.stream().mapToLong(rpc -> rpc.sent().rpc()).toArray(),
         kind,
         from,
         to,

@@ -29,7 +29,8 @@ final class PageWriter {
   private static final String RESOURCE_FOLDER = "/labkit/viewer/";
 
   private static final List<String> STYLES =
-      List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css", "page/code.css");
+      List.of(
+          "theme.css", "page/page.css", "page/cluster.css", "page/timeline.css", "page/code.css");
 
   private static final String MAIN_MODULE = "main.js";
 
@@ -84,15 +85,16 @@ final class PageWriter {
   }
 
   /** Prism and its license, which the build has unpacked; see this module's pom.xml. */
-private static String highlighter() throws IOException {
- StringBuilder script = new StringBuilder("/* Prism, prismjs.com\n" + resource("prism/LICENSE") + "*/\n");
- for (String part : List.of("core", "clike", "java")) {
-  script.append(resource("prism/prism-" + part + ".min.js")).append('\n');
- }
- return script.toString();
-}
+  private static String highlighter() throws IOException {
+    StringBuilder script =
+        new StringBuilder("/* Prism, prismjs.com\n" + resource("prism/LICENSE") + "*/\n");
+    for (String part : List.of("core", "clike", "java")) {
+      script.append(resource("prism/prism-" + part + ".min.js")).append('\n');
+    }
+    return script.toString();
+  }
 
-private static String resource(String name) throws IOException {
+  private static String resource(String name) throws IOException {
     try (InputStream in = PageWriter.class.getResourceAsStream(RESOURCE_FOLDER + name)) {
       if (in == null) {
         throw new IOException("the kit is missing " + RESOURCE_FOLDER + name);

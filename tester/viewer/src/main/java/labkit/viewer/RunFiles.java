@@ -32,9 +32,12 @@ public final class RunFiles {
   /** The files go in {@code folder}, unless {@code pageFile} gives the HTML timeline's path. */
   public record Destination(Path folder, Optional<Path> pageFile) {}
 
-  public static void writePage(RecordedRun recording, RunSummary summary, Path file) throws IOException { PageWriter.write(file, PageBuilder.build(Timeline.of(recording), summary)); }
+  public static void writePage(RecordedRun recording, RunSummary summary, Path file)
+      throws IOException {
+    PageWriter.write(file, PageBuilder.build(Timeline.of(recording), summary));
+  }
 
-/** Names the files after the test and seed. The timeline also shows any similar passing run. */
+  /** Names the files after the test and seed. The timeline also shows any similar passing run. */
   public static WrittenFiles write(
       RecordedRun recording,
       RunSummary summary,

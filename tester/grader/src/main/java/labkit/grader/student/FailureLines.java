@@ -1,10 +1,9 @@
 package labkit.grader.student;
 
-import labkit.grader.grades.TestList;
 import java.io.IOException;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +15,7 @@ import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.TestList;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.FailedScenario;
 
@@ -49,25 +49,31 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
     if (notes.stream().map(Failure::groupingKey).distinct().count() > shown.size()) {
       rows.addAll(detail("the replay and the check-submission target print more notes"));
     }
-    if (!report.timelineChecksum().isEmpty()) { rows.add(INDENT + "timeline: " + publishTimeline(failure).toUri() + "#view=code"); }
-String replay = scenario.map(it -> replays.forScenario(key, it)).orElse(replays.forRun(key));
+    if (!report.timelineChecksum().isEmpty()) {
+      rows.add(INDENT + "timeline: " + publishTimeline(failure).toUri() + "#view=code");
+    }
+    String replay = scenario.map(it -> replays.forScenario(key, it)).orElse(replays.forRun(key));
     rows.add(INDENT + "replay: " + replay);
     return rows;
   }
 
-  /** The cache has a timeline for each version of the code. A fixed name lets a browser reload it. */
-private Path publishTimeline(CompletedRun failure) {
- Path cached = cache.timelineFile(failure);
- Path folder = replays.request().project().timelines();
- try {
-  Path page = Files.createDirectories(folder).resolve(TestList.methodName(failure.key().test()) + ".html");
-  return Files.copy(cached, page, StandardCopyOption.REPLACE_EXISTING);
- } catch (IOException _) {
-  return cached;
- }
-}
+  /**
+   * The cache has a timeline for each version of the code. A fixed name lets a browser reload it.
+   */
+  private Path publishTimeline(CompletedRun failure) {
+    Path cached = cache.timelineFile(failure);
+    Path folder = replays.request().project().timelines();
+    try {
+      Path page =
+          Files.createDirectories(folder)
+              .resolve(TestList.methodName(failure.key().test()) + ".html");
+      return Files.copy(cached, page, StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException _) {
+      return cached;
+    }
+  }
 
-/** One line of text that the student's code may have influenced, as indented rows. */
+  /** One line of text that the student's code may have influenced, as indented rows. */
   static List<String> detail(String text) {
     return wrap(INDENT, PlainText.sanitizeLine(text.strip(), MAX_DETAIL_LENGTH));
   }

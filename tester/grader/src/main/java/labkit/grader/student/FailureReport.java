@@ -27,7 +27,8 @@ record FailureReport(
     List<String> lines,
     List<String> notes,
     @Nullable FailedScenario scenario,
-    boolean lacksTraces, String timelineChecksum) {
+    boolean lacksTraces,
+    String timelineChecksum) {
 
   /** Recording a full trace takes several times as long as the run did. */
   private static final Duration MAX_RUN_TO_TRACE = Duration.ofSeconds(10);
@@ -49,7 +50,8 @@ record FailureReport(
         notesOf(result),
         scenario,
         run.outcome() == Outcome.FAILED
-            && (scenario != null || run.cpuMs() < MAX_RUN_TO_TRACE.toMillis()), /* timelineChecksum= */ "");
+            && (scenario != null || run.cpuMs() < MAX_RUN_TO_TRACE.toMillis()),
+        /* timelineChecksum= */ "");
   }
 
   /** Takes the lines and the notes from a rerun with full traces, if any. */
@@ -60,7 +62,8 @@ record FailureReport(
         failed.map(TaskResult::reportLines).orElse(lines),
         failed.map(FailureReport::notesOf).orElse(notes),
         scenario,
-        /* lacksTraces= */ false, failed.isPresent() ? newChecksum : "");
+        /* lacksTraces= */ false,
+        failed.isPresent() ? newChecksum : "");
   }
 
   Optional<Search.Run> failedScenario() {
@@ -78,6 +81,11 @@ record FailureReport(
   static FailureReport of(CompletedRun run) {
     List<String> lines = List.of("Fatal: " + run.reason());
     return new FailureReport(
-        run.key(), lines, List.of(), /* scenario= */ null, /* lacksTraces= */ false, /* timelineChecksum= */ "");
+        run.key(),
+        lines,
+        List.of(),
+        /* scenario= */ null,
+        /* lacksTraces= */ false,
+        /* timelineChecksum= */ "");
   }
 }

@@ -43,9 +43,11 @@ record ReplayCommands(HandoutCourse course, Request request) {
   }
 
   /** How every command for this Raft begins. */
-String program(RaftImplementation raft) { return withSettings(raft, "").strip(); }
+  String program(RaftImplementation raft) {
+    return withSettings(raft, "").strip();
+  }
 
-/** Adds the plan's rules, the solution and its Raft to a plain {@code make} command. */
+  /** Adds the plan's rules, the solution and its Raft to a plain {@code make} command. */
   private String withSettings(RaftImplementation raft, String command) {
     return request.program()
         + " "

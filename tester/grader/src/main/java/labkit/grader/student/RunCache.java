@@ -103,7 +103,11 @@ final class RunCache implements AutoCloseable {
     if (!run.hasFailed()) {
       return true;
     }
-    Optional<FailureReport> report = CachedRecord.read(reportFile(run), FailureReport.class).filter(it -> it.timelineChecksum().isEmpty() || it.timelineChecksum().equals(timelineChecksum(run)));
+    Optional<FailureReport> report =
+        CachedRecord.read(reportFile(run), FailureReport.class)
+            .filter(it ->
+                it.timelineChecksum().isEmpty()
+                    || it.timelineChecksum().equals(timelineChecksum(run)));
     report.ifPresent(it -> reports.put(run.key(), it));
     return report.isPresent();
   }
@@ -214,15 +218,15 @@ final class RunCache implements AutoCloseable {
   }
 
   Path timelineFile(CompletedRun failure) {
- return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".html");
-}
+    return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".html");
+  }
 
-/** Empty if there is no timeline. */
-String timelineChecksum(CompletedRun failure) {
- return CacheFolder.read(timelineFile(failure)).map(ShortHash::of).orElse("");
-}
+  /** Empty if there is no timeline. */
+  String timelineChecksum(CompletedRun failure) {
+    return CacheFolder.read(timelineFile(failure)).map(ShortHash::of).orElse("");
+  }
 
-// ---- Race detection
+  // ---- Race detection
 
   private record RaceNotes(List<RunNote> notes) {}
 

@@ -283,11 +283,18 @@ final class SelfGrading {
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */
   private void addTraces(CompletedRun failure, SubmissionRunner runner) throws MachineException {
     FailureReport report = cache.reportOn(failure);
-    if (report.lacksTraces()) { String program = new ReplayCommands(course, request).program(failure.key().raft());
+    if (report.lacksTraces()) {
+      String program = new ReplayCommands(course, request).program(failure.key().raft());
       Optional<TaskResult> rerun =
           status.whileDoing(
               () -> "explaining " + failure.key().test(),
-              () -> grader.repeatWithTraces(failure, report.failedScenario(), cache.timelineFile(failure), program, runner));
+              () ->
+                  grader.repeatWithTraces(
+                      failure,
+                      report.failedScenario(),
+                      cache.timelineFile(failure),
+                      program,
+                      runner));
       if (rerun.isPresent() && code.isIntact()) {
         Optional<TaskResult> same =
             rerun.filter(it -> failure.hash().equals(Objects.requireNonNullElse(it.hash(), "")));

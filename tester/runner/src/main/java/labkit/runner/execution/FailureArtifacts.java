@@ -32,8 +32,8 @@ public record FailureArtifacts(
     FAILED,
     NONE,
     /** Failed runs, without the log and the script, which people may edit. */
-FAILED_PAGE_ONLY,
-/** Every run, but only as JSON for the playground. */
+    FAILED_PAGE_ONLY,
+    /** Every run, but only as JSON for the playground. */
     PLAYGROUND_JSON
   }
 
@@ -43,9 +43,12 @@ FAILED_PAGE_ONLY,
   public static final FailureArtifacts NO_FILES =
       new FailureArtifacts(TimelinePolicy.NONE, null, MessageDetail.SHORT);
 
-  public static FailureArtifacts pageOnly(Path file) { return new FailureArtifacts(TimelinePolicy.FAILED_PAGE_ONLY, file.toAbsolutePath().toString(), MessageDetail.SHORT); }
+  public static FailureArtifacts pageOnly(Path file) {
+    return new FailureArtifacts(
+        TimelinePolicy.FAILED_PAGE_ONLY, file.toAbsolutePath().toString(), MessageDetail.SHORT);
+  }
 
-public boolean includesPassingRuns() {
+  public boolean includesPassingRuns() {
     return timelinePolicy == TimelinePolicy.ALL || timelinePolicy == TimelinePolicy.PLAYGROUND_JSON;
   }
 
@@ -94,8 +97,11 @@ public boolean includesPassingRuns() {
       RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
       RunSummary full =
           hasFailed ? summary.plusLines(evidence(run, FailureSummary::full)) : summary;
-      if (timelinePolicy == TimelinePolicy.FAILED_PAGE_ONLY) { RunFiles.writePage(recording.get(), full, file.orElseThrow()); return List.of(); }
-Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
+      if (timelinePolicy == TimelinePolicy.FAILED_PAGE_ONLY) {
+        RunFiles.writePage(recording.get(), full, file.orElseThrow());
+        return List.of();
+      }
+      Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
       return List.of("info: wrote history visualization to " + page);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return List.of("info: could not write the history visualization: " + e);

@@ -1,11 +1,8 @@
 package labkit.runner.workers;
 
-import labkit.runner.execution.FailureArtifacts;
-import labkit.simulator.Investigation.Product;
-import labkit.events.CodeTrace;
-import java.util.EnumSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +14,7 @@ import labkit.ClassList;
 import labkit.CodeOrigin;
 import labkit.SolutionSource;
 import labkit.UserCode;
+import labkit.events.CodeTrace;
 import labkit.events.Diagnosis;
 import labkit.events.Event;
 import labkit.events.EventLog;
@@ -26,7 +24,9 @@ import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureArtifacts;
 import labkit.simulator.Investigation;
+import labkit.simulator.Investigation.Product;
 import labkit.simulator.slicing.Hints;
 import labkit.simulator.slicing.Lead;
 import org.apache.commons.lang3.Range;
@@ -63,27 +63,39 @@ final class FailureInvestigation {
   }
 
   /**
-   * Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline. {@code replay} repeats the run that produced the log, and returns its
-   * failure.
+   * Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline.
+   * {@code replay} repeats the run that produced the log, and returns its failure.
    */
   static List<String> explain(
-      WorkerSetup setup, EventLog log, Investigation.Question question, Duration runCpuTime, Supplier<Optional<Throwable>> replay) {
+      WorkerSetup setup,
+      EventLog log,
+      Investigation.Question question,
+      Duration runCpuTime,
+      Supplier<Optional<Throwable>> replay) {
     List<String> classes =
         ClassList.SOLUTION.read().stream()
             .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
             .toList();
     Set<Product> wanted = EnumSet.noneOf(Product.class);
-Duration cpuLimit = Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(runCpuTime.multipliedBy(MAX_SLOWDOWN));
-if (Adaptations.current().showsSuspectLines()) { wanted.add(Product.SUSPECT_LINES); }
-if (setup.artifacts().timelinePolicy() != FailureArtifacts.TimelinePolicy.NONE) {
- wanted.add(Product.CODE_TRACE);
- cpuLimit = cpuLimit.multipliedBy(2); // so that recording values never costs the suspect lines
-}
-Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
-answer.trace().ifPresent(log.details()::setCodeTrace);
+    Duration cpuLimit =
+        Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(runCpuTime.multipliedBy(MAX_SLOWDOWN));
+    if (Adaptations.current().showsSuspectLines()) {
+      wanted.add(Product.SUSPECT_LINES);
+    }
+    if (setup.artifacts().timelinePolicy() != FailureArtifacts.TimelinePolicy.NONE) {
+      wanted.add(Product.CODE_TRACE);
+      cpuLimit = cpuLimit.multipliedBy(2); // so that recording values never costs the suspect lines
+    }
+    Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
+    answer.trace().ifPresent(log.details()::setCodeTrace);
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
-    answer.traceError().ifPresent(it -> lines.add("note: an internal error left the timeline without its Code view: " + OneLine.of(it.toString())));
-if (!answer.leads().isEmpty()) {
+    answer
+        .traceError()
+        .ifPresent(it ->
+            lines.add(
+                "note: an internal error left the timeline without its Code view: "
+                    + OneLine.of(it.toString())));
+    if (!answer.leads().isEmpty()) {
       lines.add(Failure.SUSPECTS_HEADING);
       answer.leads().forEach(lead -> lines.addAll(describe(lead)));
     }

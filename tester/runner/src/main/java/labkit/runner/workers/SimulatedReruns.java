@@ -173,7 +173,9 @@ record SimulatedReruns(
   }
 
   private List<String> answer(Investigation.Question question, EventLog log, TaskReport report) {
-    return FailureInvestigation.explain(setup, log,
+    return FailureInvestigation.explain(
+        setup,
+        log,
         question,
         report.runCpuTime(),
         () -> executor.repeatWithMonitorsOnly(log).flatMap(failureExtractor));

@@ -40,12 +40,19 @@ public record Task(
   }
 
   /** Makes its replay command start with this instead of {@code make}. */
-public Task replayedBy(String program) {
- ReplayLine line = new ReplayLine(program, replay.target(), replay.scriptCommand(), replay.testClass(), replay.variables(), replay.runFlags());
- return new Task(number, name, seed, rules, line, script, search);
-}
+  public Task replayedBy(String program) {
+    ReplayLine line =
+        new ReplayLine(
+            program,
+            replay.target(),
+            replay.scriptCommand(),
+            replay.testClass(),
+            replay.variables(),
+            replay.runFlags());
+    return new Task(number, name, seed, rules, line, script, search);
+  }
 
-/** Whether this is one of the many runs of an {@link Exploration}. */
+  /** Whether this is one of the many runs of an {@link Exploration}. */
   boolean isExploredScenario() {
     return name.isExploration() && script != null;
   }

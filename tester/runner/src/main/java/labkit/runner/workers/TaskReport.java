@@ -125,9 +125,11 @@ final class TaskReport {
     this.similarRun = similarRun;
   }
 
-  boolean isMinimized() { return minimized != null; }
+  boolean isMinimized() {
+    return minimized != null;
+  }
 
-TaskResult result(TestOutcome outcome) {
+  TaskResult result(TestOutcome outcome) {
     Kind kind = Kind.SKIPPED;
     Details details = Details.NONE;
     if (failure != null) {

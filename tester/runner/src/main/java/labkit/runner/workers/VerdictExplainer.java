@@ -68,8 +68,11 @@ record VerdictExplainer(
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
     } else if (FailureInvestigation.isPossible(setup)) {
-      report.failure().filter(_ -> !task.isExploredScenario()).ifPresent(it -> announceOpening(task, it, report));
-reruns.ifPresent(it -> it.investigate(report));
+      report
+          .failure()
+          .filter(_ -> !task.isExploredScenario())
+          .ifPresent(it -> announceOpening(task, it, report));
+      reruns.ifPresent(it -> it.investigate(report));
     }
   }
 
@@ -158,12 +161,13 @@ reruns.ifPresent(it -> it.investigate(report));
     toParent.accept(WorkerMessage.activity(activity));
   }
 
-/** Lets the user start reading while the solution's steps are being recorded. */
-private void announceOpening(Task task, Failure failure, TaskReport report) {
- if (!report.isMinimized()) { // or else the report may be about another seed
- List<String> lines = new ArrayList<>(report.evidence().notes());
- lines.add(failure.linesWithSeed(task.seed()).getFirst());
- toParent.accept(WorkerMessage.verdict(new Worker.Verdict(lines.getLast(), /* isCostly= */ false, lines)));
- }
-}
+  /** Lets the user start reading while the solution's steps are being recorded. */
+  private void announceOpening(Task task, Failure failure, TaskReport report) {
+    if (!report.isMinimized()) { // or else the report may be about another seed
+      List<String> lines = new ArrayList<>(report.evidence().notes());
+      lines.add(failure.linesWithSeed(task.seed()).getFirst());
+      toParent.accept(
+          WorkerMessage.verdict(new Worker.Verdict(lines.getLast(), /* isCostly= */ false, lines)));
+    }
+  }
 }

@@ -66,13 +66,15 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
- * A failure in one line, and whether its run took so long that reruns will too.
- *
- * @param opening the first lines of its report; empty while a rerun may still change them
- */
-public record Verdict(String line, boolean isCostly, List<String> opening) {
- public Verdict(String line, boolean isCostly) { this(line, isCostly, List.of()); }
-}
+   * A failure in one line, and whether its run took so long that reruns will too.
+   *
+   * @param opening the first lines of its report; empty while a rerun may still change them
+   */
+  public record Verdict(String line, boolean isCostly, List<String> opening) {
+    public Verdict(String line, boolean isCostly) {
+      this(line, isCostly, List.of());
+    }
+  }
 
   /** A line of JSON with at most one field set. With none, it asks for the initializer order. */
   record Request(@Nullable Task task, @Nullable Stop stop, @Nullable Switch switchTo) {}

@@ -220,11 +220,14 @@ public record WorkerSetup(
     return forDiagnosis(hangTimeout, Tracing.ALWAYS, files);
   }
 
-  private WorkerSetup forDiagnosis(Duration hangTimeout, Tracing diagnosis, FailureArtifacts files) {
+  private WorkerSetup forDiagnosis(
+      Duration hangTimeout, Tracing diagnosis, FailureArtifacts files) {
     return new WorkerSetup(
         testClass,
         monitorMode,
-        diagnosis, Set.of(), files,
+        diagnosis,
+        Set.of(),
+        files,
         ProcessMode.NONE,
         SimulationSetup.defaults(hangTimeout),
         List.of());

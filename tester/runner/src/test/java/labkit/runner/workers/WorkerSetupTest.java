@@ -1,12 +1,12 @@
 package labkit.runner.workers;
 
-import labkit.runner.execution.FailureArtifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
 import labkit.Rules;
 import labkit.events.TraceLevel;
+import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.script.ScriptFile;

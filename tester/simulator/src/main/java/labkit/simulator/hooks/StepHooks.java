@@ -37,12 +37,12 @@ public final class StepHooks {
     default void captured(@Nullable Object[] values, int method) {}
 
     /** Has evaluated one of its method's expressions. */
-default void evaluated(@Nullable Object result, int expression) {}
+    default void evaluated(@Nullable Object result, int expression) {}
 
-/** Has evaluated a call's operands. */
-default void invoking(int expression) {}
+    /** Has evaluated a call's operands. */
+    default void invoking(int expression) {}
 
-default void exit() {}
+    default void exit() {}
   }
 
   /** It must neither lock nor hash the solution's objects; see {@link #tagOf}. */
@@ -79,24 +79,32 @@ default void exit() {}
   }
 
   /** Turns the simulator's hooks off, so that looking inside the result cannot change the run. */
-public static void evaluated(@Nullable Object result, Frame frame, int expression) {
- if (!frame.equals(Frame.UNRECORDED)) {
- HookHandler handler = Hooks.handler;
- Hooks.handler = Hooks.REAL;
- try { frame.evaluated(result, expression); } finally { Hooks.handler = handler; }
- }
-}
+  public static void evaluated(@Nullable Object result, Frame frame, int expression) {
+    if (!frame.equals(Frame.UNRECORDED)) {
+      HookHandler handler = Hooks.handler;
+      Hooks.handler = Hooks.REAL;
+      try {
+        frame.evaluated(result, expression);
+      } finally {
+        Hooks.handler = handler;
+      }
+    }
+  }
 
-/** Likewise. */
-public static void invoking(Frame frame, int expression) {
- if (!frame.equals(Frame.UNRECORDED)) {
- HookHandler handler = Hooks.handler;
- Hooks.handler = Hooks.REAL;
- try { frame.invoking(expression); } finally { Hooks.handler = handler; }
- }
-}
+  /** Likewise. */
+  public static void invoking(Frame frame, int expression) {
+    if (!frame.equals(Frame.UNRECORDED)) {
+      HookHandler handler = Hooks.handler;
+      Hooks.handler = Hooks.REAL;
+      try {
+        frame.invoking(expression);
+      } finally {
+        Hooks.handler = handler;
+      }
+    }
+  }
 
-/** What the listener has attached to an object. An identity map would change the run. */
+  /** What the listener has attached to an object. An identity map would change the run. */
   public static @Nullable Object tagOf(Object object) {
     ShadowState shadow = SHADOWS.find(object);
     return shadow == null ? null : shadow.tag;

@@ -29,9 +29,9 @@ final class Activation implements StepHooks.Frame {
   private final @Nullable Step[] branches;
 
   /** Null unless the Code view needs this method's values. */
-private final @Nullable ValueFrame values;
+  private final @Nullable ValueFrame values;
 
-private @Nullable Step current;
+  private @Nullable Step current;
 
   // The call that is in progress outside the solution, if any.
   private @Nullable ForeignCall call;
@@ -48,7 +48,11 @@ private @Nullable Step current;
     caller = parent != null ? parent.current : creator != null ? creator : thread.request;
     locals = new Step[method.localCount];
     branches = new Step[method.sites.size()];
-values = method.expressions.isEmpty() || recorder.isOver ? null : new ValueFrame(recorder.values, method, server, parent == null ? null : parent.values, creator);
+    values =
+        method.expressions.isEmpty() || recorder.isOver
+            ? null
+            : new ValueFrame(
+                recorder.values, method, server, parent == null ? null : parent.values, creator);
   }
 
   @Nullable Step current() {
@@ -90,11 +94,11 @@ values = method.expressions.isEmpty() || recorder.isOver ? null : new ValueFrame
     Step step = recorder.newStep(site, thread.number, server);
     step.caller = caller;
     if (current == null) {
- step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
-} else if (!recorder.isOver) {
- step.follow(current);
-}
-site.latest = step;
+      step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
+    } else if (!recorder.isOver) {
+      step.follow(current);
+    }
+    site.latest = step;
     current = step;
     thread.latest = step;
     return step;
@@ -148,8 +152,10 @@ site.latest = step;
   @Override
   public void read(@Nullable Object owner, int number) {
     Variable field = recorder.program.variables.get(number);
-    if (values != null) { values.onFieldRead(field); }
-Shadow shadow = recorder.heap.find(owner, server);
+    if (values != null) {
+      values.onFieldRead(field);
+    }
+    Shadow shadow = recorder.heap.find(owner, server);
     Cell cell = shadow == null ? null : shadow.findField(field);
     if (field.kind() == Variable.Kind.FIELD && cell == null) {
       cell = recorder.heap.of(owner, server).field(field);
@@ -259,7 +265,9 @@ Shadow shadow = recorder.heap.find(owner, server);
     }
     thread.latest = current;
     link(Link.RESULT, thread.reply);
-if (values != null) { values.onReply(thread.reply); }
+    if (values != null) {
+      values.onReply(thread.reply);
+    }
     thread.reply = null;
     if (receiver != null
         && call.changed().isEmpty()
@@ -295,19 +303,34 @@ if (values != null) { values.onReply(thread.reply); }
   }
 
   @Override
-public void evaluated(@Nullable Object result, int expression) {
- try { if (values != null && recorder.isRecordingValues()) { values.onEvaluated(current, expression, result); } } catch (RuntimeException | LinkageError e) { recorder.valueError = e; }
-}
+  public void evaluated(@Nullable Object result, int expression) {
+    try {
+      if (values != null && recorder.isRecordingValues()) {
+        values.onEvaluated(current, expression, result);
+      }
+    } catch (RuntimeException | LinkageError e) {
+      recorder.valueError = e;
+    }
+  }
 
-@Override
-public void invoking(int expression) {
- try { if (values != null && current != null && recorder.isRecordingValues()) { values.beforeCall(current, expression); } } catch (RuntimeException | LinkageError e) { recorder.valueError = e; }
-}
+  @Override
+  public void invoking(int expression) {
+    try {
+      if (values != null && current != null && recorder.isRecordingValues()) {
+        values.beforeCall(current, expression);
+      }
+    } catch (RuntimeException | LinkageError e) {
+      recorder.valueError = e;
+    }
+  }
 
-@Override
+  @Override
   public void exit() {
     thread.top = parent;
-    Step last = current; if (last != null && !recorder.isOver) { last.call.hasReturned = true; }
+    Step last = current;
+    if (last != null && !recorder.isOver) {
+      last.call.hasReturned = true;
+    }
     if (last != null
         && parent != null
         && (last.site.returnsValue || last.site.method.isConstructor())) {

@@ -1,5 +1,8 @@
 package labkit.simulator.slicing;
 
+import static labkit.events.CodeTrace.ABSENT;
+import static labkit.events.CodeTrace.OMITTED;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,8 +21,6 @@ import labkit.events.CodeTrace.Role;
 import org.apache.commons.lang3.ObjectUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
-import static labkit.events.CodeTrace.ABSENT;
-import static labkit.events.CodeTrace.OMITTED;
 
 /** Converts an {@link Excerpt} of a recording to the {@link CodeTrace} that a timeline shows. */
 public final class CodeTraces {
@@ -51,17 +52,27 @@ public final class CodeTraces {
     return Optional.of(new CodeTraces(recording, starts).build(starts, isSameRun));
   }
 
-  private static List<Start> startsOf(Recording recording, Symptom symptom, Hints hints, List<Lead> suspects) {
+  private static List<Start> startsOf(
+      Recording recording, Symptom symptom, Hints hints, List<Lead> suspects) {
     Starts origins = new Starts(recording, symptom, hints);
     List<Start> starts = new ArrayList<>();
     add(starts, Reason.EXCEPTION, origins.thrower().stream());
     add(starts, Reason.FAILED_CALL, origins.decisionOfFailedCall().stream());
     add(starts, Reason.WRONG_EVENT, Stream.ofNullable(symptom.blamed));
-    add(starts, Reason.STUCK_THREAD, Stream.concat(Stream.ofNullable(symptom.unwoken), symptom.stuckThreads.stream()));
+    // A young thread is serving a request, whereas an old one may only be waiting for work.
+    add(
+        starts,
+        Reason.STUCK_THREAD,
+        Stream.concat(
+            Stream.ofNullable(symptom.unwoken),
+            symptom.stuckThreads.stream().sorted(Comparator.comparingInt(it -> -it.thread))));
     for (Lead lead : suspects) {
       lead.anchor()
           .map(it -> it.step)
-          .or(() -> recording.steps.reversed().stream().filter(it -> Starts.isAt(it.site, lead.place())).findFirst())
+          .or(() ->
+              recording.steps.reversed().stream()
+                  .filter(it -> Starts.isAt(it.site, lead.place()))
+                  .findFirst())
           .ifPresent(step -> starts.add(new Start(Reason.SUSPECT, step, lead.fact())));
     }
     add(
@@ -94,20 +105,38 @@ public final class CodeTraces {
     for (Step step : steps.reversed()) { // a call's oldest steps may have forgotten their caller
       if (callIndexes.putIfAbsent(step.call.first, calls.size()) == null) {
         int caller = step.isForgotten ? OMITTED : indexOf(step.caller);
-        calls.add(new CodeTrace.Call(step.server, step.thread, caller, step.call.last.position + 1, step.call.hasReturned));
+        calls.add(
+            new CodeTrace.Call(
+                step.server,
+                step.thread,
+                caller,
+                step.call.last.position + 1,
+                step.call.hasReturned));
       }
       int exit = step.next != null ? step.next.site.number : step.isForgotten ? OMITTED : ABSENT;
-      rows.add(new CodeTrace.Step(step.site.number, callIndexes.getOrDefault(step.call.first, 0), step.position, step.nanos / 1000, exit));
+      rows.add(
+          new CodeTrace.Step(
+              step.site.number,
+              callIndexes.getOrDefault(step.call.first, 0),
+              step.position,
+              step.nanos / 1000,
+              exit));
     }
     Map<String, CodeTrace.SourceFile> files = filesRun();
     List<String> paths = List.copyOf(files.keySet());
     return new CodeTrace(
         List.copyOf(files.values()),
         program.methods.stream()
-            .map(it -> new CodeTrace.Method(it.sourceName.replaceAll(".*/", ""), paths.indexOf(it.path()), it.name.startsWith("lambda$")))
+            .map(it ->
+                new CodeTrace.Method(
+                    it.sourceName.replaceAll(".*/", ""),
+                    paths.indexOf(it.path()),
+                    it.name.startsWith("lambda$")))
             .toList(),
         program.sites.stream().map(CodeTraces::convert).toList(),
-        program.variables.stream().map(it -> it.isField() ? it.name() : "any " + it.name()).toList(),
+        program.variables.stream()
+            .map(it -> it.isField() ? it.name() : "any " + it.name())
+            .toList(),
         calls,
         rows.reversed(),
         values(),
@@ -159,7 +188,9 @@ public final class CodeTraces {
       }
     }
     return senders.entrySet().stream()
-        .map(it -> new CodeTrace.Rpc(it.getKey(), it.getValue(), handlers.getOrDefault(it.getKey(), OMITTED)))
+        .map(it ->
+            new CodeTrace.Rpc(
+                it.getKey(), it.getValue(), handlers.getOrDefault(it.getKey(), OMITTED)))
         .toList();
   }
 
@@ -167,7 +198,9 @@ public final class CodeTraces {
   private List<CodeTrace.Value> values() {
     List<Value> all = new ArrayList<>();
     for (Step step : steps) {
-      step.values().stream().filter(it -> it.isShown() || it.isChange).forEach(it -> include(it, all));
+      step.values().stream()
+          .filter(it -> it.isShown() || it.isChange)
+          .forEach(it -> include(it, all));
     }
     List<CodeTrace.Value> converted = new ArrayList<>();
     while (converted.size() < all.size()) {
@@ -183,7 +216,9 @@ public final class CodeTraces {
       route = ObjectUtils.max(route, chain.get(i).origin);
     }
     Expression expression = value.expression;
-    String text = Previews.format(value.preview, (value.isOperand ? expression.operands.getLast() : expression).type);
+    String text =
+        Previews.format(
+            value.preview, (value.isOperand ? expression.operands.getLast() : expression).type);
     return new CodeTrace.Value(
         indexOf(value.step),
         roleOf(value),
@@ -200,7 +235,10 @@ public final class CodeTraces {
                 value.owner,
                 value.changes,
                 value.isChange,
-                excerpt.guardsOf(value).stream().map(this::indexOf).filter(it -> it >= 0).toList()));
+                excerpt.guardsOf(value).stream()
+                    .map(this::indexOf)
+                    .filter(it -> it >= 0)
+                    .toList()));
   }
 
   /** A field's history says which element was written. */
@@ -213,7 +251,12 @@ public final class CodeTraces {
     String key = StringUtils.abbreviate(Previews.format(value.key), "…", MAX_TEXT_LENGTH);
     return expression.isAssignment()
         ? container + "[" + key + "]"
-        : container + "." + expression.name + "(" + key + (expression.operands.size() > 2 ? ", …)" : ")");
+        : container
+            + "."
+            + expression.name
+            + "("
+            + key
+            + (expression.operands.size() > 2 ? ", …)" : ")");
   }
 
   private static Role roleOf(Value value) {

@@ -23,13 +23,13 @@ final class Contents {
   @Nullable Value creation;
 
   /** Whether one of the solution's constructors has built it from arguments, so it is no copy. */
- boolean isConstructed;
+  boolean isConstructed;
 
-/** For an array or a library's object. */
+  /** For an array or a library's object. */
   @Nullable Value lastChange;
 
-/** The last one that may have affected every key, such as {@code putAll}. */
-@Nullable Value lastBulkChange;
+  /** The last one that may have affected every key, such as {@code putAll}. */
+  @Nullable Value lastBulkChange;
 
   private final List<Insertion> insertions = new ArrayList<>(0);
 

@@ -75,7 +75,9 @@ final class Excerpt {
     int after = read.previousChange == null ? -1 : read.previousChange.step.number;
     // A thread that is still waiting has missed everything up to the end.
     boolean isWaiting = read.step.next == null && !read.step.site.exits.isEmpty();
-    return skips.between(read.variable, read.step.server, after, isWaiting ? lastNumber : read.step.number).stream()
+    return skips
+        .between(read.variable, read.step.server, after, isWaiting ? lastNumber : read.step.number)
+        .stream()
         .sorted(Comparator.comparingDouble(it -> -it.skip().weight()))
         .map(Skips.Skipped::step)
         .distinct()
@@ -118,14 +120,18 @@ final class Excerpt {
   }
 
   private void offerLinks(Step step, int clicks) {
-    callees.getOrDefault(step, List.of()).stream().limit(MAX_CALLEES).forEach(it -> offer(it, clicks));
+    callees.getOrDefault(step, List.of()).stream()
+        .limit(MAX_CALLEES)
+        .forEach(it -> offer(it, clicks));
     for (Value value : step.values()) {
       if (value.isShown()) {
         List<Value> chain = value.chain();
         chain.forEach(link -> offer(link.step, link.equals(chain.getLast()) ? clicks : clicks + 1));
         guardsOf(value).forEach(guard -> offer(guard, clicks + 1));
         Value change = value.previousChange;
-        for (int i = 0; change != null && i < MAX_CHANGES_PER_READ; i++, change = change.previousChange) {
+        for (int i = 0;
+            change != null && i < MAX_CHANGES_PER_READ;
+            i++, change = change.previousChange) {
           offer(change.step, clicks + 1);
         }
       }

@@ -1,5 +1,11 @@
 package labkit.simulator.slicing;
 
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_long;
+import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
+
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
@@ -35,11 +41,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.simulator.slicing.Expression.Kind;
 import org.jspecify.annotations.Nullable;
-import static java.lang.constant.ConstantDescs.CD_Object;
-import static java.lang.constant.ConstantDescs.CD_int;
-import static java.lang.constant.ConstantDescs.CD_long;
-import static java.lang.constant.ConstantDescs.CD_void;
-import static java.lang.constant.ConstantDescs.INIT_NAME;
 
 /**
  * Recovers a method's {@link Expression}s by following its operand stack. One pass is enough for
@@ -79,7 +80,10 @@ final class ExpressionReader {
     this.method = method;
     code = (CodeAttribute) method.model.code().orElseThrow();
     variables =
-        code.elementStream().filter(LocalVariable.class::isInstance).map(LocalVariable.class::cast).toList();
+        code.elementStream()
+            .filter(LocalVariable.class::isInstance)
+            .map(LocalVariable.class::cast)
+            .toList();
     isBeforeSuperCall = method.isConstructor();
   }
 
@@ -109,7 +113,9 @@ final class ExpressionReader {
 
   private void readBody() {
     code.exceptionHandlers()
-        .forEach(it -> stacksAtTargets.put(code.labelToBci(it.handler()), List.of(computed(CD_Object, ELIDED, 0))));
+        .forEach(it ->
+            stacksAtTargets.put(
+                code.labelToBci(it.handler()), List.of(computed(CD_Object, ELIDED, 0))));
     int count = 0;
     boolean fallsThrough = true;
     for (CodeElement element : code) {
@@ -154,9 +160,11 @@ final class ExpressionReader {
       case LoadInstruction load when load.slot() == 0 && isBeforeSuperCall ->
           add(Kind.UNINITIALIZED, CD_Object, "this", List.of());
       case NewObjectInstruction _ -> add(Kind.UNINITIALIZED, CD_Object, ELIDED, List.of());
-      case LoadInstruction load -> local(Kind.LOCAL, load.slot(), load.typeKind().upperBound(), List.of());
+      case LoadInstruction load ->
+          local(Kind.LOCAL, load.slot(), load.typeKind().upperBound(), List.of());
       case StoreInstruction store -> store(store);
-      case IncrementInstruction increment -> local(Kind.SET_LOCAL, increment.slot(), CD_int, List.of());
+      case IncrementInstruction increment ->
+          local(Kind.SET_LOCAL, increment.slot(), CD_int, List.of());
       case FieldInstruction access -> field(access);
       case ArrayLoadInstruction load -> element(Kind.ELEMENT, load.typeKind(), pop(2));
       case ArrayStoreInstruction store -> element(Kind.SET_ELEMENT, store.typeKind(), pop(3));
@@ -172,8 +180,10 @@ final class ExpressionReader {
       case ConvertInstruction it when it.opcode() == Opcode.I2L -> conversion(CD_long);
       case ConvertInstruction it -> computed(it.toType().upperBound(), ELIDED, 1);
       case OperatorInstruction operator -> operator(operator);
-      case TypeCheckInstruction it when it.opcode() == Opcode.INSTANCEOF -> computed(CD_int, ELIDED, 1);
-      case NewPrimitiveArrayInstruction _, NewReferenceArrayInstruction _ -> computed(CD_Object, ELIDED, 1);
+      case TypeCheckInstruction it when it.opcode() == Opcode.INSTANCEOF ->
+          computed(CD_int, ELIDED, 1);
+      case NewPrimitiveArrayInstruction _, NewReferenceArrayInstruction _ ->
+          computed(CD_Object, ELIDED, 1);
       case NewMultiArrayInstruction array -> computed(CD_Object, ELIDED, array.dimensions());
       default -> {
         moveOperands(instruction);
@@ -212,10 +222,14 @@ final class ExpressionReader {
     Optional<LocalVariable> declared =
         variables.stream()
             .filter(it -> it.slot() == slot && it.name().length() > 0)
-            .filter(it -> code.labelToBci(it.startScope()) <= offset && offset <= code.labelToBci(it.endScope()))
+            .filter(it ->
+                code.labelToBci(it.startScope()) <= offset
+                    && offset <= code.labelToBci(it.endScope()))
             .findFirst();
-    String text = declared.map(it -> it.name().stringValue()).orElse(storedTexts.getOrDefault(slot, ELIDED));
-    Expression local = add(kind, declared.map(LocalVariable::typeSymbol).orElse(type), text, operands);
+    String text =
+        declared.map(it -> it.name().stringValue()).orElse(storedTexts.getOrDefault(slot, ELIDED));
+    Expression local =
+        add(kind, declared.map(LocalVariable::typeSymbol).orElse(type), text, operands);
     local.slot = slot;
     return declared.isPresent() && !text.matches("this(\\$\\d+)?") ? show(local) : local;
   }
@@ -230,7 +244,8 @@ final class ExpressionReader {
       return computed(access.typeSymbol(), name, 0);
     }
     String text = (hasOwner ? asReceiver(operands.getFirst()) : "") + name.replace("val$", "");
-    Expression field = add(isWrite ? Kind.SET_FIELD : Kind.FIELD, access.typeSymbol(), text, operands);
+    Expression field =
+        add(isWrite ? Kind.SET_FIELD : Kind.FIELD, access.typeSymbol(), text, operands);
     field.name = hasOwner ? name : access.owner().asInternalName() + "." + name;
     field.variable = variable.orElse(null);
     return name.startsWith("this$") || isBeforeSuperCall ? field : show(field);
@@ -260,7 +275,9 @@ final class ExpressionReader {
     }
     List<Expression> operands = pop(call.typeSymbol().parameterCount());
     String arguments =
-        "(" + elideIfLong(operands.stream().map(it -> it.text).collect(Collectors.joining(", "))) + ")";
+        "("
+            + elideIfLong(operands.stream().map(it -> it.text).collect(Collectors.joining(", ")))
+            + ")";
     Expression result;
     if (name.equals(INIT_NAME)) {
       result = construction(call, operands);
@@ -280,13 +297,18 @@ final class ExpressionReader {
   }
 
   private Expression dynamicCall(InvokeDynamicInstruction call) {
- Optional<Method> body = program.bodyOf(call);
- Expression result = add(body.isPresent() ? Kind.LAMBDA : Kind.COMPUTED, call.typeSymbol().returnType(), ELIDED, pop(call.typeSymbol().parameterCount()));
- result.name = body.map(it -> it.name).orElse("");
- return result;
-}
+    Optional<Method> body = program.bodyOf(call);
+    Expression result =
+        add(
+            body.isPresent() ? Kind.LAMBDA : Kind.COMPUTED,
+            call.typeSymbol().returnType(),
+            ELIDED,
+            pop(call.typeSymbol().parameterCount()));
+    result.name = body.map(it -> it.name).orElse("");
+    return result;
+  }
 
-private Expression construction(InvokeInstruction call, List<Expression> operands) {
+  private Expression construction(InvokeInstruction call, List<Expression> operands) {
     if (stack.removeLast().text.equals("this")) {
       isBeforeSuperCall = false;
       return add(Kind.CALL, CD_void, ELIDED, operands);

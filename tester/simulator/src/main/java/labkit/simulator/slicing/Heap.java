@@ -20,9 +20,9 @@ final class Heap {
     @Nullable Step creation;
 
     /** Null unless the Code view follows values through it. */
-@Nullable Contents values;
+    @Nullable Contents values;
 
-final Cell contents = new Cell(null, Cell.WHOLE);
+    final Cell contents = new Cell(null, Cell.WHOLE);
     private final List<Cell> parts = new ArrayList<>(0);
 
     @Nullable Cell findField(Variable field) {

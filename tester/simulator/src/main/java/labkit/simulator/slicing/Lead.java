@@ -1,6 +1,7 @@
 package labkit.simulator.slicing;
 
 import java.util.Optional;
+
 /**
  * A line that may hold the bug.
  *
@@ -9,7 +10,11 @@ import java.util.Optional;
  */
 public record Lead(StackTraceElement place, String fact, Optional<Anchor> anchor) {
 
-public Lead(StackTraceElement place, String fact) { this(place, fact, Optional.empty()); }
+  public Lead(StackTraceElement place, String fact) {
+    this(place, fact, Optional.empty());
+  }
 
-Lead(Step step, String fact) { this(step.site.place(), fact, Optional.of(new Anchor(step))); }
+  Lead(Step step, String fact) {
+    this(step.site.place(), fact, Optional.of(new Anchor(step)));
+  }
 }

@@ -1,7 +1,5 @@
 package labkit.simulator.slicing;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
@@ -14,7 +12,9 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import labkit.UserCode;
 
 /** One of the solution's methods, or the body of one of its lambdas. */
@@ -47,10 +47,10 @@ final class Method {
   /** Empty unless its shape is {@link Shape#OTHER}. */
   final List<Site> sites = new ArrayList<>();
 
-// Empty unless values are recorded.
-final List<Expression> expressions = new ArrayList<>();
-final List<Expression> parameters = new ArrayList<>();
-final Map<Integer, Expression> expressionsByInstruction = new HashMap<>();
+  // Empty unless values are recorded.
+  final List<Expression> expressions = new ArrayList<>();
+  final List<Expression> parameters = new ArrayList<>();
+  final Map<Integer, Expression> expressionsByInstruction = new HashMap<>();
 
   /** How many of its arguments, including {@code this}, a lambda captures. */
   int capturedCount = NOT_A_LAMBDA;
@@ -99,9 +99,11 @@ final Map<Integer, Expression> expressionsByInstruction = new HashMap<>();
   }
 
   /** Such as {@code raft/Raft.java}. */
-String path() { return owner.substring(0, owner.lastIndexOf('/') + 1) + file; }
+  String path() {
+    return owner.substring(0, owner.lastIndexOf('/') + 1) + file;
+  }
 
-boolean isConstructor() {
+  boolean isConstructor() {
     return name.equals(ConstantDescs.INIT_NAME);
   }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.events.OneLine;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,8 @@ final class Previews {
 
   /** Their state is hidden, but it matters where they came from and who has changed them. */
   private static final Pattern CONTAINER =
-      Pattern.compile(".*(Future|Queue|Deque|List|Map|Set|Condition|Latch|Semaphore|Channel|Persister|Exception)(Object)?");
+      Pattern.compile(
+          ".*(Future|Queue|Deque|List|Map|Set|Condition|Latch|Semaphore|Channel|Persister|Exception)(Object)?");
 
   private enum Form {
     OPAQUE,
@@ -138,7 +140,7 @@ final class Previews {
   /** The end of a list is where a log changes, so this goes backward. */
   private int addElements(Object object, int depth, List<@Nullable Object> parts) {
     int size = object instanceof Collection<?> all ? all.size() : Array.getLength(object);
-    if (depth == 0 || object instanceof byte[]) {
+    if (depth == 0 || (object instanceof byte[] && size > MAX_SCALAR_ELEMENTS)) {
       return size;
     }
     Iterator<?> backward =
@@ -173,10 +175,11 @@ final class Previews {
   }
 
   boolean isComponent(@Nullable Object object, String name) {
- return object instanceof Record && layoutOf(object.getClass()).fields.stream().anyMatch(it -> it.getName().equals(name));
-}
+    return object instanceof Record
+        && layoutOf(object.getClass()).fields.stream().anyMatch(it -> it.getName().equals(name));
+  }
 
-private Layout layoutOf(Class<?> type) {
+  private Layout layoutOf(Class<?> type) {
     Layout known = layouts.get(type.getName());
     return known != null ? known : layouts.computeIfAbsent(type.getName(), _ -> newLayout(type));
   }
@@ -185,15 +188,18 @@ private Layout layoutOf(Class<?> type) {
   private Layout newLayout(Class<?> type) {
     String name = type.isHidden() ? "lambda" : type.getSimpleName();
     if (type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches()) {
-      return new Layout(name, Map.class.isAssignableFrom(type) ? Form.MAP : Form.SEQUENCE, List.of());
+      return new Layout(
+          name, Map.class.isAssignableFrom(type) ? Form.MAP : Form.SEQUENCE, List.of());
     }
     if (!isOpen(type)) {
-      return new Layout(name, CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE, List.of());
+      return new Layout(
+          name, CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE, List.of());
     }
     List<Field> fields =
         Stream.<Class<?>>iterate(type, this::isOpen, Class::getSuperclass)
             .flatMap(it -> Stream.of(it.getDeclaredFields()))
-            .filter(it -> !Modifier.isStatic(it.getModifiers()) && !it.isSynthetic() && it.trySetAccessible())
+            .filter(it ->
+                !Modifier.isStatic(it.getModifiers()) && !it.isSynthetic() && it.trySetAccessible())
             .toList();
     return new Layout(name, Form.OBJECT, fields);
   }
@@ -203,10 +209,14 @@ private Layout layoutOf(Class<?> type) {
         || (type.isRecord() && Modifier.isPublic(type.getModifiers()));
   }
 
-  /** False for a lock, a thread or an iterator, and for an object of which only the class is known. */
+  /**
+   * False for a lock, a thread or an iterator, and for an object of which only the class is known.
+   */
   static boolean isInformative(@Nullable Object preview) {
     return !(unwrap(preview) instanceof Composite(Layout layout, int size, var parts))
-        || (layout.form == Form.OBJECT ? size == 0 || !parts.isEmpty() : layout.form != Form.OPAQUE);
+        || (layout.form == Form.OBJECT
+            ? size == 0 || !parts.isEmpty()
+            : layout.form != Form.OPAQUE);
   }
 
   /** Whether both are the same scalar, or neither is one. In bytecode, a boolean is an int. */
@@ -232,10 +242,11 @@ private Layout layoutOf(Class<?> type) {
 
   static String format(@Nullable Object preview) {
     return switch (preview) {
-      case String text -> '"' + text + '"';
+      case String text -> '"' + OneLine.of(text) + '"';
       case Character character -> "'" + character + "'";
       case Enum<?> constant -> constant.name();
-      case Optional<?> optional -> optional.map(it -> "Optional[" + format(it) + "]").orElse("Optional.empty");
+      case Optional<?> optional ->
+          optional.map(it -> "Optional[" + format(it) + "]").orElse("Optional.empty");
       case Composite composite -> formatParts(composite);
       case null, default -> String.valueOf(preview);
     };
@@ -255,8 +266,10 @@ private Layout layoutOf(Class<?> type) {
     }
     int omitted = composite.size - texts.size();
     if (layout.form != Form.SEQUENCE && layout.form != Form.MAP) {
-      return texts.isEmpty() ? layout.name : layout.name + "[" + String.join(", ", texts) + (omitted > 0 ? ", …]" : "]");
-    } else if (layout.name.equals("byte[]")) {
+      return texts.isEmpty()
+          ? layout.name
+          : layout.name + "[" + String.join(", ", texts) + (omitted > 0 ? ", …]" : "]");
+    } else if (texts.isEmpty() && layout.name.equals("byte[]")) {
       return "byte[" + composite.size + "]";
     } else if (omitted > 0) {
       texts.addFirst(texts.isEmpty() ? "size " + omitted : "(" + omitted + " more)");

@@ -1,17 +1,17 @@
 package labkit.simulator.slicing;
 
-import java.lang.classfile.instruction.LoadInstruction;
-import java.lang.classfile.Opcode;
-import java.lang.classfile.TypeKind;
-import java.lang.constant.ClassDesc;
-import java.lang.classfile.Instruction;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.AccessFlag;
@@ -68,11 +68,13 @@ public final class Program {
   }
 
   /** Makes the hooks report values too, which only the Code view needs. */
-public void includeValues() {
- methods.stream().filter(it -> it.shape == Method.Shape.OTHER).forEach(it -> ExpressionReader.read(this, it));
-}
+  public void includeValues() {
+    methods.stream()
+        .filter(it -> it.shape == Method.Shape.OTHER)
+        .forEach(it -> ExpressionReader.read(this, it));
+  }
 
-public boolean contains(String className) {
+  public boolean contains(String className) {
     return classes.containsKey(className);
   }
 
@@ -104,35 +106,40 @@ public boolean contains(String className) {
   }
 
   /** By field, the index of the argument that a constructor simply stores there. */
-Map<String, Integer> fieldsSetBy(InvokeInstruction call) {
- String owner = call.owner().asInternalName();
- List<Instruction> code =
-   Optional.ofNullable(classes.get(owner))
-     .or(() -> owner.startsWith("java/") ? Optional.empty() : ClassFiles.parse(loader, owner))
-     .stream()
-     .flatMap(type -> type.methods().stream())
-     .filter(it -> it.methodName().equalsString(ConstantDescs.INIT_NAME) && it.methodTypeSymbol().equals(call.typeSymbol()))
-     .flatMap(it -> it.code().orElseThrow().elementStream())
-     .filter(Instruction.class::isInstance)
-     .map(Instruction.class::cast)
-     .toList();
- Map<Integer, Integer> argumentsBySlot = new HashMap<>();
- int slot = 1;
- for (ClassDesc type : call.typeSymbol().parameterList()) {
-  argumentsBySlot.put(slot, argumentsBySlot.size());
-  slot += TypeKind.from(type).slotSize();
- }
- Map<String, Integer> fields = new TreeMap<>();
- for (int i = 1; i < code.size(); i++) {
-  if (code.get(i) instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD
-      && code.get(i - 1) instanceof LoadInstruction load && argumentsBySlot.containsKey(load.slot())) {
-   fields.put(field.name().stringValue(), argumentsBySlot.get(load.slot()));
+  Map<String, Integer> fieldsSetBy(InvokeInstruction call) {
+    String owner = call.owner().asInternalName();
+    List<Instruction> code =
+        Optional.ofNullable(classes.get(owner))
+            .or(() ->
+                owner.startsWith("java/") ? Optional.empty() : ClassFiles.parse(loader, owner))
+            .stream()
+            .flatMap(type -> type.methods().stream())
+            .filter(it ->
+                it.methodName().equalsString(ConstantDescs.INIT_NAME)
+                    && it.methodTypeSymbol().equals(call.typeSymbol()))
+            .flatMap(it -> it.code().orElseThrow().elementStream())
+            .filter(Instruction.class::isInstance)
+            .map(Instruction.class::cast)
+            .toList();
+    Map<Integer, Integer> argumentsBySlot = new HashMap<>();
+    int slot = 1;
+    for (ClassDesc type : call.typeSymbol().parameterList()) {
+      argumentsBySlot.put(slot, argumentsBySlot.size());
+      slot += TypeKind.from(type).slotSize();
+    }
+    Map<String, Integer> fields = new TreeMap<>();
+    for (int i = 1; i < code.size(); i++) {
+      if (code.get(i) instanceof FieldInstruction field
+          && field.opcode() == Opcode.PUTFIELD
+          && code.get(i - 1) instanceof LoadInstruction load
+          && argumentsBySlot.containsKey(load.slot())) {
+        fields.put(field.name().stringValue(), argumentsBySlot.get(load.slot()));
+      }
+    }
+    return fields;
   }
- }
- return fields;
-}
 
-/** The lambda's body, or the method that a reference names, if it is the solution's. */
+  /** The lambda's body, or the method that a reference names, if it is the solution's. */
   Optional<Method> bodyOf(InvokeDynamicInstruction lambda) {
     if (lambda.bootstrapMethod().methodName().endsWith("etafactory")
         && lambda.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc body) {

@@ -50,13 +50,15 @@ public final class Recorder implements StepHooks.Listener {
   final Program program;
   final Heap heap = new Heap();
   final Lambdas lambdas = new Lambdas();
-final ValueStore values;
+  final ValueStore values;
 
-/** Whether the snapshot has been taken. What an experiment does afterward is not part of the run. */
-boolean isOver;
+  /**
+   * Whether the snapshot has been taken. What an experiment does afterward is not part of the run.
+   */
+  boolean isOver;
 
-/** Kept rather than thrown, or it would pass for the solution's exception. */
-@Nullable Throwable valueError;
+  /** Kept rather than thrown, or it would pass for the solution's exception. */
+  @Nullable Throwable valueError;
 
   private final Threads threads;
 
@@ -83,7 +85,7 @@ boolean isOver;
   public Recorder(Program program, Threads threads) {
     this.program = program;
     this.threads = threads;
-values = new ValueStore(program, heap);
+    values = new ValueStore(program, heap);
   }
 
   @Override
@@ -102,12 +104,16 @@ values = new ValueStore(program, heap);
     return thread == null || thread.top == null ? StepHooks.Frame.UNRECORDED : thread.top;
   }
 
-  boolean isRecordingValues() { return !isOver && valueError == null; }
+  boolean isRecordingValues() {
+    return !isOver && valueError == null;
+  }
 
-/** What has cut the recording of values short, if anything. */
-public Optional<Throwable> valueError() { return Optional.ofNullable(valueError); }
+  /** What has cut the recording of values short, if anything. */
+  public Optional<Throwable> valueError() {
+    return Optional.ofNullable(valueError);
+  }
 
-Step newStep(Site site, int thread, int server) {
+  Step newStep(Site site, int thread, int server) {
     Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
@@ -151,12 +157,12 @@ Step newStep(Site site, int thread, int server) {
       case Event.Sent sent when step != null -> {
         inFlight.put(sent.rpc(), new Rpc(thread, step));
         step.sentRpc = thread.top == null ? step.sentRpc : sent.rpc();
-onMessage(step, sent.to());
+        onMessage(step, sent.to());
       }
       case Event.Delivered delivered -> {
         Rpc rpc = inFlight.get(delivered.rpc());
         thread.request = rpc == null ? null : rpc.request;
-thread.requestId = delivered.rpc();
+        thread.requestId = delivered.rpc();
       }
       case Event.Answered answered when step != null -> {
         Rpc rpc = inFlight.get(answered.rpc());
@@ -192,7 +198,7 @@ thread.requestId = delivered.rpc();
   /** The steps up to a moment, as far as they are still kept. */
   public Recording snapshot(long endNanos) {
     isOver = true;
-List<Step> kept = new ArrayList<>(steps);
+    List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);
     return new Recording(
         program,

@@ -1,9 +1,9 @@
 package labkit.simulator.slicing;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The end of a run, oldest first. */
 public final class Recording {
@@ -18,7 +18,7 @@ public final class Recording {
 
   final long endNanos;
   private final Map<Integer, Integer> restarts;
-private @Nullable Skips skips;
+  private @Nullable Skips skips;
 
   Recording(
       Program program,
@@ -33,9 +33,14 @@ private @Nullable Skips skips;
     this.endNanos = endNanos;
   }
 
-  Skips skips() { if (skips == null) { skips = new Skips(this); } return skips; }
+  Skips skips() {
+    if (skips == null) {
+      skips = new Skips(this);
+    }
+    return skips;
+  }
 
-/** An experiment may have run others since. */
+  /** An experiment may have run others since. */
   List<Site> sitesRun() {
     return program.sites.stream().filter(it -> it.count > 0 && it.firstNanos <= endNanos).toList();
   }

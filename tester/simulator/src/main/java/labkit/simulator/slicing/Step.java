@@ -42,19 +42,23 @@ final class Step {
       @Nullable Input next) {}
 
   /** What the steps of one call of a method share. */
-static final class Call {
- final Step first;
- Step last; boolean hasReturned;
+  static final class Call {
+    final Step first;
+    Step last;
+    boolean hasReturned;
 
- /** The ID of the request, if the method is its handler. */
- long handledRpc = NO_RPC;
+    /** The ID of the request, if the method is its handler. */
+    long handledRpc = NO_RPC;
 
- Call(Step first) { this.first = first; last = first; }
-}
+    Call(Step first) {
+      this.first = first;
+      last = first;
+    }
+  }
 
-static final long NO_RPC = -1;
+  static final long NO_RPC = -1;
 
-private static final int MAX_PARTS = 16;
+  private static final int MAX_PARTS = 16;
 
   /** Its position in the run. */
   final int number;
@@ -87,14 +91,14 @@ private static final int MAX_PARTS = 16;
   /** The type of the last object that it created. */
   @Nullable Class<?> created;
 
-// Its place in its call, and its values. Only the Code view needs these.
-Call call;
-int position;
-@Nullable Step previous;
-@Nullable Step next;
-@Nullable Value lastValue;
-long sentRpc = NO_RPC;
-boolean isForgotten;
+  // Its place in its call, and its values. Only the Code view needs these.
+  Call call;
+  int position;
+  @Nullable Step previous;
+  @Nullable Step next;
+  @Nullable Value lastValue;
+  long sentRpc = NO_RPC;
+  boolean isForgotten;
 
   Step(int number, Site site, int thread, int server, long nanos) {
     this.number = number;
@@ -102,29 +106,31 @@ boolean isForgotten;
     this.thread = thread;
     this.server = server;
     this.nanos = nanos;
-call = new Call(this);
-}
+    call = new Call(this);
+  }
 
-/** Makes this the next step of another step's call. */
-void follow(Step before) {
- call = before.call;
- call.last = this;
- position = before.position + 1;
- previous = before;
- before.next = before.isForgotten ? null : this;
-}
+  /** Makes this the next step of another step's call. */
+  void follow(Step before) {
+    call = before.call;
+    call.last = this;
+    position = before.position + 1;
+    previous = before;
+    before.next = before.isForgotten ? null : this;
+  }
 
-/** Whether its call has just jumped backward. */
-boolean startsIteration() {
- return previous != null && previous.exit != null && site.index <= previous.site.index;
-}
+  /** Whether its call has just jumped backward. */
+  boolean startsIteration() {
+    return previous != null && previous.exit != null && site.index <= previous.site.index;
+  }
 
-/** Oldest first. */
-List<Value> values() {
- List<Value> all = new ArrayList<>();
- for (Value value = lastValue; value != null; value = value.previous) { all.add(value); }
- return all.reversed();
-}
+  /** Oldest first. */
+  List<Value> values() {
+    List<Value> all = new ArrayList<>();
+    for (Value value = lastValue; value != null; value = value.previous) {
+      all.add(value);
+    }
+    return all.reversed();
+  }
 
   List<Input> allInputs() {
     List<Input> all = new ArrayList<>();
@@ -183,11 +189,13 @@ List<Value> values() {
     guard = null;
     caller = null;
     inputs = null;
-previous = null;
-next = null;
-isForgotten = true;
-for (Value value = lastValue; value != null; value = value.previous) { value.forgetPast(); }
-}
+    previous = null;
+    next = null;
+    isForgotten = true;
+    for (Value value = lastValue; value != null; value = value.previous) {
+      value.forgetPast();
+    }
+  }
 
   /** Overridden because all identity hashes are 1 in this JVM. */
   @Override

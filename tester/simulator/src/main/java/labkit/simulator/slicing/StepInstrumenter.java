@@ -1,6 +1,5 @@
 package labkit.simulator.slicing;
 
-import org.jspecify.annotations.Nullable;
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import labkit.simulator.hooks.StepHooks;
 import labkit.simulator.rewriting.HookEmitter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the {@link StepHooks} to one method. It runs before the class is rewritten for simulation,
@@ -99,7 +99,7 @@ final class StepInstrumenter implements CodeTransform {
       code.invokestatic(HOOKS, "enter", MethodTypeDesc.of(FRAME, OBJECTS, CD_int));
     }
     code.astore(frameSlot);
-method.parameters.forEach(parameter -> reportValue(code, parameter));
+    method.parameters.forEach(parameter -> reportValue(code, parameter));
   }
 
   private void loadCapturedValues(CodeBuilder code) {
@@ -129,28 +129,33 @@ method.parameters.forEach(parameter -> reportValue(code, parameter));
       callHook(code, "step", CD_int);
     }
     Expression expression = method.expressionsByInstruction.get(instructionCount++);
-boolean returns = instruction instanceof ReturnInstruction;
-if (expression != null && returns) { reportValue(code, expression); }
-emit(code, instruction, expression);
-if (expression != null && !returns) { reportValue(code, expression); }
-}
+    boolean returns = instruction instanceof ReturnInstruction;
+    if (expression != null && returns) {
+      reportValue(code, expression);
+    }
+    emit(code, instruction, expression);
+    if (expression != null && !returns) {
+      reportValue(code, expression);
+    }
+  }
 
-/** Anything but a local variable or a result on the stack is known from its operands. */
-private void reportValue(CodeBuilder code, Expression expression) {
- TypeKind kind = kindOf(expression.type);
- if (expression.kind == Expression.Kind.PARAMETER || expression.kind == Expression.Kind.SET_LOCAL) {
-  HookEmitter.box(code.loadLocal(kind, expression.slot), kind);
- } else if (expression.hasResult()) {
-  HookEmitter.box(kind.slotSize() == 2 ? code.dup2() : code.dup(), kind);
- } else {
-  code.aconst_null();
- }
- code.aload(frameSlot).loadConstant(expression.number);
- code.invokestatic(HOOKS, "evaluated", MethodTypeDesc.of(CD_void, CD_Object, FRAME, CD_int));
-}
+  /** Anything but a local variable or a result on the stack is known from its operands. */
+  private void reportValue(CodeBuilder code, Expression expression) {
+    TypeKind kind = kindOf(expression.type);
+    if (expression.kind == Expression.Kind.PARAMETER
+        || expression.kind == Expression.Kind.SET_LOCAL) {
+      HookEmitter.box(code.loadLocal(kind, expression.slot), kind);
+    } else if (expression.hasResult()) {
+      HookEmitter.box(kind.slotSize() == 2 ? code.dup2() : code.dup(), kind);
+    } else {
+      code.aconst_null();
+    }
+    code.aload(frameSlot).loadConstant(expression.number);
+    code.invokestatic(HOOKS, "evaluated", MethodTypeDesc.of(CD_void, CD_Object, FRAME, CD_int));
+  }
 
-private void emit(CodeBuilder code, Instruction instruction, @Nullable Expression expression) {
-switch (instruction) {
+  private void emit(CodeBuilder code, Instruction instruction, @Nullable Expression expression) {
+    switch (instruction) {
       case FieldInstruction field when !isBeforeSuperCall ->
           program.variableOf(field).ifPresent(variable -> beforeAccess(code, field, variable));
       case ArrayLoadInstruction _ ->
@@ -209,10 +214,10 @@ switch (instruction) {
     Optional<Integer> foreign = program.foreignCallNumber(call);
     foreign.ifPresent(number -> beforeForeignCall(code, call, number));
     if (expression != null && expression.kind != Expression.Kind.CONVERSION) {
- code.aload(frameSlot).loadConstant(expression.number);
- code.invokestatic(HOOKS, "invoking", MethodTypeDesc.of(CD_void, FRAME, CD_int));
-}
-code.with(call);
+      code.aload(frameSlot).loadConstant(expression.number);
+      code.invokestatic(HOOKS, "invoking", MethodTypeDesc.of(CD_void, FRAME, CD_int));
+    }
+    code.with(call);
     if (call.name().equalsString(ConstantDescs.INIT_NAME)) {
       if (unconstructed == 0) {
         isBeforeSuperCall = false;

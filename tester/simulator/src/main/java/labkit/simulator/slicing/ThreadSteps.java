@@ -50,7 +50,7 @@ public final class ThreadSteps {
   /** The step that sent the request which the thread is handling. */
   @Nullable Step request;
 
-long requestId = Step.NO_RPC;
+  long requestId = Step.NO_RPC;
 
   /** The step that built a reply which has arrived, until the thread's call returns it. */
   @Nullable Step reply;

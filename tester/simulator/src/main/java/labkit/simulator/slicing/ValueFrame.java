@@ -35,13 +35,18 @@ final class ValueFrame {
 
   private int parametersRead;
 
-// The call that is in progress.
+  // The call that is in progress.
   private @Nullable Expression call;
   private @Nullable Value returned;
   private @Nullable Value replaced;
   private @Nullable Variable accessedField;
 
-  ValueFrame(ValueStore store, Method method, int server, @Nullable ValueFrame parent, @Nullable Step creator) {
+  ValueFrame(
+      ValueStore store,
+      Method method,
+      int server,
+      @Nullable ValueFrame parent,
+      @Nullable Step creator) {
     this.store = store;
     this.method = method;
     this.server = server;
@@ -54,8 +59,10 @@ final class ValueFrame {
 
   /** The step is null for a parameter, because those are reported before the first step. */
   void onEvaluated(@Nullable Step step, int number, @Nullable Object result) {
-    if (step != null) { readParametersOnce(step.call.first); }
-Expression expression = method.expressions.get(number);
+    if (step != null) {
+      readParametersOnce(step.call.first);
+    }
+    Expression expression = method.expressions.get(number);
     objects[expression.register()] = result;
     values[expression.register()] = step == null ? null : evaluate(step, expression, result);
   }
@@ -68,8 +75,12 @@ Expression expression = method.expressions.get(number);
           expression.isShown
               ? copy(newValue(step, expression, result), locals[expression.slot])
               : locals[expression.slot];
-      case FIELD -> readPart(newValue(step, expression, result), result, expression.name, expression.variable);
-      case ELEMENT -> readPart(newValue(step, expression, result), result, index(expression), expression.variable);
+      case FIELD ->
+          readPart(
+              newValue(step, expression, result), result, expression.name, expression.variable);
+      case ELEMENT ->
+          readPart(
+              newValue(step, expression, result), result, index(expression), expression.variable);
       case SET_LOCAL -> setLocal(step, expression, result);
       case SET_FIELD, SET_ELEMENT -> setPart(step, expression);
       case RETURN -> returnResult(step, expression);
@@ -82,7 +93,9 @@ Expression expression = method.expressions.get(number);
       }
       case CALL -> {
         call = null;
-        yield expression.hasResult() ? linkResult(newValue(step, expression, result), result) : null;
+        yield expression.hasResult()
+            ? linkResult(newValue(step, expression, result), result)
+            : null;
       }
     };
   }
@@ -90,22 +103,31 @@ Expression expression = method.expressions.get(number);
   // ---- Variables
 
   private Value setLocal(Step step, Expression expression, @Nullable Object result) {
-    Value source = expression.operands.isEmpty() ? null : values[expression.operands.getFirst().register()];
+    Value source =
+        expression.operands.isEmpty() ? null : values[expression.operands.getFirst().register()];
     Value value = copy(newValue(step, expression, result), source);
     locals[expression.slot] = value;
     return value;
   }
 
-  private Value readPart(Value value, @Nullable Object result, Object key, @Nullable Variable variable) {
+  private Value readPart(
+      Value value, @Nullable Object result, Object key, @Nullable Variable variable) {
     Expression expression = value.expression;
     if (expression.hasReceiver()) {
-      store.linkPart(value, result, store.findContents(object(expression, 0), server), operand(value.step, expression, 0), key);
+      store.linkPart(
+          value,
+          result,
+          store.findContents(object(expression, 0), server),
+          operand(value.step, expression, 0),
+          key);
     } else {
       store.linkPart(value, result, store.contentsOf(null, server), null, key);
     }
     boolean canChange =
         variable != null
-            && (variable.kind() == Variable.Kind.FIELD || key instanceof Integer || Heap.hasIdentity(result));
+            && (variable.kind() == Variable.Kind.FIELD
+                || key instanceof Integer
+                || Heap.hasIdentity(result));
     store.addToHistory(value, canChange ? variable : null);
     return value;
   }
@@ -131,14 +153,17 @@ Expression expression = method.expressions.get(number);
       return newValue(step, expression, object);
     }
     Contents contents = store.contentsOf(object, server);
-    expression.fieldOperands.forEach((field, i) -> contents.parts.putIfAbsent(field, operand(step, expression, i)));
+    expression.fieldOperands.forEach(
+        (field, i) -> contents.parts.putIfAbsent(field, operand(step, expression, i)));
     contents.creation = newValue(step, expression, object);
     return contents.creation;
   }
 
   // ---- As the callee
 
-  private void readParametersOnce(Step step) { while (parametersRead < method.parameters.size()) { int i = parametersRead++;
+  private void readParametersOnce(Step step) {
+    while (parametersRead < method.parameters.size()) {
+      int i = parametersRead++;
       Expression parameter = method.parameters.get(i);
       Value value = newValue(step, parameter, objects[parameter.number]);
       locals[parameter.slot] = value;
@@ -146,9 +171,12 @@ Expression expression = method.expressions.get(number);
       if (argument != null && Previews.mayBeSame(argument.preview, value.preview)) {
         copy(value, argument);
       } else if (!tryLinkCreation(value)) {
-        Value similar = parameter.isShown ? store.lookalike(value, objects[parameter.number]) : null;
+        Value similar =
+            parameter.isShown ? store.lookalike(value, objects[parameter.number]) : null;
         // The Persister never calls back.
-        if (similar == null || isPersisterCall(similar.expression) || !value.tryLink(Origin.LOOKALIKE, similar)) {
+        if (similar == null
+            || isPersisterCall(similar.expression)
+            || !value.tryLink(Origin.LOOKALIKE, similar)) {
           value.origin = Origin.OUTSIDE;
         }
       }
@@ -158,20 +186,27 @@ Expression expression = method.expressions.get(number);
   private @Nullable Value argument(Step step, int position) {
     int fromEnd = method.parameters.size() - position;
     if (position < method.capturedCount) {
-      List<Value> captured = operandsIn(creator, it -> it.kind == Expression.Kind.LAMBDA && it.name.equals(method.name));
+      List<Value> captured =
+          operandsIn(
+              creator, it -> it.kind == Expression.Kind.LAMBDA && it.name.equals(method.name));
       return position < captured.size() ? captured.get(position) : null;
     } else if (parent != null && parent.call != null && step.caller != null && isCalledDirectly()) {
       int index = parent.call.operands.size() - fromEnd;
       return index < 0 ? null : parent.operand(step.caller, parent.call, index);
     }
-    List<Value> sent = parent == null && fromEnd == 1 && position > 0 ? operandsIn(step.caller, Expression::isRpc) : List.of();
+    List<Value> sent =
+        parent == null && fromEnd == 1 && position > 0
+            ? operandsIn(step.caller, Expression::isRpc)
+            : List.of();
     return sent.isEmpty() ? null : sent.getLast();
   }
 
   private static List<Value> operandsIn(@Nullable Step step, Predicate<Expression> isWanted) {
     return step == null
         ? List.of()
-        : step.values().stream().filter(it -> it.isOperand && isWanted.test(it.expression)).toList();
+        : step.values().stream()
+            .filter(it -> it.isOperand && isWanted.test(it.expression))
+            .toList();
   }
 
   /** False if unrecorded code is in between, which may have passed other arguments. */
@@ -208,8 +243,10 @@ Expression expression = method.expressions.get(number);
     if (expression.isRpc()) {
       passOn(step, expression, RPC_ARGUMENTS);
     } else if (foreign != null && expression.kind == Expression.Kind.CALL) {
-      if (expression.hasReceiver() && operand(step, expression, 0) instanceof Value receiver
-          && receiver.variable == null && receiver.step.equals(step)) {
+      if (expression.hasReceiver()
+          && operand(step, expression, 0) instanceof Value receiver
+          && receiver.variable == null
+          && receiver.step.equals(step)) {
         store.addToHistory(receiver, store.variableOf(object(expression, 0), server));
       }
       for (int changed : foreign.changed()) {
@@ -265,7 +302,8 @@ Expression expression = method.expressions.get(number);
   private Value linkResult(Value value, @Nullable Object result) {
     Expression expression = value.expression;
     Object receiver = expression.hasReceiver() ? object(expression, 0) : null;
-    boolean isGetter = receiver != null && expression.operands.size() == 1 && !expression.isJdkCall();
+    boolean isGetter =
+        receiver != null && expression.operands.size() == 1 && !expression.isJdkCall();
     if (returned != null && !(expression.isRpc() && Optional.empty().equals(result))) {
       return copy(value, returned);
     } else if (isGetter && accessedField != null) {
@@ -277,13 +315,15 @@ Expression expression = method.expressions.get(number);
     }
     Contents container = store.findContents(receiver, server);
     Value lastChange = container == null ? null : container.lastChange;
-    boolean hasChangedIt = expression.foreignCall != null && !expression.foreignCall.changed().isEmpty();
+    boolean hasChangedIt =
+        expression.foreignCall != null && !expression.foreignCall.changed().isEmpty();
     if (ValueStore.tryLinkElement(value, container, hasChangedIt ? replaced : atKey(expression))) {
       return value;
     } else if (isPersisterCall(expression)) {
       linkSavedState(value, result, lastChange);
     } else if (!expression.isJdkCall()) {
-      value.origin = receiver instanceof Record || receiver instanceof Enum ? Origin.COMPUTED : Origin.OUTSIDE;
+      value.origin =
+          receiver instanceof Record || receiver instanceof Enum ? Origin.COMPUTED : Origin.OUTSIDE;
     } else if (!tryLinkCreation(value) && isContainer(receiver)) {
       boolean isSummary = Previews.isScalar(result) && !hasChangedIt && keyOf(expression) == null;
       if (!(isSummary && value.tryLink(Origin.LAST_CHANGE, lastChange))) {
@@ -295,7 +335,8 @@ Expression expression = method.expressions.get(number);
 
   private void linkSavedState(Value value, @Nullable Object result, @Nullable Value lastSave) {
     Value saved = store.lookalike(value, result);
-    boolean isCertain = saved != null && isPersisterCall(saved.expression) && saved.step.server == server;
+    boolean isCertain =
+        saved != null && isPersisterCall(saved.expression) && saved.step.server == server;
     if (!value.tryLink(isCertain ? Origin.COPY : Origin.LOOKALIKE, saved)
         && !value.tryLink(Origin.LAST_CHANGE, lastSave)) {
       value.origin = Origin.OUTSIDE;
@@ -311,10 +352,14 @@ Expression expression = method.expressions.get(number);
       return false;
     }
     Object first = object(expression, 0);
-    boolean isWrapping = first instanceof Optional || result instanceof Optional || expression.name.equals("requireNonNull");
+    boolean isWrapping =
+        first instanceof Optional
+            || result instanceof Optional
+            || expression.name.equals("requireNonNull");
     return (isWrapping && isIdentical(Previews.unwrap(first), Previews.unwrap(result)))
         || (expression.owner.endsWith("/Codec") && expression.name.endsWith("code"))
-        || (expression.operands.size() == 1 && (expression.name.equals("copyOf") || expression.name.equals("clone")));
+        || (expression.operands.size() == 1
+            && (expression.name.equals("copyOf") || expression.name.equals("clone")));
   }
 
   private static boolean isContainer(@Nullable Object object) {
@@ -338,7 +383,8 @@ Expression expression = method.expressions.get(number);
 
   private @Nullable Object keyOf(Expression expression) {
     return expression.hasReceiver()
-        ? ValueStore.keyOf(object(expression, 0), expression.operands.size() > 1 ? object(expression, 1) : null)
+        ? ValueStore.keyOf(
+            object(expression, 0), expression.operands.size() > 1 ? object(expression, 1) : null)
         : null;
   }
 
@@ -368,7 +414,8 @@ Expression expression = method.expressions.get(number);
   }
 
   private Value passOn(Step step, Expression expression, int position) {
-    int depth = expression.kind == Expression.Kind.LAMBDA || expression.isRpc() ? 0 : Previews.FULL_DEPTH;
+    int depth =
+        expression.kind == Expression.Kind.LAMBDA || expression.isRpc() ? 0 : Previews.FULL_DEPTH;
     Value value = newValue(step, expression, object(expression, position), depth);
     value.isOperand = true;
     return copy(value, values[expression.operands.get(position).register()]);
@@ -376,7 +423,8 @@ Expression expression = method.expressions.get(number);
 
   /** A receiver's parts are left out, because the line goes on to pick the one that it needs. */
   private Value newValue(Step step, Expression expression, @Nullable Object object) {
-    boolean isDetailed = expression.isShown && (!expression.isReceiver || (expression.kind == Expression.Kind.CALL));
+    boolean isDetailed =
+        expression.isShown && (!expression.isReceiver || (expression.kind == Expression.Kind.CALL));
     return newValue(step, expression, object, isDetailed ? Previews.FULL_DEPTH : 0);
   }
 

@@ -78,9 +78,9 @@ final class ValueStore {
     Value old = contents.parts.put(key, value);
     value.isChange = old == null || !isSame(old, value);
     value.owner = contents.id;
-Method method = value.step.site.method;
-contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty();
-// A constructor that merely keeps its argument decides nothing.
+    Method method = value.step.site.method;
+    contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty();
+    // A constructor that merely keeps its argument decides nothing.
     value.isStored = !method.isConstructor() || !comesFromParameter(value);
     addToHistory(value, variable);
   }
@@ -93,7 +93,12 @@ contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty()
    * Links a field or an element to its write. In a decoded message, that was a write to the
    * original, which is found among the values that the owner was copied from.
    */
-  void linkPart(Value value, @Nullable Object object, @Nullable Contents contents, @Nullable Value owner, Object key) {
+  void linkPart(
+      Value value,
+      @Nullable Object object,
+      @Nullable Contents contents,
+      @Nullable Value owner,
+      Object key) {
     value.owner = contents == null ? 0 : contents.id;
     if (contents != null
         && (value.tryLink(Origin.COPY, matchingPart(contents, key, value))
@@ -105,13 +110,15 @@ contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty()
     for (int i = 0; whole != null && i < Value.MAX_CHAIN_LENGTH; i++) {
       Value part = whole.contents == null ? null : matchingPart(whole.contents, key, value);
       if ((part != null && part.step.number <= whole.step.number && value.tryLink(link, part))
-          || (whole.origin == Origin.OUTSIDE && value.tryLink(Origin.LOOKALIKE, lookalike(value, object)))) {
+          || (whole.origin == Origin.OUTSIDE
+              && value.tryLink(Origin.LOOKALIKE, lookalike(value, object)))) {
         return;
       }
       link = whole.origin == Origin.LOOKALIKE ? Origin.LOOKALIKE : link;
       whole = whole.origin == Origin.COPY || whole.origin == Origin.LOOKALIKE ? whole.from : null;
     }
-    boolean isSolutionsOwn = contents != null && (contents.creation != null || contents.isConstructed);
+    boolean isSolutionsOwn =
+        contents != null && (contents.creation != null || contents.isConstructed);
     if (isSolutionsOwn || !value.tryLink(Origin.PART, owner)) {
       value.origin = Origin.UNWRITTEN;
     }
@@ -120,7 +127,9 @@ contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty()
   /** Reflection and decoding write unseen, so a write counts only if it had this value. */
   private static @Nullable Value matchingPart(Contents contents, Object key, Value value) {
     Value part = contents.parts.get(key);
-    return part != null && (isSame(part, value) || Previews.mayBeSame(part.preview, value.preview)) ? part : null;
+    return part != null && (isSame(part, value) || Previews.mayBeSame(part.preview, value.preview))
+        ? part
+        : null;
   }
 
   private static boolean isSame(Value first, Value second) {
@@ -150,21 +159,27 @@ contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty()
     Contents contents = contentsOf(container, server);
     contents.lastChange = value;
     if (key == null) {
-      contents.parts.clear(); contents.lastBulkChange = value;
+      contents.parts.clear();
+      contents.lastBulkChange = value;
     } else {
       contents.parts.put(key, value);
       value.key = container instanceof Map ? key : null;
     }
     value.isChange = true;
     addToHistory(value, variableOf(container, server));
-    if (element instanceof Collection<?> all && value.expression.name.equals("addAll") && previews.isPlainCollection(all)) {
+    if (element instanceof Collection<?> all
+        && value.expression.name.equals("addAll")
+        && previews.isPlainCollection(all)) {
       value.origin = Origin.PART;
       all.stream()
           .limit(MAX_BULK_ELEMENTS)
           .filter(Heap::hasIdentity)
           .forEach(it -> contentsOf(it, server).onInserted(contents, value));
     } else if (Heap.hasIdentity(element)) {
-      value.contents = contentsOf(Heap.hasIdentity(Previews.unwrap(element)) ? Previews.unwrap(element) : element, server);
+      value.contents =
+          contentsOf(
+              Heap.hasIdentity(Previews.unwrap(element)) ? Previews.unwrap(element) : element,
+              server);
       value.contents.onInserted(contents, value);
     }
   }

@@ -141,12 +141,15 @@ function conditionAgainst(sites, range) {
 /** The values that some steps read and wrote, without repetitions. */
 export function shownValues(someSteps) {
   const all = someSteps.flatMap(valuesByStep);
-  const stored = all.map((it) => trace.values[it]).filter(({ role }) => role === 'WRITE' || role === 'RESULT');
+  const stored = all
+    .map((it) => trace.values[it])
+    .filter(({ role }) => role === 'WRITE' || role === 'RESULT');
   const seen = new Set();
   return all.filter((value) => {
     const { role, name, text, access } = trace.values[value];
     const key = [role, name, text].join('\n');
-    const isEcho = role === 'READ' && !access && text.endsWith(']') && stored.some((it) => it.text === text);
+    const isEcho =
+      role === 'READ' && !access && text.endsWith(']') && stored.some((it) => it.text === text);
     return role !== 'LINK' && role !== 'ARGUMENT' && !isEcho && !seen.has(key) && seen.add(key);
   });
 }

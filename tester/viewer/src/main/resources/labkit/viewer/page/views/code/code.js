@@ -134,5 +134,7 @@ export function drawCode() {
 export function linksAt(place, includesStarts) {
   const parts = html('div', {}, argumentChips(place), linksInSource(place), evidenceParts(place));
   if (!includesStarts) parts.querySelector('#code-starts').remove();
-  return [...parts.querySelectorAll('button:not([tabindex])')].map((it) => JSON.parse(it.dataset.place));
+  return [...parts.querySelectorAll('button:not([tabindex])')].map((it) =>
+    JSON.parse(it.dataset.place),
+  );
 }

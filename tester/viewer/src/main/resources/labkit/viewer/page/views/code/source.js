@@ -6,7 +6,10 @@ import {
   argumentsOf,
   calleesOf,
   callOfStep,
-  endOfPreviousIteration, fileOfStep, isLastOfUnfinishedCall, isSameExecution,
+  endOfPreviousIteration,
+  fileOfStep,
+  isLastOfUnfinishedCall,
+  isSameExecution,
   linesAround,
   linesOfFile,
   methodOfStep,
@@ -80,7 +83,11 @@ function lineWithLinks(place, line, state, text) {
     const target = { step: state.condition ?? place.step, note: whyNotRun(line, state) };
     return [
       placeLink(target, { class: 'text', title: 'Why did this line not run?' }, text),
-      html('small', {}, state.isWhole ? (state.condition === undefined ? 'not reached' : 'skipped') : 'no record'),
+      html(
+        'small',
+        {},
+        state.isWhole ? (state.condition === undefined ? 'not reached' : 'skipped') : 'no record',
+      ),
     ];
   }
   const step = state.steps.at(-1);
@@ -92,15 +99,17 @@ function lineWithLinks(place, line, state, text) {
       state.count > 1 && html('small', {}, `one of ${state.count}${state.isWhole ? '' : '+'} runs`),
       shownValues(state.steps).map((value) => valueChip(value, place)),
       calleesOf(state.steps).map((callee) => calleeChip(callee, step)),
-isLastOfUnfinishedCall(step) && html('small', {}, 'this call got no further'),
-line === siteOfStep(place.step).line && iterationLink(step),
+      isLastOfUnfinishedCall(step) && html('small', {}, 'this call got no further'),
+      line === siteOfStep(place.step).line && iterationLink(step),
     ),
   ];
 }
 
 function iterationLink(step) {
   const before = endOfPreviousIteration(step);
-  return before !== undefined && placeLink({ step: before }, { class: 'callee' }, '↺ previous iteration');
+  return (
+    before !== undefined && placeLink({ step: before }, { class: 'callee' }, '↺ previous iteration')
+  );
 }
 
 function whyNotRun(line, { condition, isWhole, isInLoop }) {
