@@ -56,7 +56,7 @@ final class ManualPictures {
               TIMELINE),
           new Picture(
               "code-view",
-              "versions-not-in-snapshot",
+              "state-created-after-restore",
               makeArguments("TestSnapshotRecover4C", "kvraft1"),
               "code"),
           new Picture(
@@ -79,7 +79,8 @@ final class ManualPictures {
         if (isRequested.test(picture.name)) {
           browser.open(
               URI.create(writeTimeline(picture).toUri() + "#view=" + picture.view), WIDTH, HEIGHT);
-          save(browser, picture.name);
+          if (picture.view.equals("code")) { followMissingKey(browser); }
+save(browser, picture.name);
         }
       }
       if (isRequested.test(CLASS_REPORT)) {
@@ -93,7 +94,16 @@ final class ManualPictures {
     System.exit(0); // don't wait for the browser's threads
   }
 
-  /** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
+  /** The debugging guide's clicks. Students get the picture, so it must not show the handlers. */
+private static void followMissingKey(Chromium browser) {
+ for (String link : List.of(".current .content", "#code-path li:nth-last-child(2) button", "[data-name=values] .name", "#code-changes button")) {
+  browser.clickOn(link);
+  browser.frame();
+ }
+ browser.evaluate("document.querySelector('.current + * + *').scrollIntoView({ block: 'end' })");
+}
+
+/** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
   private static void capturePlayground(Chromium browser) throws IOException {
     try (PlayCommand play = PlayCommand.start("SCRIPT=figure-8", "raft1")) {
       browser.open(play.address(), WIDTH, HEIGHT);

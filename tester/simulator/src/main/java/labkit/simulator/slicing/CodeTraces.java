@@ -1,5 +1,6 @@
 package labkit.simulator.slicing;
 
+import java.util.stream.Collectors;
 import static labkit.events.CodeTrace.ABSENT;
 import static labkit.events.CodeTrace.OMITTED;
 
@@ -90,7 +91,7 @@ public final class CodeTraces {
 
   /** Many threads may be at the same line, so each line counts once. */
   private static void add(List<Start> starts, Reason reason, Stream<Step> steps) {
-    Set<Site> seen = new HashSet<>();
+    Set<Site> seen = starts.stream().map(it -> it.step.site).collect(Collectors.toCollection(HashSet::new));
     steps
         .filter(step -> seen.add(step.site))
         .limit(MAX_STARTS_PER_REASON)
