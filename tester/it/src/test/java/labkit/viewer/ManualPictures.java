@@ -96,7 +96,7 @@ save(browser, picture.name);
 
   /** The debugging guide's clicks. Students get the picture, so it must not show the handlers. */
 private static void followMissingKey(Chromium browser) {
- for (String link : List.of(".current .content", "#code-path li:nth-last-child(2) button", "[data-name=values] .name", "#code-changes button")) {
+ for (String link : List.of(".current .result .content", "#code-path li:nth-last-child(2) button", "[data-name=values] .name", "#code-changes button")) {
   browser.clickOn(link);
   browser.frame();
  }
