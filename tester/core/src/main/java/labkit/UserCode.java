@@ -175,11 +175,6 @@ public final class UserCode {
     return file + ":" + line + (jar.isEmpty() ? "" : " of " + jar);
   }
 
-  /** Whether a message has a location in that form, and so changes if lines move. */
-  public static boolean citesLocation(String message) {
-    return message.contains(".java:");
-  }
-
   /**
    * The name of the jar that a class comes from; empty if the user has its source.
    *

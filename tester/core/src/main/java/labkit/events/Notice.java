@@ -6,8 +6,10 @@ import org.jspecify.annotations.Nullable;
  * Something to tell the user about a run, which does not affect its verdict.
  *
  * @param scenario the name of the run's script, if the run is one of an exploration's many
+ * @param topic shared by notices that differ only in their place; null if only numbers vary
  */
-public record Notice(Level level, String text, Subject subject, @Nullable String scenario) {
+public record Notice(
+    Level level, String text, Subject subject, @Nullable String scenario, @Nullable String topic) {
 
   /** Decides which notices are shown first. All of them are printed as notes. */
   public enum Level {
@@ -29,7 +31,7 @@ public record Notice(Level level, String text, Subject subject, @Nullable String
   }
 
   public Notice(Level level, String text, Subject subject) {
-    this(level, text, subject, null);
+    this(level, text, subject, null, null);
   }
 
   public Notice(Level level, String text) {
@@ -45,11 +47,15 @@ public record Notice(Level level, String text, Subject subject, @Nullable String
   }
 
   public Notice about(Subject newSubject) {
-    return new Notice(level, text, newSubject, scenario);
+    return new Notice(level, text, newSubject, scenario, topic);
   }
 
   public Notice in(String script) {
-    return new Notice(level, text, subject, script);
+    return new Notice(level, text, subject, script, topic);
+  }
+
+  public Notice withTopic(String newTopic) {
+    return new Notice(level, text, subject, scenario, newTopic);
   }
 
   public String line() {

@@ -74,7 +74,7 @@ public record RunResultConverter(
         result.work().operations(),
         cpu.toMillis(),
         outcome == Outcome.PASSED || outcome == Outcome.SKIPPED
-            ? RunNote.of(result.warnings())
+            ? RunNote.of(result.warnings(), text -> SeedKey.redact(text, seed))
             : null);
   }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.events.Notice;
 import labkit.events.Violation;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -77,10 +78,14 @@ class RunResultConverterTest {
     TaskResult failed =
         TaskResult.of(1, Kind.FAILED, null, Failure.of(Failure.Kind.FATAL, "seed " + seed), 0);
 
-    CompletedRun run =
-        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, lab, key, seed)
-            .convert(failed, Duration.ZERO);
+    List<Notice> notes = List.of(Notice.note("seed " + seed));
+    TaskResult noted =
+        new TaskResult(1, Kind.PASSED, null, null, 0, null, notes, failed.work(), failed.details());
+    RunResultConverter converter =
+        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, lab, key, seed);
 
-    assertThat(run.reason()).isEqualTo("seed (secret)");
+    assertThat(converter.convert(failed, Duration.ZERO).reason()).isEqualTo("seed (secret)");
+    assertThat(converter.convert(noted, Duration.ZERO).allNotes().getFirst().text())
+        .isEqualTo("seed (secret)");
   }
 }

@@ -53,6 +53,8 @@ public final class FileFormat {
           "notes",
           "note",
           "suspects",
+          "topic",
+          "report",
           OUTDATED_FIELD);
 
   /** Earlier kits flagged an outdated grade with this exact sentence in {@code why}. */

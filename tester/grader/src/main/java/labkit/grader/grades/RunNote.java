@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import labkit.events.Notice;
 import labkit.runner.execution.Failure;
 import labkit.script.Scenario;
@@ -13,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * What the kit noticed about a run that did not fail. It costs no points.
  *
  * @param scenario for an exploration, the script of the first scenario that had the note
+ * @param topic see {@link Notice}
  */
-public record RunNote(Severity severity, String text, @Nullable String scenario) {
+public record RunNote(
+    Severity severity, String text, @Nullable String scenario, @Nullable String topic) {
 
   /** For each run and for each test, because a solution can cause any number of them. */
   public static final int MAX_KEPT = 3;
@@ -31,24 +34,35 @@ public record RunNote(Severity severity, String text, @Nullable String scenario)
     GAP
   }
 
+  public RunNote(Severity severity, String text, @Nullable String scenario) {
+    this(severity, text, scenario, /* topic= */ null);
+  }
+
   /** The worst few, each of a different kind. */
   public static List<RunNote> of(List<Notice> notices) {
+    return of(notices, UnaryOperator.identity());
+  }
+
+  /** The same, with secrets removed before any text is shortened. */
+  public static List<RunNote> of(List<Notice> notices, UnaryOperator<String> redact) {
     Set<String> seen = new HashSet<>();
     return notices.stream()
-        .map(RunNote::of)
+        .map(it -> of(it, redact))
         .sorted(Comparator.comparing(RunNote::severity))
         .filter(note -> seen.add(note.kind()))
         .limit(MAX_KEPT)
         .toList();
   }
 
-  private static RunNote of(Notice notice) {
+  private static RunNote of(Notice notice, UnaryOperator<String> redact) {
+    String topic = notice.topic();
     String scenario = notice.scenario();
     return new RunNote(
         severityOf(notice),
-        PlainText.sanitizeLine(notice.text(), MAX_TEXT_LENGTH),
+        PlainText.sanitizeLine(redact.apply(notice.text()), MAX_TEXT_LENGTH),
         // It becomes part of a command, and comes from a process that runs the submission.
-        scenario != null && Scenario.seedOf(scenario).isPresent() ? scenario : null);
+        scenario != null && Scenario.seedOf(scenario).isPresent() ? scenario : null,
+        topic != null && topic.matches("[A-Za-z_]{1,40}") ? topic : null);
   }
 
   private static Severity severityOf(Notice notice) {
@@ -65,10 +79,8 @@ public record RunNote(Severity severity, String text, @Nullable String scenario)
     return ShortHash.of(Failure.groupingKey(text));
   }
 
-  /**
-   * Coarser than the key. A warning reads "what: where", and one bug often shows in many places.
-   */
+  /** Coarser than the key, because one bug often shows in many places. */
   String kind() {
-    return Failure.groupingKey(severity == Severity.WARNING ? text.split(": ", 2)[0] : text);
+    return topic == null ? Failure.groupingKey(text) : topic;
   }
 }

@@ -146,7 +146,8 @@ final class RaceCheck {
                     + (failure.location().isEmpty() ? "" : "; start at " + failure.location()))
             .about(Notice.Subject.VIOLATION)
         : Notice.warning(
-            "it fails with RACE=1, which switches threads more often: " + failure.reason());
+                "it fails with RACE=1, which switches threads more often: " + failure.reason())
+            .withTopic("FAILS_WITH_RACE");
   }
 
   /** The notes so far, in the plan's order, each with the run that shows it. */

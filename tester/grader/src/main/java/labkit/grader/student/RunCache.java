@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import labkit.CacheFolder;
-import labkit.UserCode;
 import labkit.grader.SubmissionRunner;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
@@ -124,8 +123,8 @@ final class RunCache implements AutoCloseable {
     boolean mayNameLine =
         run.hasFailed()
             ? !run.kind().equals(CompletedRun.NOT_DETERMINISTIC)
-            : Stream.concat(Stream.of(run.reason()), run.allNotes().stream().map(RunNote::text))
-                .anyMatch(UserCode::citesLocation);
+            : !run.hasPassed()
+                || run.allNotes().stream().anyMatch(it -> it.severity() != RunNote.Severity.GAP);
     return mayNameLine ? placeOf(run.key()).byText : placeOf(run.key()).byBehavior;
   }
 

@@ -94,7 +94,9 @@ class RaceCheckTest {
     List<NotedRuns> all = new ArrayList<>();
     for (String thread : List.of("ticker", "applier")) {
       RunNote leak =
-          RunNote.of(List.of(Notice.warning("threads are still running: " + thread))).getFirst();
+          RunNote.of(
+                  List.of(Notice.warning("threads are still running: " + thread).withTopic("leak")))
+              .getFirst();
       all.add(new NotedRuns("Test" + thread, "3A", leak, 20, 1));
     }
     all.add(new NotedRuns("TestRace", "3A", RaceCheck.notesOn(RACE).getFirst(), 1, 1));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import labkit.JsonValues;
 import labkit.RuleChange;
 import labkit.Rules;
 import labkit.events.Caller;
@@ -53,11 +54,11 @@ public final class LivelockDetector {
   /** Finding out what the test is doing takes a look at each of its threads. */
   private static final int REQUESTS_PER_CHECK = 100;
 
-  private static final String WRONG_GROUP = "\"ErrWrongGroup\"";
+  private static final String WRONG_GROUP = "ErrWrongGroup";
 
   /** The results that end an operation, unlike ErrWrongLeader or a solution's own codes. */
   private static final List<String> FINAL_RESULTS =
-      List.of("\"OK\"", "\"ErrNoKey\"", "\"ErrVersion\"", "\"ErrMaybe\"");
+      List.of("OK", "ErrNoKey", "ErrVersion", "ErrMaybe");
 
   private static final int MAX_TEXT_LENGTH = 80;
 
@@ -245,7 +246,7 @@ public final class LivelockDetector {
     if (highestApplied(found.server) == found.highestAppliedBefore) {
       return;
     }
-    String reply = text(found.reply);
+    List<String> reply = JsonValues.of(text(found.reply));
     if (FINAL_RESULTS.stream().anyMatch(reply::contains)) {
       found.call.committedRetries++;
     } else if (isSharded && reply.contains(WRONG_GROUP)) {

@@ -202,7 +202,9 @@ public final class TestDriver {
 
   private void warnOfLeakedThreads() throws InterruptedException {
     for (String server : ServerThreads.describeLeaked(parts.owner())) {
-      parts.tell(Notice.warning("threads are still running after kill(): " + server));
+      parts.tell(
+          Notice.warning("threads are still running after kill(): " + server)
+              .withTopic("LEAKED_THREADS"));
     }
   }
 
@@ -218,7 +220,8 @@ public final class TestDriver {
 
   private void warnOf(String prefix, List<Event.Warned> findings) {
     for (Event.Warned finding : findings) {
-      parts.tell(Notice.warning(prefix + finding.summary().text()));
+      parts.tell(
+          Notice.warning(prefix + finding.summary().text()).withTopic(finding.kind().name()));
       finding.details().forEach(detail -> TestOutput.print("    " + detail.text()));
     }
   }
