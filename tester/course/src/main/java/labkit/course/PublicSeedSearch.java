@@ -203,11 +203,10 @@ final class PublicSeedSearch {
     ReplaysFile found = new ReplaysFile(result.submissionHash(), replays).withoutRevealed();
     Replay first = FeedbackView.firstReplay(result, found, missingParts).orElse(null);
     Integer seed = seeds.get(first);
-    if (first != null && seed != null && settings.plan().adaptations().showsSuspectLines()) {
+    if (first != null && seed != null) {
       SuspectSearch search =
           new SuspectSearch(settings, result, raftFor(settings.lab(first.test())));
-      replays.set(
-          replays.indexOf(first), first.withSuspects(search.run(first.test(), seed, runner)));
+      replays.set(replays.indexOf(first), search.complete(first, seed, runner));
       new ReplaysFile(result.submissionHash(), replays).write(folder);
     }
   }

@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.grader.GradingSettings;
@@ -13,22 +12,25 @@ import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.ReplaysFile.Replay;
+import labkit.grader.grades.ReplaysFile.Report;
+import labkit.grader.grades.RunNote;
+import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.sandbox.MachineException;
 import labkit.runner.workers.TaskResult;
 
 /**
- * Finds the lines of a submission that a replay would suspect.
+ * Finds what a replay would report, including the lines of the submission that it would suspect.
  *
  * @param raft the Raft that the replay runs on
  */
 record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImplementation raft) {
 
-  /**
-   * The seed must be public, because the lines show values from its run. Empty if none is found.
-   */
-  List<String> run(String test, int seed, SubmissionRunner runner)
+  /** The seed must be public, because the lines show values from its run. */
+  Replay complete(Replay replay, int seed, SubmissionRunner runner)
       throws IOException, MachineException {
+    String test = replay.test();
     Path folder = settings.resultsFolder().submissionFolder(result.id());
     Path classes = KitClasses.classesFolder(folder, raft);
     // A folder of its own, so that graded runs never see it.
@@ -43,21 +45,22 @@ record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImpl
               settings.lab(test),
               new RunKey(test, raft, seed),
               seed)
-          .filter(TaskResult::isFailure)
-          .map(SuspectSearch::suspectsAndNotes)
-          .orElse(List.of());
+          .filter(it -> it.kind() == TaskResult.Kind.FAILED)
+          .map(it ->
+              replay.withSuspects(it.requireFailure().suspectLines()).withReport(reportOn(it)))
+          .orElse(replay);
     } finally {
       FileTree.delete(origins);
     }
   }
 
-  /** As in a replay, the notes on what the kit could not read follow the lines. */
-  private static List<String> suspectsAndNotes(TaskResult rerun) {
-    List<String> suspects = rerun.requireFailure().suspectLines();
-    return suspects.isEmpty()
-        ? suspects
-        : Stream.concat(
-                suspects.stream(), rerun.details().serverStateLines().stream().map(String::strip))
-            .toList();
+  private static Report reportOn(TaskResult rerun) {
+    return new Report(
+        StoredViolation.of(rerun.requireFailure()).encode(),
+        rerun.requireFailure().reason(),
+        Stream.concat(rerun.details().serverStateLines().stream(), rerun.noteLines().stream())
+            .map(String::strip)
+            .limit(RunNote.MAX_KEPT)
+            .toList());
   }
 }

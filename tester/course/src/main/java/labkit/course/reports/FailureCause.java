@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.ViolationKind;
+import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
@@ -33,7 +34,8 @@ record FailureCause(List<Occurrence> occurrences) {
       TestResult test,
       FailureGroup failure,
       String replayCommand,
-      String suspects) {}
+      String suspects,
+      Report report) {}
 
   /**
    * Groups failures by their first invariant violation ({@link FailureGroup#firstWrong}), or by

@@ -12,6 +12,7 @@ import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
+import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
@@ -140,12 +141,14 @@ final class FeedbackText {
     lines.add(describeOutcome(test) + ": " + score + " points");
     if (maxLength > 0) {
       for (FailureGroup failure : test.failures().stream().limit(MAX_FAILURES_PER_TEST).toList()) {
-        lines.add(describeFailure(failure, maxLength));
+        Report report = replays.reportOn(test.name(), failure);
+        lines.add(describeFailure(failure, report, maxLength));
         String suspects = suspects(test, failure, replays);
         if (!suspects.isEmpty()) {
           lines.add("  " + Failure.SUSPECTS_HEADING);
           PlainText.sanitize(suspects, maxLength).lines().forEach(it -> lines.add("    " + it));
         }
+        report.noteLines().forEach(it -> lines.add("  " + PlainText.sanitizeLine(it, maxLength)));
         replayLine(test, failure, replays).ifPresent(lines::add);
       }
       if (test.failures().size() > MAX_FAILURES_PER_TEST) {
@@ -174,13 +177,13 @@ final class FeedbackText {
     return "  replay: " + PlainText.sanitizeLine(replay.command(), MAX_MESSAGE_LENGTH);
   }
 
-  private static String describeFailure(FailureGroup failure, int maxLength) {
+  private static String describeFailure(FailureGroup failure, Report report, int maxLength) {
     String headline =
-        failure.firstWrong().isBlank()
+        report.firstWrong().isBlank()
             ? failure.kind()
             : PlainText.sanitizeLine(
-                StoredViolation.decode(failure.firstWrong()).title(), maxLength);
-    String reason = PlainText.sanitizeLine(failure.reason(), maxLength);
+                StoredViolation.decode(report.firstWrong()).title(), maxLength);
+    String reason = PlainText.sanitizeLine(report.reason(), maxLength);
     return "%s: %s\n  %s".formatted(pluralize(failure.count(), "run"), headline, reason);
   }
 

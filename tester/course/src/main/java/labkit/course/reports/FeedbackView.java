@@ -15,12 +15,12 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
+import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult;
-import labkit.grader.grades.TestResult.FailureGroup;
 
 /**
  * The contents of one student's feedback page, for {@code feedback.ftlh}. It must reveal nothing
@@ -173,6 +173,7 @@ public final class FeedbackView {
       String kind,
       String reason,
       String suspects,
+      String notes,
       List<String> tests,
       int runs,
       String replay) {
@@ -229,15 +230,16 @@ public final class FeedbackView {
 
   private static Bug bug(FailureCause cause) {
     Occurrence example = cause.exampleForStudent();
-    FailureGroup failure = example.failure();
-    StoredViolation violation = StoredViolation.decode(failure.firstWrong());
+    Report report = example.report();
+    StoredViolation violation = StoredViolation.decode(report.firstWrong());
     return new Bug(
         sanitizeName(earliestPart(cause)),
         PlainText.sanitizeLine(violation.headline(), MAX_MESSAGE_LENGTH),
         violation.certainty().heading,
-        FeedbackText.describeKind(failure.kind()),
-        PlainText.sanitize(failure.reason().strip(), MAX_MESSAGE_LENGTH),
+        FeedbackText.describeKind(example.failure().kind()),
+        PlainText.sanitize(report.reason().strip(), MAX_MESSAGE_LENGTH),
         example.suspects(),
+        PlainText.sanitize(String.join("\n", report.noteLines()), MAX_MESSAGE_LENGTH),
         cause.tests(),
         cause.failedRunCount(),
         example.replayCommand());

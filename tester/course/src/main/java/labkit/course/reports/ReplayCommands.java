@@ -79,7 +79,9 @@ final class ReplayCommands {
                 .distinct()
                 .collect(Collectors.joining("\n"));
         String suspects = FeedbackText.suspects(test, failure, replays);
-        failures.add(new Occurrence(result, test, failure, commands, suspects));
+        failures.add(
+            new Occurrence(
+                result, test, failure, commands, suspects, replays.reportOn(test.name(), failure)));
       }
     }
     return failures.stream();

@@ -12,6 +12,9 @@
 <p class="label">Suspect lines in your code (a guess, likeliest first):</p>
 <pre>${bug.suspects}</pre>
 </#if>
+<#if bug.notes?has_content>
+<pre>${bug.notes}</pre>
+</#if>
 <@page.seenIn bug/>
 <#if bug.replay?has_content>
 <p class="label">Reproduce it on your machine:</p>

@@ -67,6 +67,25 @@ class MissingPartsTest {
   }
 
   @Test
+  void doesNotMissAPackageThatThePlanIgnores() throws IOException {
+    Files.writeString(
+        out.resolve(PlanFile.NAME),
+        """
+        {"name": "lab4", "parts": [
+          {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
+        """);
+    submit(SOLUTION, "raft");
+    submit(SOLUTION, "rsm");
+    TestResult snapshots =
+        failed("TestSnapshot4C", "4C"); // it needs no kvraft, although it follows 4B
+
+    assertThat(
+            new MissingParts(ClassResults.read(out), TestList.read(CURRENT))
+                .needsMissingPart(result, snapshots))
+        .isFalse();
+  }
+
+  @Test
   void treatsAPartAsImplementedIfItsTestsPass() throws IOException {
     submit(Path.of("src", "skeleton", "java"), "raft");
     result =

@@ -13,6 +13,7 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
+import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.Cost;
@@ -62,6 +63,25 @@ class PageOrderTest {
             "make SEED=7 raft1")
         .doesNotContain("Some arithmetic.", ELECTION);
     assertThat(feedback(result)).contains("Some arithmetic.", ELECTION, "if (a &lt;b)");
+  }
+
+  @Test
+  void feedbackDescribesTheRunThatItReplaysAndShowsItsNotesWithoutSuspects() throws IOException {
+    TestResult test = failed(BACKUP, 5, "S1 votes twice");
+    SubmissionResult result = result("ada", List.of(part("3B", 4.5, "")), test);
+    result.write(out.resolve("ada"));
+    Replay replay =
+        new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1")
+            .withReport(new Report("S2 votes twice", "two leaders", List.of("note: unread RPC")));
+    ReplaysFile replays = new ReplaysFile(result.submissionHash(), List.of(replay));
+    replays.write(out.resolve("ada"));
+
+    for (String text :
+        List.of(feedback(result), FeedbackText.describeDetails(test, replays, 100))) {
+      assertThat(text)
+          .containsSubsequence("S2 votes twice", "two leaders", "note: unread RPC", "SEED=7")
+          .doesNotContain("S1 votes", "uspect lines");
+    }
   }
 
   @Test

@@ -33,6 +33,7 @@ public record ReplaysFile(
    * @param run which of the test's seeds had it during grading, counting from 1
    * @param note the note's grouping key; null for a failure
    * @param suspects the lines of the solution that the command suspects; null if none were sought
+   * @param report what else the command prints; null if unknown
    */
   public record Replay(
       String test,
@@ -40,10 +41,11 @@ public record ReplaysFile(
       SeedSource seed,
       @SerializedName("line") String command,
       @Nullable String note,
-      @Nullable String suspects) {
+      @Nullable String suspects,
+      @Nullable Report report) {
 
     public Replay(String test, int run, SeedSource seed, String command, @Nullable String note) {
-      this(test, run, seed, command, note, /* suspects= */ null);
+      this(test, run, seed, command, note, /* suspects= */ null, /* report= */ null);
     }
 
     public Replay(String test, int run, SeedSource seed, String command) {
@@ -51,7 +53,11 @@ public record ReplaysFile(
     }
 
     public Replay withSuspects(List<String> lines) {
-      return new Replay(test, run, seed, command, note, String.join("\n", lines));
+      return new Replay(test, run, seed, command, note, String.join("\n", lines), report);
+    }
+
+    public Replay withReport(Report printed) {
+      return new Replay(test, run, seed, command, note, suspects, printed);
     }
 
     private boolean isFor(NotedRuns noted) {
@@ -62,6 +68,9 @@ public record ReplaysFile(
       return note == null && run == failure.run() && test.equals(testName);
     }
   }
+
+  /** A replay fails in the same way as the graded run, but its servers and values may differ. */
+  public record Report(String firstWrong, String reason, List<String> noteLines) {}
 
   public enum SeedSource {
     /** A seed that grading does not use, so students may see it, and that fails in the same way. */
@@ -80,6 +89,14 @@ public record ReplaysFile(
 
   public Optional<Replay> replayFor(NotedRuns noted) {
     return replays.stream().filter(it -> it.isFor(noted) && !it.command().isEmpty()).findFirst();
+  }
+
+  /** The report that a failure's suspect lines belong to, or else the graded run's. */
+  public Report reportOn(String test, FailureGroup failure) {
+    return withoutRevealed()
+        .replayFor(test, failure)
+        .map(Replay::report)
+        .orElse(new Report(failure.firstWrong(), failure.reason(), List.of()));
   }
 
   public boolean wasSearched(NotedRuns noted) {

@@ -3,8 +3,6 @@ package labkit.grader.student;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import labkit.events.Notice;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.Outcome;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -47,7 +45,7 @@ record FailureReport(
     return new FailureReport(
         run.key(),
         result.reportLines(),
-        notesOf(result),
+        result.noteLines(),
         scenario,
         run.outcome() == Outcome.FAILED
             && (scenario != null || run.cpuMs() < MAX_RUN_TO_TRACE.toMillis()),
@@ -60,7 +58,7 @@ record FailureReport(
     return new FailureReport(
         key,
         failed.map(TaskResult::reportLines).orElse(lines),
-        failed.map(FailureReport::notesOf).orElse(notes),
+        failed.map(TaskResult::noteLines).orElse(notes),
         scenario,
         /* lacksTraces= */ false,
         failed.isPresent() ? newChecksum : "");
@@ -68,13 +66,6 @@ record FailureReport(
 
   Optional<Search.Run> failedScenario() {
     return Optional.ofNullable(scenario).map(FailedScenario::run);
-  }
-
-  private static List<String> notesOf(TaskResult result) {
-    return Stream.concat(
-            result.details().notes().stream(), result.warnings().stream().map(Notice::line))
-        .distinct()
-        .toList();
   }
 
   /** For a run whose worker has reported no failure. */

@@ -143,6 +143,15 @@ class LiveReportTest {
         _ -> true);
   }
 
+  @Test
+  void showsTheCompilersWarningWithAFailure() throws IOException {
+    RunCache empty = new RunCache(Path.of(""), new RunCacheTest.Lines("", true), List.of());
+    FailureLines lines =
+        new FailureLines(SampleHandout.replays(), empty, () -> List.of("javac warns"));
+    assertThat(lines.explanation(RunFixtures.failed("TestInitialElection3A", 1, "no")))
+        .contains("    note: javac warns");
+  }
+
   private LiveReport report(LikeliestFirst order) throws IOException {
     RunCache unused = new RunCache(Path.of(""), new RunCacheTest.Lines("", true), List.of());
     FailureLines lines = new FailureLines(SampleHandout.replays(), unused, List::of);

@@ -75,6 +75,21 @@ class SandboxedCompilerTest {
   }
 
   @Test
+  void keepsAWarningAboutLockingAnInteger() throws IOException {
+    Path sources =
+        writeSource(
+            "raft/A.java", "package raft; class A { void f(Integer i) { synchronized (i) {} } }");
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
+      SandboxedCompiler javac = new SandboxedCompiler(sandbox);
+      assertThat(javac.compile(sources, classes())).isEmpty();
+      assertThat(javac.warnings())
+          .singleElement()
+          .asString()
+          .startsWith("raft/A.java:1: javac warns: attempt to synchronize");
+    }
+  }
+
+  @Test
   void truncatesLongOutput() throws IOException {
     String line = "int x = y" + "z".repeat(5_000) + ";\n";
     assertThat(compileErrors("class Raft {" + line.repeat(90) + "}"))

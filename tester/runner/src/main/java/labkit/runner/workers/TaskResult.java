@@ -179,4 +179,11 @@ public record TaskResult(
     return Stream.concat(requireFailure().lines().stream(), details.serverStateLines.stream())
         .toList();
   }
+
+  /** The kit's remarks on the run, other than those in the {@link #reportLines}. */
+  public List<String> noteLines() {
+    return Stream.concat(details.notes().stream(), warnings.stream().map(Notice::line))
+        .distinct()
+        .toList();
+  }
 }
