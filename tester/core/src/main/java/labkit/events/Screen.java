@@ -3,6 +3,7 @@ package labkit.events;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** The terminal window that a failure report should fit in. */
 public final class Screen {
@@ -41,6 +42,24 @@ public final class Screen {
       rest = indent + rest.substring(end).stripLeading();
     }
     rows.add(rest);
+    return rows;
+  }
+
+  /** Wraps a report's lines, except for its replay commands, which have to be copied whole. */
+  public static List<String> fit(List<String> lines, int columns) {
+    return lines.stream()
+        .flatMap(it ->
+            it.stripLeading().startsWith("replay: ")
+                ? Stream.of(it)
+                : wrap(it, 2, columns).stream())
+        .toList();
+  }
+
+  /** Wraps a sentence that ends in a command, which gets its own row rather than being broken. */
+  public static List<String> wrapBefore(String text, String command, int columns) {
+    List<String> rows = new ArrayList<>(wrap(text, 0, columns));
+    boolean fits = rows.getLast().length() + command.length() < columns;
+    rows.add((fits ? rows.removeLast() + " " : "    ") + command);
     return rows;
   }
 

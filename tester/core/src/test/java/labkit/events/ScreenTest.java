@@ -2,6 +2,7 @@ package labkit.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScreenTest {
@@ -15,5 +16,15 @@ class ScreenTest {
   void leavesAWordThatIsTooLongWhole() {
     assertThat(Screen.wrap("see 0123456789abcdef now", 2, 10))
         .containsExactly("see", "  0123456789abcdef", "  now");
+  }
+
+  @Test
+  void neverBreaksACommand() {
+    assertThat(Screen.fit(List.of("S0 has voted twice", "  replay: make SEED=1 raft1"), 12))
+        .containsExactly("S0 has voted", "  twice", "  replay: make SEED=1 raft1");
+    assertThat(Screen.wrapBefore("Next: run", "make lab3a", 19))
+        .containsExactly("Next: run", "    make lab3a");
+    assertThat(Screen.wrapBefore("Next: run", "make lab3a", 20))
+        .containsExactly("Next: run make lab3a");
   }
 }

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import labkit.events.Screen;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
@@ -287,15 +286,6 @@ final class PerRunReport extends Reporter {
     rows.addAll(commandLines(endedRun, result));
     rows.addAll(result.details().fileLines());
     rows.addAll(result.details().simulationLines());
-    return rows;
-  }
-
-  /** Wraps for a terminal. Commands are never wrapped, so that they can be copied. */
-  private List<String> fitted(List<String> lines) {
-    int columns =
-        flags.json ? Integer.MAX_VALUE : Screen.terminalColumns().orElse(Integer.MAX_VALUE);
-    List<String> rows = new ArrayList<>();
-    lines.forEach(line -> rows.addAll(Screen.wrap(line, 2, columns)));
     return rows;
   }
 

@@ -96,7 +96,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     } else {
       console.testStarted(tally.test.name());
     }
-    summarize(tally, nameWidth).forEach(console::println);
+    fitted(summarize(tally, nameWidth)).forEach(console::println);
     console.testEnded(tally.jsonAction(), tally.seconds());
   }
 
@@ -155,7 +155,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     // A test that never ran did not pass.
     hasFailed |= !unreported.isEmpty() || !(hasPassedRun || hasInapplicableRun);
     reportRemaining();
-    closingNote().ifPresent(this::println);
+    fitted(closingNote().stream().toList()).forEach(this::println);
     printResult(secondsSince(startNanos));
   }
 }

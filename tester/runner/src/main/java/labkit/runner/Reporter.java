@@ -1,6 +1,8 @@
 package labkit.runner;
 
+import java.util.ArrayList;
 import java.util.List;
+import labkit.events.Screen;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
@@ -96,6 +98,13 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     if (flags.launch.isTerminal() && !flags.json) {
       progressLine.show(text);
     }
+  }
+
+  /** Wraps the lines if they are for a terminal. */
+  final List<String> fitted(List<String> lines) {
+    int columns =
+        flags.json ? Integer.MAX_VALUE : Screen.terminalColumns().orElse(Integer.MAX_VALUE);
+    return new ArrayList<>(Screen.fit(lines, columns));
   }
 
   synchronized void println(String line) {

@@ -94,7 +94,7 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
     return Screen.wrap(text, INDENT.length(), columns());
   }
 
-  private static int columns() {
+  static int columns() {
     return Screen.terminalColumns().orElse(Screen.COLUMNS);
   }
 }

@@ -68,7 +68,7 @@ final class StandingReport {
     lines.add("");
     addCaveats();
     if (!graded.equals(current)) {
-      lines.add(
+      addWrapped(
           graded.sources().equals(current.sources())
               ? "A file in build/ or lib/ has changed since grading began, and these results predate that."
               : "Your code has changed since grading began, and these results are for the old code.");
@@ -201,7 +201,7 @@ final class StandingReport {
       addWrapped(caveats);
     }
     if (standing.parts().stream().anyMatch(part -> standing.isGraded(part) && !part.isFinished())) {
-      lines.add(
+      addWrapped(
           "For the points of a part that stopped early, run the same command "
               + (request.isWatching() ? "without WATCH." : "again without changing your code."));
     }
@@ -239,16 +239,16 @@ final class StandingReport {
     List<CompletedRun> failures = live.failuresOf(part);
     addFailure(failures.getFirst());
     if (failures.size() > 1) {
-      lines.add(INDENT + "also failing: " + names(failures.subList(1, failures.size())));
+      lines.addAll(
+          FailureLines.detail("also failing: " + names(failures.subList(1, failures.size()))));
     }
     standing.parts().subList(0, standing.parts().indexOf(part)).stream()
         .filter(earlier -> !earlier.failures().isEmpty())
         .limit(1)
         .map(earlier -> earlier.part().name())
         .forEach(name ->
-            lines.add(
-                "%s still fails too, and may be the cause. To see why: %s"
-                    .formatted(name, gradeCommand(name))));
+            addWrapped(
+                name + " still fails too, and may be the cause. To see why:", gradeCommand(name)));
   }
 
   /** As many as fit on one line. */
@@ -269,7 +269,7 @@ final class StandingReport {
     String test = run.key().test();
     Lab lab = course.testList().lab(test);
     if (!standing.isCompiled(lab, run.key().raft())) {
-      lines.add(
+      addWrapped(
           "Next: %s cannot run, because code that it needs is missing or does not compile."
               .formatted(test));
       if (standing.build().compileErrors().isEmpty()) { // otherwise they have been printed
@@ -278,7 +278,7 @@ final class StandingReport {
       lines.add(INDENT + "details: " + command("check-submission"));
       return;
     }
-    lines.add("Next: %s fails. Its report is above the table.".formatted(test));
+    addWrapped("Next: %s fails. Its report is above the table.".formatted(test));
   }
 
   private void addAuditFailure(Finding finding) {
@@ -301,22 +301,20 @@ final class StandingReport {
         labOrPart -> course.neededLabs(labOrPart).stream().allMatch(standing::isCompiled);
     String handIn = command(new HandInAdvice(course.testList(), compiles).targetFor(passed));
     String pack =
-        "pack %s for upload with %s"
+        "pack %s for upload with"
             .formatted(
                 isEverything
                     ? "your work"
-                    : Plurals.list(passed.stream().map(LabPart::name).toList()),
-                handIn);
+                    : Plurals.list(passed.stream().map(LabPart::name).toList()));
     lines.addAll(noteLines.describe(MAX_ROWS - lines.size() - 1));
+    String first = "";
     if (noteLines.mayShowBugs()) {
-      addWrapped("Next: look into the notes, which cost no points but may be bugs. Then " + pack);
+      first = "look into the notes, which cost no points but may be bugs. Then ";
     } else if (isEverything) {
-      boolean hasSkips = !standing.result().skipped().isEmpty();
-      lines.add(
-          "Next: %s, so %s".formatted(hasSkips ? "no test fails" : "everything passes", pack));
-    } else {
-      lines.add("Next: " + pack);
+      first =
+          standing.result().skipped().isEmpty() ? "everything passes, so " : "no test fails, so ";
     }
+    addWrapped("Next: " + first + pack, handIn);
   }
 
   private String command(String arguments) {
@@ -333,5 +331,9 @@ final class StandingReport {
 
   private void addWrapped(String text) {
     lines.addAll(FailureLines.wrap("", text));
+  }
+
+  private void addWrapped(String text, String command) {
+    lines.addAll(Screen.wrapBefore(text, command, FailureLines.columns()));
   }
 }
