@@ -111,7 +111,12 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
     command.add(
         gson.toJson(
             new CheckedRun.Job(
-                lab.testClassOf(test), test, innocent(), seeds, results.toString())));
+                lab.testClassOf(test),
+                test,
+                innocent(),
+                seeds,
+                PatchedSolution.sourcesIn(folder).toString(),
+                results.toString())));
     Process process =
         ChildProcess.of(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
@@ -14,7 +16,9 @@ import labkit.events.ViolationKind;
 import labkit.mutation.Claim;
 import labkit.mutation.Claim.Verdict;
 import labkit.mutation.InnocentLayer;
+import labkit.mutation.LineTrace.Visit;
 import labkit.mutation.SecondWitness;
+import labkit.simulator.fields.RunningThread;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +32,22 @@ class PlantedLiesTest {
           Set.of(),
           OptionalLong.empty(),
           List.of());
+
+  /** Lines 20 to 22 run once a second. */
+  private static final List<Visit> VISITS =
+      Stream.of(1, 2, 3, 4)
+          .flatMap(second ->
+              Stream.of(20, 21, 22)
+                  .map(line ->
+                      new Visit(
+                          second * 1_000_000_000L,
+                          new RunningThread(1, OptionalInt.of(0), null),
+                          "Raft.java",
+                          "adopt",
+                          line,
+                          line,
+                          "Vote")))
+          .toList();
 
   private static FieldChange change(int second, String value) {
     return new FieldChange(
@@ -49,6 +69,9 @@ class PlantedLiesTest {
       textBlock =
           """
           1.000 s: set term to 4 | 1.000 s: set term to 5
+          1.000 s: went on to line 21 | 1.000 s: went on to line 22
+          1.000 s: went on to line 21 | 1.500 s: went on to line 21
+          1.000 s: built the Vote | 1.000 s: built the Reply
           3.000 s: set term to 5 | 3.500 s: set term to 5
           2.000 s: set term to 4, which changed nothing | 1.000 s: set term to 4, which changed nothing
           2.000 s: skipped a change to term on line 20 | 3.000 s: skipped a change to term on line 20
@@ -70,7 +93,7 @@ class PlantedLiesTest {
   private static List<Verdict> witness(String remark) {
     return new SecondWitness(
             List.of("Raft.adopt (Raft.java:20) | term = later;", "  on S0 at " + remark))
-        .check(HISTORY).stream().map(Claim::verdict).toList();
+        .check(HISTORY, VISITS).stream().map(Claim::verdict).toList();
   }
 
   @Test

@@ -8,18 +8,25 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.ObservedRuns;
+import labkit.simulator.FieldRecording;
 
 /** One run's report, and what the two checks make of its statements. */
 public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<Claim> claims) {
 
   /** What to run, and the file that gets each {@link CheckedRun} as a line of JSON. */
   public record Job(
-      String testClass, String test, InnocentLayer innocent, List<Integer> seeds, String file) {}
+      String testClass,
+      String test,
+      InnocentLayer innocent,
+      List<Integer> seeds,
+      String sources,
+      String file) {}
 
   /** Runs a {@link Job}, given as JSON, in a JVM that has the simulator and the solution. */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
     Gson gson = new Gson();
     Job job = gson.fromJson(arguments[0], Job.class);
+    FieldRecording.setProbes(bytes -> LineTrace.addProbes(bytes, Path.of(job.sources)));
     ObservedRuns runs = new ObservedRuns(job.testClass);
     List<String> results = new ArrayList<>();
     for (int seed : job.seeds) {
@@ -27,7 +34,11 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
       SecondWitness witness =
           new SecondWitness(run.failure().map(Failure::suspectLines).orElse(List.of()));
       List<Claim> claims = new ArrayList<>(job.innocent.check(run.report()));
-      claims.addAll(witness.check(runs.history(run, witness.fields())));
+      if (run.failure().isPresent()) {
+        try (LineTrace trace = new LineTrace(witness::needsLinesAt)) {
+          claims.addAll(witness.check(runs.history(run, witness.fields()), trace.visits));
+        }
+      }
       results.add(
           gson.toJson(new CheckedRun(seed, run.failure().isPresent(), run.report(), claims)));
     }

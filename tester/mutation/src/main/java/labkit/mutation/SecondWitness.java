@@ -2,6 +2,7 @@ package labkit.mutation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +16,14 @@ import java.util.stream.Stream;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.mutation.Claim.Verdict;
+import labkit.mutation.LineTrace.Visit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the remarks on suspect lines against {@code FIELD=}'s record of the same run, which has
- * hooks of its own. It reads the printed text, because that is what a student believes. It knows
- * nothing of calls, signals or waits, and cannot tell apart two of a server's fields that have the
- * same name.
+ * Checks the remarks on suspect lines against {@code FIELD=}'s record and a {@link LineTrace} of
+ * the same run, which have hooks of their own. It reads the printed text, because that is what a
+ * student believes. It knows nothing of waits, and cannot tell apart two of a server's fields that
+ * have the same name.
  */
 public final class SecondWitness {
   private static final Pattern LEAD =
@@ -41,12 +43,31 @@ public final class SecondWitness {
       Pattern.compile(FIELD + " = ([-\\w]+) from (?:[^=]*? at ([\\d.]+) s)?");
   private static final List<Pattern> CLAIMS = List.of(SET, KEPT, SKIPPED, READ);
 
+  private static final Pattern WENT_ON = Pattern.compile("went on to line (\\d+)");
+  private static final Pattern CALLED =
+      Pattern.compile("^(?:built the|built a new|called(?! from)) (\\w+)");
+  private static final Pattern CALLER = Pattern.compile("called from line (\\d+)");
+
   /** A report rounds to milliseconds, and a statement takes a moment. */
   private static final long TOLERANCE_NANOS = 600_000;
 
   private static final int MAX_STATEMENT_LINES = 6;
 
-  private record Remark(String file, int line, @Nullable String server, long nanos, String text) {}
+  private record Remark(String file, int line, @Nullable String server, long nanos, String text) {
+
+    boolean isAt(long otherNanos) {
+      return Math.abs(otherNanos - nanos) <= TOLERANCE_NANOS;
+    }
+
+    boolean isNear(Visit visit) {
+      return isAt(visit.nanos())
+          && (server == null || server.equals("S" + visit.thread().server().orElse(-1)));
+    }
+
+    boolean isAbout(Visit visit) {
+      return visit.file().equals(file) && visit.isOn(line);
+    }
+  }
 
   private final List<Remark> remarks;
 
@@ -76,10 +97,20 @@ public final class SecondWitness {
         .collect(Collectors.toSet());
   }
 
-  public List<Claim> check(FieldHistory history) {
+  boolean needsLinesAt(long nanos) {
+    for (Remark remark : remarks) {
+      if (remark.isAt(nanos)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public List<Claim> check(FieldHistory history, List<Visit> visits) {
     List<Claim> claims = new ArrayList<>();
     for (Remark remark : remarks) {
       int before = claims.size();
+      claims.addAll(checkPath(remark, visits.stream().filter(remark::isNear).toList()));
       for (Pattern pattern : CLAIMS) {
         for (Matcher claim = pattern.matcher(remark.text); claim.find(); ) {
           Testimony field = new Testimony(history, remark, claim.toMatchResult());
@@ -95,6 +126,56 @@ public final class SecondWitness {
       }
     }
     return claims;
+  }
+
+  /**
+   * Every remark also claims that its line ran there and then, which counts only if it is false.
+   */
+  private static List<Claim> checkPath(Remark remark, List<Visit> near) {
+    List<Visit> own = near.stream().filter(remark::isAbout).toList();
+    Stream<Verdict> verdicts =
+        own.isEmpty()
+            ? Stream.of(Verdict.FALSE)
+            : Stream.of(
+                    found(WENT_ON, remark)
+                        .map(line -> checkNextLine(remark, near, Integer.parseInt(line))),
+                    found(CALLED, remark)
+                        .map(name ->
+                            Verdict.of(own.stream().anyMatch(it -> it.callee().equals(name)))),
+                    // The call may have begun before the trace did.
+                    found(CALLER, remark)
+                        .map(line ->
+                            near.stream()
+                                    .filter(it -> it.isOn(Integer.parseInt(line)))
+                                    .anyMatch(caller ->
+                                        own.stream()
+                                            .anyMatch(it ->
+                                                it.thread().number() == caller.thread().number()
+                                                    && it.method()
+                                                        .contains("." + caller.callee() + "(")))
+                                ? Verdict.UPHELD
+                                : Verdict.UNCHECKED))
+                .flatMap(it -> it);
+    String text = "%s:%d: %s".formatted(remark.file, remark.line, remark.text);
+    return verdicts.map(it -> new Claim(Claim.Check.SECOND_WITNESS, it, text)).toList();
+  }
+
+  private static Stream<String> found(Pattern claim, Remark remark) {
+    return claim.matcher(remark.text).results().map(it -> it.group(1));
+  }
+
+  private static Verdict checkNextLine(Remark remark, List<Visit> near, int next) {
+    Set<List<Object>> onTheLine = new HashSet<>();
+    for (Visit visit : near) {
+      List<Object> call = List.of(visit.thread().number(), visit.method());
+      if (onTheLine.remove(call) && visit.isOn(next)) {
+        return Verdict.UPHELD;
+      }
+      if (remark.isAbout(visit)) {
+        onTheLine.add(call);
+      }
+    }
+    return onTheLine.isEmpty() ? Verdict.FALSE : Verdict.UNCHECKED;
   }
 
   /** The history of the field that one claim is about. */

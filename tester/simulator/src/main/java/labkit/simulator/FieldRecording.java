@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import labkit.events.EventHooks;
 import labkit.events.FieldHistory;
 import labkit.simulator.fields.FieldRecorder;
@@ -23,7 +24,14 @@ public final class FieldRecording {
   private static final List<String> NOTES = new CopyOnWriteArrayList<>();
   private static volatile @Nullable FieldSelection selection;
 
+  private static volatile UnaryOperator<byte[]> probes = UnaryOperator.identity();
+
   private FieldRecording() {}
+
+  /** Lets the kit's own checks add hooks after all others, where they cannot affect a report. */
+  public static void setProbes(UnaryOperator<byte[]> instrumenter) {
+    probes = instrumenter;
+  }
 
   /** Call this before any of the solution's classes is loaded. */
   public static void enable(FieldSelection fields) {
@@ -48,7 +56,7 @@ public final class FieldRecording {
     }
   }
 
-  static RunningThread runningThread() {
+  public static RunningThread runningThread() {
     SimulatedThread thread = Simulation.scheduler().runningOrNull();
     return thread == null
         ? new RunningThread(0, OptionalInt.empty(), null)
@@ -62,7 +70,7 @@ public final class FieldRecording {
       return rewritten;
     }
     try {
-      return ChangeInstrumenter.instrument(rewritten, loader, fields);
+      return probes.apply(ChangeInstrumenter.instrument(rewritten, loader, fields));
     } catch (IllegalArgumentException e) { // a method would exceed the JVM's size limit
       NOTES.add(
           "changes made by %s are missing or misplaced, because it cannot be instrumented: %s"

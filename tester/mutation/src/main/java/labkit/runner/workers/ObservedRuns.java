@@ -16,6 +16,7 @@ import labkit.simulator.FieldRecording;
 import labkit.simulator.fields.FieldQuery;
 import labkit.simulator.fields.FieldSelection;
 import labkit.simulator.fields.SolutionOutline;
+import org.apache.commons.lang3.Validate;
 
 /** Runs and explains tests in this JVM as a replay's worker does, but keeps each run's events. */
 public final class ObservedRuns {
@@ -69,6 +70,7 @@ public final class ObservedRuns {
   /** Repeats the run as {@code FIELD=} does. */
   public FieldHistory history(Run run, Collection<String> fields) {
     if (fields.isEmpty()) {
+      Validate.validState(executor.repeat(run.log), "the run could not be repeated");
       return FieldHistory.NONE;
     }
     FieldRecording.enable(select(fields));

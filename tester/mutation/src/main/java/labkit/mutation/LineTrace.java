@@ -1,0 +1,168 @@
+package labkit.mutation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+import labkit.simulator.FieldRecording;
+import labkit.simulator.Simulation;
+import labkit.simulator.fields.RunningThread;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records which lines a solution runs, with probes that share no code with the slicer. It needs no
+ * lock, because only one simulated thread runs at a time.
+ */
+public final class LineTrace implements AutoCloseable {
+
+  /**
+   * A thread has reached a line, or is just before or after a call on it.
+   *
+   * @param firstLine where the line's statement starts
+   * @param callee a method's name, or a constructor's class; empty at the start of a line
+   */
+  public record Visit(
+      long nanos,
+      RunningThread thread,
+      String file,
+      String method,
+      int firstLine,
+      int line,
+      String callee) {
+
+    boolean isOn(int statement) {
+      return firstLine <= statement && statement <= line;
+    }
+  }
+
+  private static volatile @Nullable LineTrace current;
+
+  final List<Visit> visits = new ArrayList<>();
+  private final LongPredicate isWanted;
+
+  /** Records at the wanted times, until it is closed. */
+  LineTrace(LongPredicate isWanted) {
+    this.isWanted = isWanted;
+    current = this;
+  }
+
+  @Override
+  public void close() {
+    current = null;
+  }
+
+  /** The probes call this. */
+  public static void visit(String file, String method, int firstLine, int line, String callee) {
+    LineTrace trace = current;
+    if (trace != null
+        && Simulation.isRunning()
+        && trace.isWanted.test(Simulation.nanosSinceStart())) {
+      trace.visits.add(
+          new Visit(
+              Simulation.nanosSinceStart(),
+              FieldRecording.runningThread(),
+              file,
+              method,
+              firstLine,
+              line,
+              callee));
+    }
+  }
+
+  static byte[] addProbes(byte[] bytes, Path sources) {
+    ClassFile format =
+        ClassFile.of(
+            ClassFile.ClassHierarchyResolverOption.of(
+                ClassHierarchyResolver.ofResourceParsing(ClassLoader.getSystemClassLoader())
+                    .cached()));
+    ClassModel type = format.parse(bytes);
+    String file =
+        type.findAttribute(Attributes.sourceFile()).orElseThrow().sourceFile().stringValue();
+    try {
+      List<String> source =
+          Files.readAllLines(
+              sources.resolve(type.thisClass().asInternalName()).resolveSibling(file));
+      return format.transformClass(
+          type,
+          (builder, member) -> {
+            if (member instanceof MethodModel method) {
+              String name =
+                  type.thisClass().name() + "." + method.methodName() + method.methodType();
+              builder.transformMethod(
+                  method, MethodTransform.transformingCode(new Probes(file, name, source)));
+            } else {
+              builder.with(member);
+            }
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static final class Probes implements CodeTransform {
+
+    private static final MethodTypeDesc VISIT =
+        MethodTypeDesc.ofDescriptor("(Ljava/lang/String;Ljava/lang/String;IILjava/lang/String;)V");
+
+    private final String file;
+    private final String method;
+    private final List<String> source;
+    private int firstLine;
+    private int line;
+
+    Probes(String file, String method, List<String> source) {
+      this.file = file;
+      this.method = method;
+      this.source = source;
+    }
+
+    @Override
+    public void accept(CodeBuilder code, CodeElement element) {
+      switch (element) {
+        case LineNumber number -> {
+          line = number.line();
+          firstLine = line;
+          while (firstLine > 1 && !source.get(firstLine - 2).matches(".*[;{}:] *(//.*)?")) {
+            firstLine--;
+          }
+          probe(code.with(element), "");
+        }
+        case InvokeInstruction call -> {
+          String callee =
+              call.name().equalsString(ConstantDescs.INIT_NAME)
+                  ? call.owner().asInternalName().replaceFirst(".*[/$]\\d*", "")
+                  : call.name().stringValue();
+          probe(code, callee);
+          probe(code.with(element), callee);
+        }
+        default -> code.with(element);
+      }
+    }
+
+    private void probe(CodeBuilder code, String callee) {
+      code.ldc(file)
+          .ldc(method)
+          .loadConstant(firstLine)
+          .loadConstant(line)
+          .ldc(callee)
+          .invokestatic(ClassDesc.of(LineTrace.class.getName()), "visit", VISIT);
+    }
+  }
+}
