@@ -102,6 +102,11 @@ public record RaceReport(
           "Servers must communicate only by RPC, not through shared memory. Make it an"
               + " instance field.");
     }
+    if (culprit.locksValue() || other.locksValue()) {
+      return new Diagnosis(
+          "is guarded by a lock on a boxed value",
+          "Each new value is another object, and so another lock. Lock an object in a final field instead.");
+    }
     if (!culprit.locks().isEmpty()) {
       return new Diagnosis(
           "is guarded by two different locks", "Hold the same lock in both places.");
@@ -129,7 +134,10 @@ public record RaceReport(
     String place = site(side).place();
     boolean isInOwningClass =
         List.of(lock.split("[ .]")).contains(place.substring(0, place.indexOf('.')));
-    return caller(side).filter(_ -> !isInOwningClass).map(RaceReport::place).orElse(place);
+    return caller(side)
+        .filter(it -> !isInOwningClass && UserCode.isSolution(it.getClassName(), ""))
+        .map(RaceReport::place)
+        .orElse(place);
   }
 
   private static String timingLine(DataRace race, long firstNanos) {

@@ -77,4 +77,16 @@ class RaceReportTest {
     List<String> lines = report(access(WRITE, 1, "Log", 1), access(READ, 2, "Log", 2));
     GoldenFile.assertMatches("races/shared-by-servers", String.join("\n", lines));
   }
+
+  @Test
+  void doesNotAdviseLockingABoxedValue() {
+    Access write = access(WRITE, 1, "Rsm", 68).access();
+    AccessContext context = new AccessContext(write.context().thread(), new Object[] {7L});
+    DataRace.Side locked =
+        new DataRace.Side(
+            new Access(WRITE, write.site(), context),
+            List.of("the monitor of a Long"),
+            Optional.empty());
+    assertThat(report(locked, access(READ, 1, "Rsm", 67)).getLast()).contains("final field");
+  }
 }

@@ -1,5 +1,6 @@
 package labkit.simulator.hooks;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,16 @@ public record DataRace(String variable, String containerType, int index, Side fi
    * @param locks the names of the locks that the thread held
    * @param stack always present for the second access; for the first, only when the seed is rerun
    */
-  public record Side(Access access, List<String> locks, Optional<Stack> stack) {}
+  public record Side(Access access, List<String> locks, Optional<Stack> stack) {
+
+    /**
+     * Whether one of its locks is an immutable value, which an update replaces with another object.
+     */
+    public boolean locksValue() {
+      return Arrays.stream(access.context().locks())
+          .anyMatch(it -> it instanceof Integer || it instanceof Long || it instanceof Boolean);
+    }
+  }
 
   /** The stack trace of an access, and its virtual time since the start of the run. */
   public record Stack(long nanos, List<StackTraceElement> frames) {
