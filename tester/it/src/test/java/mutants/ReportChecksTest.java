@@ -42,6 +42,8 @@ class ReportChecksTest {
       textBlock =
           """
           raft/Raft.java | if (index > log.snapshotIndex()) { | if (index > log.snapshotIndex() + 1) { | torture | TestTortureAcknowledged3D | Raft.snapshot (
+          raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes (
+          raft/Raft.java | log.lastIndex(), currentTerm, true | log.lastIndex(), currentTerm - 1, true | raft1 | TestContractStart3B | Raft.start (
           """)
   void startsWithTheCallThatHasFailed(
       String file, String correct, String wrong, String lab, String test, String place) {

@@ -270,4 +270,14 @@ public final class WrongResults {
       return total;
     }
   }
+
+  public static final class HalfChecked implements Server {
+    private int vote = -1;
+
+    @Override
+    public int answer(Wire wire) {
+      boolean isGranted = vote == -1 || vote == 2; // the bug
+      return Boolean.hashCode(isGranted);
+    }
+  }
 }

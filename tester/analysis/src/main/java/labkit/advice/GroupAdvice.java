@@ -52,6 +52,7 @@ final class GroupAdvice {
                 new UnwonTerms(findings).assuming(RAFT, FIXED_MEMBERSHIP),
                 new SnapshotLabels(findings).assuming(RAFT),
                 new ReplicaResults(findings),
+                new MisdirectedResults(findings),
                 new ServerHints.RepeatedTasks(),
                 new HeartbeatPace().assuming(RAFT, REGULAR_TIMING),
                 new ServerHints.FailedLookups().assuming(RAFT),

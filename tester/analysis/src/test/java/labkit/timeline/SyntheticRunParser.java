@@ -37,7 +37,7 @@ import labkit.script.Action;
  * S1 saves the same snapshot up to 3; S1 saves a snapshot of 90 bytes; S1 saves {'currentTerm':3,
  * S1 makes a snapshot of 90 bytes up to 3; S1 applies 1 put x a 0, get y
  * S1 rsm submit 1; S1 rsm start 1 7 t2; S1 rsm refuse 1     call 1, which gets index 7
- * S1 rsm doOp 7; S1 rsm doOp 7 result; S1 rsm restore 50; S1 rsm snapshot 6 after 7
+ * S1 rsm doOp 7; S1 rsm doOp 7 result request; S1 rsm restore 50; S1 rsm snapshot 6 after 7
  * at 1.5; wait 0.1; partition S0 | S1 S2; script elect S1; the test goes on
  * C1 calls submit(7) to S1; C1 returns OK       from its innermost call
  * C1 disconnects; C1 reconnects                 to or from all servers
@@ -303,7 +303,8 @@ public final class SyntheticRunParser {
               server, first, Integer.parseInt(words[2]), number(words[3]));
       case "refuse" -> new ContractEvent.SubmitRefused(server, first, false);
       case "doOp" ->
-          new ContractEvent.Executed(server, first, "x", words.length > 2 ? words[2] : "y");
+          new ContractEvent.Executed(
+              server, first, words.length > 3 ? words[3] : "x", words.length > 2 ? words[2] : "y");
       case "restore" -> new ContractEvent.Restored(server, first);
       case "snapshot" ->
           new ContractEvent.SnapshotCalled(server, first, 50, Integer.parseInt(words[3]));

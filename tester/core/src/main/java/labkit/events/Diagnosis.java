@@ -25,6 +25,11 @@ public final class Diagnosis {
         }
       };
 
+  /** How long a test may take to check a result. */
+  private static final long MAX_CHECK_NANOS = 1_000_000;
+
+  private record Return(FailedCall call, long nanos) {}
+
   private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
   private final LongSupplier clock;
@@ -37,6 +42,7 @@ public final class Diagnosis {
   private volatile @Nullable List<ThreadPosition> threadsAtFailure;
   private volatile long failureNanos;
   private volatile Optional<FailedCall> failedCall = Optional.empty();
+  private volatile @Nullable Return lastReturn;
   private volatile boolean hasEnded;
 
   Diagnosis(LongSupplier clock, @Nullable EventListener listener) {
@@ -112,8 +118,18 @@ public final class Diagnosis {
     failedCall = Optional.of(call);
   }
 
+  /** A check that fails right afterward is taken to be about this call's result. */
+  public void onReturned(FailedCall call) {
+    lastReturn = new Return(call, clock.getAsLong());
+  }
+
   public Optional<FailedCall> failedCall() {
-    return failedCall;
+    return failedCall.or(() ->
+        Optional.ofNullable(lastReturn)
+            .filter(it -> Math.abs(failureNanos - it.nanos) < MAX_CHECK_NANOS)
+            .filter(_ -> ranker.failureSubjects().equals(Violation.Subjects.NONE))
+            .filter(_ -> explanation().isEmpty())
+            .map(Return::call));
   }
 
   void onEnd() {
@@ -181,9 +197,13 @@ public final class Diagnosis {
         : Optional.empty();
   }
 
-  /** If the failure is a wrong result, the first operation on which the replicas disagree. */
+  /** If the failure is a wrong result, see {@link EventListener#describeDivergence}. */
   public Optional<String> describeDivergence() {
     return ranker.failureDemonstrates(Harm.DATA) ? listener.describeDivergence() : Optional.empty();
+  }
+
+  public boolean hasMisdirectedResult() {
+    return describeDivergence().isPresent() && listener.hasMisdirectedResult();
   }
 
   /** Says which client has been blocked longest and why; empty if none has waited long. */

@@ -73,8 +73,16 @@ public interface EventListener {
     return Optional.empty();
   }
 
-  /** Describes the first operation that has different results on two replicas, if any has. */
+  /**
+   * Describes the first result of doOp() that differs on two replicas, or has gone to the wrong
+   * call.
+   */
   default Optional<String> describeDivergence() {
     return Optional.empty();
+  }
+
+  /** Whether a wrong answer was another call's result. */
+  default boolean hasMisdirectedResult() {
+    return false;
   }
 }

@@ -168,4 +168,10 @@ class SuspectLinesTest {
     List<String> first = leads(WrongResults.Wasteful::new);
     assertThat(leads(WrongResults.Wasteful::new)).isNotEmpty().isEqualTo(first);
   }
+
+  @Test
+  void showsTheFieldBehindAConditionThatIsStoredInAVariable() {
+    assertThat(leads(WrongResults.HalfChecked::new))
+        .anyMatch(it -> it.startsWith("HalfChecked.answer: vote = -1 from line N"));
+  }
 }

@@ -24,6 +24,7 @@ import labkit.cluster.guarantees.SafetyRules;
 import labkit.cluster.raft.RaftCluster.Started;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
 import labkit.events.Event;
+import labkit.events.FailedCall;
 import labkit.events.Plurals;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
@@ -148,7 +149,7 @@ abstract class RaftServers {
    * index (0 if nothing was applied), or empty if the server is not running.
    */
   public Optional<Integer> takeSnapshot(int server) {
-    return servers().ask(server, () -> services.get(server).takeSnapshot());
+    return call(server, "snapshot", () -> services.get(server).takeSnapshot());
   }
 
   /** The commands up to a server's last applied index, in order. */
@@ -158,7 +159,15 @@ abstract class RaftServers {
 
   /** The persisted size that a server's Raft reports, or empty if the server is not running. */
   public Optional<Integer> persistBytes(int server) {
-    return servers().ask(server, () -> raft(server).persistBytes());
+    return call(server, "persistBytes", () -> raft(server).persistBytes());
+  }
+
+  /** Calls a server's Raft in such a way that a report can start from this call. */
+  private <T> Optional<T> call(int server, String method, Supplier<T> body) {
+    FailedCall call = new FailedCall(server, method, run().events().nowNanos());
+    Optional<T> result = servers().ask(server, body::get);
+    result.ifPresent(_ -> run().events().diagnosis().onReturned(call));
+    return result;
   }
 
   /** Cuts servers off from all the others. They keep running. */
@@ -195,10 +204,9 @@ abstract class RaftServers {
   /** Starts a command on a server. Returns empty if the server is not running or not the leader. */
   public Optional<Started> start(int server, Object command) {
     appliedLog.recordSubmitted(command);
-    ServerGroup servers = servers();
     safety.ifPresent(it -> it.onStartCalled(command));
     Optional<Runnable> onEnd = run().requirements().map(it -> it.onStartCalled(server));
-    Optional<StartResult> answer = servers.ask(server, () -> checkedStart(server, command));
+    Optional<StartResult> answer = call(server, "start", () -> checkedStart(server, command));
     onEnd.ifPresent(Runnable::run);
     safety.ifPresent(it -> it.onStartEnded(server, command, answer));
     return answer

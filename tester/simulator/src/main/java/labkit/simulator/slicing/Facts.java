@@ -20,17 +20,17 @@ record Facts(
     Recording recording,
     Symptom symptom,
     Optional<Step> thrower,
+    Optional<Step> failedCall,
     Optional<Step> growth,
     boolean showsTimes) {
   private static final int MAX_VALUES = 2;
+  private static final int MAX_CONDITIONS = 6;
 
   /** How many locals, arguments and results a value may pass through on its way from a field. */
   private static final int MAX_DISTANCE = 3;
 
   /** A field that was read before a longer wait than this may have changed since. */
   private static final long RECENT_NANOS = 100_000;
-
-  private static final int MAX_HAND_OVER_DISTANCE = 10;
 
   /** In so short a method, the question is who has called it. */
   private static final int MAX_SITES_OF_HELPER = 2;
@@ -55,6 +55,11 @@ record Facts(
                   .collect(Collectors.joining("; ")))
           .filter(it -> !it.isEmpty())
           .or(() -> caller(step))
+          .or(() ->
+              failedCall
+                  .filter(step::equals)
+                  .map(_ -> "the call in question ended here")
+                  .filter(_ -> !step.site.isBranch()))
           .map(prefix::concat);
     }
     String start = prefix + action.map(it -> it + "; ").orElse("");
@@ -90,30 +95,10 @@ record Facts(
 
   /** For the step that gave a wrong result, the future through which one of its values has come. */
   private Optional<String> handOver(Step step) {
-    List<Step> sources =
-        symptom.blamed != null && symptom.blamed.statement().contains(step)
-            ? List.of(step)
-            : List.of();
-    for (int distance = 0; distance < MAX_HAND_OVER_DISTANCE; distance++) {
-      List<Input> inputs = sources.stream().flatMap(it -> it.allInputs().stream()).toList();
-      for (Input input : inputs) {
-        Cell.Write first = input.write();
-        while (first != null && first.earlier() != null) {
-          first = first.earlier(); // only the first completion counts
-        }
-        if (first != null && first.method().equals("complete")) {
-          return Optional.of(
-              "used a result handed over by " + lineOf(first.step().site, step.site));
-        }
-      }
-      sources =
-          inputs.stream()
-              .filter(it -> it.link() == Step.Link.LOCAL || it.link() == Step.Link.RESULT)
-              .flatMap(it -> Stream.ofNullable(it.source()))
-              .distinct()
-              .toList();
-    }
-    return Optional.empty();
+    return Optional.ofNullable(symptom.blamed)
+        .filter(it -> it.statement().contains(step))
+        .flatMap(_ -> Starts.nearestSource(step, (_, write) -> write.method().equals("complete")))
+        .map(it -> "used a result handed over by " + lineOf(it.step().site, step.site));
   }
 
   /** A constructor that creates a lock, say, does only what its text says. */
@@ -315,7 +300,7 @@ record Facts(
     for (int distance = 0; distance <= MAX_DISTANCE && values.isEmpty(); distance++) {
       List<Input> inputs =
           parts.stream()
-              .flatMap(it -> it.statement().reversed().stream())
+              .flatMap(Facts::withConditions)
               .distinct()
               .filter(it -> packageOf(it).equals(packageOf(step)))
               .filter(
@@ -338,6 +323,15 @@ record Facts(
               .toList();
     }
     return values.values().stream().limit(MAX_VALUES).toList();
+  }
+
+  /** The value of {@code a || b} or {@code a ? b : c} depends on the tests in its own statement. */
+  private static Stream<Step> withConditions(Step step) {
+    return step.statement().reversed().stream()
+        .flatMap(part ->
+            Stream.iterate(part, it -> it != null && it.site.isOnLineOf(part.site), it -> it.guard)
+                .limit(MAX_CONDITIONS))
+        .flatMap(it -> it.statement().reversed().stream());
   }
 
   private static String packageOf(Step step) {

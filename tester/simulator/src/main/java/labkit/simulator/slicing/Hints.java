@@ -29,6 +29,8 @@ public record Hints(
     SIZE,
     /** A server's timer never fires. */
     TIMER,
+    /** A call has got another call's result. */
+    HAND_OVER,
     OTHER
   }
 }

@@ -3,6 +3,7 @@ package labkit.simulator.slicing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +14,8 @@ record Starts(Recording recording, Symptom symptom, Hints hints) {
 
   /** Most branches that skip a message do so rightly, so what was sent says more. */
   private static final double NOT_SENT = 0.6;
+
+  private static final int MAX_HAND_OVER_DISTANCE = 10;
 
   /** How far back to look for the step that has thrown. */
   private static final int MAX_STEPS_AFTER_THROW = 20_000;
@@ -28,7 +31,7 @@ record Starts(Recording recording, Symptom symptom, Hints hints) {
         .findFirst();
   }
 
-  /** The last test in the call that the failure is about, or else that call's last step. */
+  /** In the call that the failure is about, what returned the result, or else the last test. */
   Optional<Step> decisionOfFailedCall() {
     return hints
         .call()
@@ -46,8 +49,10 @@ record Starts(Recording recording, Symptom symptom, Hints hints) {
                 .takeWhile(
                     it -> it.site.index > 0 || it.nanos - first.nanos < Recording.MOMENT_NANOS)
                 .filter(it -> !it.site.isEmpty())
-                .reduce(
-                    (best, next) -> next.site.isBranch() || !best.site.isBranch() ? next : best));
+                .reduce((best, next) ->
+                    next.site.isBranch() || next.site.returnsValue || !best.site.isBranch()
+                        ? next
+                        : best));
   }
 
   /** If the solution stores too much, the change to the suspected layer's largest collection. */
@@ -86,6 +91,50 @@ record Starts(Recording recording, Symptom symptom, Hints hints) {
         .stream()
         .max(Comparator.comparingInt(List::size))
         .map(List::getLast);
+  }
+
+  /** If a call has got another's result, the step with which a second thread passed it on. */
+  Optional<Step> handOver() {
+    return Optional.ofNullable(symptom.blamed)
+        .filter(_ -> hints.topic() == Hints.Topic.HAND_OVER)
+        .flatMap(blamed ->
+            nearestSource(
+                blamed,
+                (reader, write) ->
+                    reader.server >= 0
+                        && write.step().thread != reader.thread
+                        && !write.step().site.method.isConstructor()
+                        && hints.layer().test(write.step().site.place().getClassName())
+                        && !(write.value() instanceof Number)))
+        .map(Cell.Write::step);
+  }
+
+  /** Follows a step's values back through locals and results, to a reader and what it has read. */
+  static Optional<Cell.Write> nearestSource(Step step, BiPredicate<Step, Cell.Write> isWanted) {
+    List<Step> readers = List.of(step);
+    for (int distance = 0; distance < MAX_HAND_OVER_DISTANCE; distance++) {
+      for (Step reader : readers) {
+        for (Step.Input input : reader.allInputs()) {
+          Cell.Write write = input.write();
+          while (write != null
+              && write.earlier() != null
+              && write.method().startsWith("complete")) {
+            write = write.earlier(); // only a future's first completion counts
+          }
+          if (write != null && isWanted.test(reader, write)) {
+            return Optional.of(write);
+          }
+        }
+      }
+      readers =
+          readers.stream()
+              .flatMap(it -> it.allInputs().stream())
+              .filter(it -> it.link() == Step.Link.LOCAL || it.link() == Step.Link.RESULT)
+              .flatMap(it -> Stream.ofNullable(it.source()))
+              .distinct()
+              .toList();
+    }
+    return Optional.empty();
   }
 
   /** A site has the first line of its statement, but a frame may have a later one. */

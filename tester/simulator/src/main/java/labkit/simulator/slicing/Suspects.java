@@ -30,6 +30,12 @@ public final class Suspects {
 
   private static final int MAX_LINES = 3;
 
+  /** At this closeness, the start of the slice has itself read what a step wrote. */
+  private static final double DIRECT_WRITE = 0.75;
+
+  /** About as far as the fields from which a sender has built its message. */
+  private static final double NEARBY = 0.4;
+
   /** Without one of these, only its looks and its timing speak for a method. */
   private static final Set<Clue> LINKS =
       EnumSet.of(
@@ -84,6 +90,24 @@ public final class Suspects {
       return LINKS.stream().anyMatch(it -> clues.getOrDefault(it, 0.0) > 0);
     }
 
+    /** If the failure names a call, any other line would only lead away from it. */
+    boolean isBehind(Step call) {
+      return visit != null
+          && (visit.step().thread == call.thread
+              ? Math.abs(visit.step().nanos - call.nanos) < Recording.MOMENT_NANOS
+              : visit.step().server == call.server
+                  && visit.write() != null
+                  && visit.closeness() >= DIRECT_WRITE);
+    }
+
+    /** Another server or incarnation can cause an exception only through a message or the disk. */
+    boolean mayLeadTo(Step thrower, Recording recording) {
+      return visit != null
+          && (thrower.server < 0
+              || (visit.step().server == thrower.server && !recording.isBeforeRestart(visit.step()))
+              || visit.closeness() >= NEARBY);
+    }
+
     String method() {
       return site.method.sourceName;
     }
@@ -127,6 +151,7 @@ public final class Suspects {
             recording,
             symptom,
             suspects.starts.thrower(),
+            suspects.starts.decisionOfFailedCall(),
             suspects.starts.largestGrowth(),
             showsTimes);
     Optional.ofNullable(System.getProperty(CLUES_FILE))
@@ -183,7 +208,8 @@ public final class Suspects {
             starts.thrower(),
             starts.decisionOfFailedCall(),
             starts.largestGrowth(),
-            starts.postponement())
+            starts.postponement(),
+            starts.handOver())
         .flatMap(Optional::stream)
         .forEach(step -> addOrigin(new Visit(step, 1, null, null)));
     if (symptom.missedChange != null) {
@@ -273,21 +299,26 @@ public final class Suspects {
    * say.
    */
   private List<Lead> choose(Facts facts) {
+    Optional<Step> thrower = starts.thrower();
+    Optional<Step> call = starts.decisionOfFailedCall();
     List<Line> all = candidates();
     Map<String, Double> odds =
         all.stream().collect(Collectors.toMap(Line::method, Line::odds, Double::sum));
     Stream<Lead> guesses =
         all.stream()
-            .filter(line -> line.isLinked() || hasMissedAChange(line))
+            .filter(
+                line -> call.map(line::isBehind).orElse(line.isLinked() || hasMissedAChange(line)))
             .map(Line::method)
             .distinct()
             .filter(method -> origins.stream().noneMatch(it -> it.method().equals(method)))
             .sorted(Comparator.comparingDouble(method -> -odds.getOrDefault(method, 0.0)))
-            // If the failure names a call, other methods would only lead away from it.
-            .limit(starts.decisionOfFailedCall().isPresent() ? 0 : MAX_LINES)
+            .limit(MAX_LINES)
             .flatMap(method ->
                 all.stream()
                     .filter(it -> it.method().equals(method))
+                    .filter(it ->
+                        call.stream().allMatch(it::isBehind)
+                            && thrower.stream().allMatch(step -> it.mayLeadTo(step, recording)))
                     .flatMap(it -> it.toLead(facts).stream())
                     .limit(1));
     return Stream.concat(
