@@ -163,6 +163,10 @@ final class FailureInvestigation {
   }
 
   private static Hints.Topic topicOf(Optional<Violation> violation, Diagnosis diagnosis) {
+    if (diagnosis.hasMisdirectedResult()
+        && violation.stream().allMatch(it -> it.kind().isAboveRaft())) {
+      return Hints.Topic.HAND_OVER;
+    }
     if (violation.isEmpty()) {
       return diagnosis.ranker().failureDemonstrates(Harm.SPACE)
           ? Hints.Topic.SIZE
