@@ -19,7 +19,8 @@ class ReportChecksTest {
     List<Claim> claims = new ArrayList<>();
     for (String solution :
         List.of(
-            "only-own-operations-executed nested-entries", "no-signal monitors rsm1 TestBasic4A")) {
+            "only-own-operations-executed nested-entries",
+            "vote-for-life executors rsm1 TestLeaderFailure4A")) {
       MixedSolution.parse(solution).check(List.of(1)).forEach(run -> claims.addAll(run.claims()));
     }
     assertThat(claims).noneMatch(it -> it.verdict() == Claim.Verdict.FALSE);

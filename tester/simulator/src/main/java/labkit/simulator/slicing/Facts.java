@@ -1,6 +1,7 @@
 package labkit.simulator.slicing;
 
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -180,7 +181,10 @@ record Facts(
                     && it.thread == first.thread
                     && it.site.method.equals(first.site.method))
             .toList()) {
-      if (!next.site.isOnLineOf(first.site)
+      boolean endsCondition =
+          isConstant(next.site)
+              || (next.site.continuesExpression && isConstant(rest.getLast().site));
+      if (!(next.site.isOnLineOf(first.site) || endsCondition)
           || next.site.index < rest.getLast().site.index
           || (next.site.equals(rest.getLast().site) && rest.getLast().exit != null)) {
         break;
@@ -188,6 +192,13 @@ record Facts(
       rest.add(next);
     }
     return rest;
+  }
+
+  /** Javac puts a condition's true and false on its last line, even if that line is skipped. */
+  private static boolean isConstant(Site site) {
+    return site.code.stream().anyMatch(ConstantInstruction.class::isInstance)
+        && site.code.stream()
+            .allMatch(it -> it instanceof ConstantInstruction || it.opcode() == Opcode.GOTO);
   }
 
   private Optional<String> outcome(Step branch) {
