@@ -52,14 +52,14 @@ final class MisdirectedResults extends Monitor {
     Optional.ofNullable(callsByClient.get(request.client))
         .map(call -> lastAttempts.get(call.operation()))
         .filter(it -> it.request.equals(request))
-        .ifPresent(it -> replyEventNumbers.put(it.call.operation(), facts.event().number()));
+        .ifPresent(it -> replyEventNumbers.put(it.call.operation(), facts.eventNumber()));
   }
 
   @Override
   public void onEvent(Event event) {
     switch (event) {
       case Event.Called called -> callsByClient.put(called.client(), called);
-      case Executed executed -> executions.add(new Execution(facts.event().number(), executed));
+      case Executed executed -> executions.add(new Execution(facts.eventNumber(), executed));
       case Event.Returned returned when !facts.latestViolations().isEmpty() ->
           trace(returned.operation());
       case Event.NotLinearizable verdict -> verdict.operations().reversed().forEach(this::trace);
