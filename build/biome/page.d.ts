@@ -215,7 +215,7 @@ interface CodeTrace {
   methods: { name: string; file: number; isLambda: boolean }[];
   sites: { method: number; line: number; loopEnd: number; guards: { from: number; to: number }[]; isEmpty: boolean }[];
   fields: string[];
-  calls: { server: number; thread: number; caller: number; length: number; hasReturned: boolean }[];
+  calls: { server: number; incarnation: number; thread: number; caller: number; length: number; hasReturned: boolean }[];
   steps: { site: number; call: number; position: number; micros: number; exit: number }[];
   values: CodeValue[];
   starts: { reason: string; step: number; remark: string }[];

@@ -50,10 +50,12 @@ public record CodeTrace(
   /**
    * One call of a method.
    *
+   * @param incarnation how often its server had crashed
    * @param caller the step that made the call, sent the request or created the lambda
    * @param length how many steps it took, including the omitted ones
    */
-  public record Call(int server, int thread, int caller, int length, boolean hasReturned) {}
+  public record Call(
+      int server, int incarnation, int thread, int caller, int length, boolean hasReturned) {}
 
   /**
    * One execution of a site.

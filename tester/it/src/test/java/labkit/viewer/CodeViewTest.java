@@ -217,9 +217,10 @@ class CodeViewTest extends BrowserTest {
         "index-stored-as-text",
         INDEX_STORED_AS_TEXT,
         "RUN='-run TestContractSnapshotIndex4C' rsm1");
-    browser()
-        .evaluate("%1$s.value = 'Rsm.execute'; %1$s.onchange()".formatted(element("code-methods")));
-    browser().frame();
+    assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ");
+follow("#code-starts li:nth-child(3) button");
+assertThat(currentLine()).isEqualTo("message = applyChannel.receive();");
+follow(".callee");
 
     follow("[data-name=lastApplied] .name");
     assertThat(texts("#code-changes li").getFirst()).matches("lastApplied ← \\d{8}.*Rsm.restore.*");

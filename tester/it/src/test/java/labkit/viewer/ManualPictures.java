@@ -79,8 +79,10 @@ final class ManualPictures {
         if (isRequested.test(picture.name)) {
           browser.open(
               URI.create(writeTimeline(picture).toUri() + "#view=" + picture.view), WIDTH, HEIGHT);
-          if (picture.view.equals("code")) { followMissingKey(browser); }
-save(browser, picture.name);
+          if (picture.view.equals("code")) {
+            followMissingKey(browser);
+          }
+          save(browser, picture.name);
         }
       }
       if (isRequested.test(CLASS_REPORT)) {
@@ -95,15 +97,20 @@ save(browser, picture.name);
   }
 
   /** The debugging guide's clicks. Students get the picture, so it must not show the handlers. */
-private static void followMissingKey(Chromium browser) {
- for (String link : List.of(".current .result .content", "#code-path li:nth-last-child(2) button", "[data-name=values] .name", "#code-changes button")) {
-  browser.clickOn(link);
-  browser.frame();
- }
- browser.evaluate("document.querySelector('.current + * + *').scrollIntoView({ block: 'end' })");
-}
+  private static void followMissingKey(Chromium browser) {
+    for (String link :
+        List.of(
+            ".current .result .content",
+            "#code-path li:nth-last-child(2) button",
+            "[data-name=values] .name",
+            "#code-changes button")) {
+      browser.clickOn(link);
+      browser.frame();
+    }
+    browser.evaluate("document.querySelector('.current + * + *').scrollIntoView({ block: 'end' })");
+  }
 
-/** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
+  /** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
   private static void capturePlayground(Chromium browser) throws IOException {
     try (PlayCommand play = PlayCommand.start("SCRIPT=figure-8", "raft1")) {
       browser.open(play.address(), WIDTH, HEIGHT);

@@ -45,7 +45,8 @@ final class PerRunReport extends Reporter {
   private long runningSinceNanos;
   private boolean hasRunningTestFailed; // and its worker is analyzing the failure
   private @Nullable String unannouncedVerdict;
-  private List<String> openingRows = List.of(); // of the running test's report, already printed
+  private List<String> openingRows =
+      new ArrayList<>(); // of the running test's report, already printed
   private double totalRunSeconds;
 
   PerRunReport(Flags flags, Console console) {
@@ -73,7 +74,7 @@ final class PerRunReport extends Reporter {
     runningSinceNanos = sinceNanos;
     bufferedLines.clear();
     hasRunningTestFailed = false;
-    openingRows = List.of();
+    openingRows = new ArrayList<>();
     unannouncedVerdict = null;
     console.testStarted(run.test());
     if (flags.verbose) {
@@ -202,7 +203,7 @@ final class PerRunReport extends Reporter {
               yield "STOPPED";
             }
             (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
-                .stream().dropWhile(openingRows::contains).forEach(console::println);
+                .stream().filter(row -> !openingRows.remove(row)).forEach(console::println);
             yield "FAIL";
           }
         };

@@ -60,13 +60,13 @@ public final class Investigation {
    *
    * @param proof what an experiment has shown, if anything
    * @param leads the likeliest first
-   * @param traceError the kit's own error, if that is why there is no trace
+   * @param problem why something that was wanted is missing
    */
   public record Answer(
       Optional<String> proof,
       List<Lead> leads,
       Optional<CodeTrace> trace,
-      Optional<Throwable> traceError) {
+      Optional<String> problem) {
 
     public Answer {
       leads = List.copyOf(leads);
@@ -81,6 +81,9 @@ public final class Investigation {
 
   /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
   private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final String NOT_REACHED =
+      "there is no Code view, because the rerun that records your code did not reach the failure, probably for lack of time; try a shorter test, or FIELD=";
 
   /** Causes can form a cycle. */
   private static final int MAX_CAUSES = 8;
@@ -109,9 +112,15 @@ public final class Investigation {
 
   private Investigation(Question question, Program program) {
     this.question = question;
-    recorder = new Recorder(program, new RunningThreads());
+
     Optional<Violation> account =
         question.holdup.flatMap(OpenQuestion::account).or(() -> question.violation);
+    long symptomNanos =
+        account
+            .map(it -> question.holdup.isPresent() ? it.sinceNanos() : it.nanos())
+            .or(() -> question.blamed.map(RecordedEvent::nanos))
+            .orElse(question.failureNanos);
+    recorder = new Recorder(program, new RunningThreads(), symptomNanos);
     List<Integer> servers =
         account.stream()
             .flatMap(it -> Stream.concat(it.servers().stream(), it.subjects().servers().stream()))
@@ -194,7 +203,7 @@ public final class Investigation {
 
   private Answer conclusion(Set<Product> wanted) {
     if (recording == null) {
-      return new Answer(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+      return new Answer(Optional.empty(), List.of(), Optional.empty(), Optional.of(NOT_REACHED));
     }
     lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
     // Waking threads throughout a slow run has changed its times.
@@ -212,7 +221,9 @@ public final class Investigation {
         wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty()
             ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes)
             : Optional.empty(),
-        recorder.valueError());
+        recorder
+            .valueError()
+            .map(it -> "an internal error left the timeline without its Code view: " + it));
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */

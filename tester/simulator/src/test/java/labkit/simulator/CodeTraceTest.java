@@ -40,7 +40,12 @@ class CodeTraceTest {
     assertThat(original.failure()).isNull();
     return Investigation.answer(
             new Investigation.Question(
-                Optional.empty(), Optional.empty(), Optional.empty(), false, Hints.NONE, 0),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Hints.NONE,
+                Long.MAX_VALUE),
             InvestigationTest.classesIn(Journeys.class),
             wanted,
             Duration.ofMinutes(1),

@@ -70,7 +70,7 @@ final class FailureInvestigation {
       WorkerSetup setup,
       EventLog log,
       Investigation.Question question,
-      Duration runCpuTime,
+      TaskReport report,
       Supplier<Optional<Throwable>> replay) {
     List<String> classes =
         ClassList.SOLUTION.read().stream()
@@ -78,23 +78,20 @@ final class FailureInvestigation {
             .toList();
     Set<Product> wanted = EnumSet.noneOf(Product.class);
     Duration cpuLimit =
-        Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(runCpuTime.multipliedBy(MAX_SLOWDOWN));
+        Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(report.runCpuTime().multipliedBy(MAX_SLOWDOWN));
     if (Adaptations.current().showsSuspectLines()) {
       wanted.add(Product.SUSPECT_LINES);
     }
     if (setup.artifacts().timelinePolicy() != FailureArtifacts.TimelinePolicy.NONE) {
       wanted.add(Product.CODE_TRACE);
-      cpuLimit = cpuLimit.multipliedBy(2); // so that recording values never costs the suspect lines
+      cpuLimit = cpuLimit.multipliedBy(2); // values take about as long again
     }
     Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
     answer.trace().ifPresent(log.details()::setCodeTrace);
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
-    answer
-        .traceError()
-        .ifPresent(it ->
-            lines.add(
-                "note: an internal error left the timeline without its Code view: "
-                    + OneLine.of(it.toString())));
+    if (wanted.contains(Product.CODE_TRACE)) {
+      answer.problem().ifPresent(it -> report.addNote("note: " + it));
+    }
     if (!answer.leads().isEmpty()) {
       lines.add(Failure.SUSPECTS_HEADING);
       answer.leads().forEach(lead -> lines.addAll(describe(lead)));

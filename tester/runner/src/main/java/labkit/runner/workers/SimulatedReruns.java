@@ -177,7 +177,7 @@ record SimulatedReruns(
         setup,
         log,
         question,
-        report.runCpuTime(),
+        report,
         () -> executor.repeatWithMonitorsOnly(log).flatMap(failureExtractor));
   }
 

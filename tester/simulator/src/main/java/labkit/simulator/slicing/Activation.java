@@ -94,6 +94,10 @@ final class Activation implements StepHooks.Frame {
     Step step = recorder.newStep(site, thread.number, server);
     step.caller = caller;
     if (current == null) {
+      step.call.incarnation =
+          parent != null && caller != null
+              ? caller.call.incarnation
+              : recorder.incarnationOf(server);
       step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
     } else if (!recorder.isOver) {
       step.follow(current);

@@ -1,6 +1,5 @@
 package labkit.simulator.slicing;
 
-import java.util.stream.Collectors;
 import static labkit.events.CodeTrace.ABSENT;
 import static labkit.events.CodeTrace.OMITTED;
 
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.SolutionSource;
 import labkit.events.CodeTrace;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts an {@link Excerpt} of a recording to the {@link CodeTrace} that a timeline shows. */
 public final class CodeTraces {
 
-  private static final int MAX_STARTS_PER_REASON = 6;
+  private static final int MAX_STARTS_PER_REASON = 4;
   private static final int MAX_TEXT_LENGTH = 300;
 
   private record Start(Reason reason, Step step, String remark) {}
@@ -84,14 +84,17 @@ public final class CodeTraces {
             .filter(symptom::involves)
             .sorted(Comparator.comparingInt(it -> -it.number)));
     add(starts, Reason.WAITING_THREAD, symptom.otherThreads.stream().filter(symptom::involves));
-    add(starts, Reason.LAST_STEP, Stream.of(recording.steps.getLast()));
     starts.removeIf(it -> it.step.number > recording.steps.getLast().number);
+    if (starts.isEmpty()) {
+      starts.add(new Start(Reason.LAST_STEP, recording.steps.getLast(), ""));
+    }
     return starts;
   }
 
   /** Many threads may be at the same line, so each line counts once. */
   private static void add(List<Start> starts, Reason reason, Stream<Step> steps) {
-    Set<Site> seen = starts.stream().map(it -> it.step.site).collect(Collectors.toCollection(HashSet::new));
+    Set<Site> seen =
+        starts.stream().map(it -> it.step.site).collect(Collectors.toCollection(HashSet::new));
     steps
         .filter(step -> seen.add(step.site))
         .limit(MAX_STARTS_PER_REASON)
@@ -109,6 +112,7 @@ public final class CodeTraces {
         calls.add(
             new CodeTrace.Call(
                 step.server,
+                step.call.incarnation,
                 step.thread,
                 caller,
                 step.call.last.position + 1,

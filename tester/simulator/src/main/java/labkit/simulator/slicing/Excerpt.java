@@ -30,10 +30,12 @@ final class Excerpt {
   private static final int MAX_CHANGES_PER_READ = 3;
   private static final int MAX_GUARDS_PER_READ = 4;
 
+  /** Leaves out a branch that is several calls away from the change. */
+  private static final double MIN_GUARD_WEIGHT = 0.3;
+
   /** A stream may call a lambda for each entry of a log. */
   private static final int MAX_CALLEES = 8;
 
-  private final Recording recording;
   private final Skips skips;
   private final int lastNumber;
   private final Map<Step, List<Step>> callees = new HashMap<>();
@@ -41,7 +43,7 @@ final class Excerpt {
   private final Set<Step> kept = new HashSet<>();
 
   Excerpt(Recording recording, Collection<Step> starts) {
-    this.recording = recording;
+
     skips = recording.skips();
     lastNumber = recording.steps.getLast().number;
     starts.forEach(step -> offer(step, 0));
@@ -78,6 +80,7 @@ final class Excerpt {
     return skips
         .between(read.variable, read.step.server, after, isWaiting ? lastNumber : read.step.number)
         .stream()
+        .filter(it -> it.skip().weight() >= MIN_GUARD_WEIGHT)
         .sorted(Comparator.comparingDouble(it -> -it.skip().weight()))
         .map(Skips.Skipped::step)
         .distinct()

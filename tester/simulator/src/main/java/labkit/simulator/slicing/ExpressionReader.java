@@ -288,7 +288,8 @@ final class ExpressionReader {
         receiver = asReceiver(operands.getFirst());
       }
       result = add(Kind.CALL, type, receiver + name + arguments, operands);
-      result.isShown = result.hasResult() && !name.equals("ordinal");
+      result.isShown = result.hasResult() && !name.equals("ordinal") && !name.equals("hasNext");
+      result.variable = program.fieldReturnedBy(call).orElse(null);
     }
     result.name = name;
     result.owner = owner;

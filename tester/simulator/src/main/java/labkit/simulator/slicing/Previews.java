@@ -131,7 +131,9 @@ final class Previews {
 
   private int addFields(Object object, List<Field> fields, int depth, List<@Nullable Object> parts)
       throws IllegalAccessException {
-    for (int i = 0; depth > 0 && i < Math.min(MAX_FIELDS, fields.size()); i++) {
+    // A large object inside another is usually a reference back to the server.
+    boolean isOpened = fields.size() > MAX_FIELDS ? depth == FULL_DEPTH : depth > 0;
+    for (int i = 0; isOpened && i < Math.min(MAX_FIELDS, fields.size()); i++) {
       parts.add(of(fields.get(i).get(object), depth - 1));
     }
     return fields.size();

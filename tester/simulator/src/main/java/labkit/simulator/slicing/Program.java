@@ -105,6 +105,17 @@ public final class Program {
     return targetsOf(call.owner().asInternalName(), call.name().stringValue() + call.type());
   }
 
+  /** The field that a plain getter returns, unless that is final. */
+  Optional<Variable> fieldReturnedBy(InvokeInstruction call) {
+    return targetsOf(call).stream()
+        .filter(it -> it.shape == Method.Shape.ACCESSOR)
+        .flatMap(it -> it.model.code().orElseThrow().elementStream())
+        .flatMap(it ->
+            it instanceof FieldInstruction field ? variableOf(field).stream() : Stream.empty())
+        .filter(it -> it.kind() == Variable.Kind.FIELD)
+        .findFirst();
+  }
+
   /** By field, the index of the argument that a constructor simply stores there. */
   Map<String, Integer> fieldsSetBy(InvokeInstruction call) {
     String owner = call.owner().asInternalName();

@@ -33,6 +33,9 @@ public final class Recorder implements StepHooks.Listener {
   /** Older steps forget what they depend on, which bounds the memory at about 100 MB. */
   private static final int MAX_STEPS = 400_000;
 
+  /** A rarer line's values cost little, and are the likeliest to matter. */
+  private static final int MIN_RUNS_TO_SKIM = 2000;
+
   private static final Set<String> NOT_TO_THE_SERVICE = Set.of("ClientEnd", "Persister");
 
   private static final class Rpc {
@@ -80,9 +83,15 @@ public final class Recorder implements StepHooks.Listener {
   private final Map<Integer, Integer> restarts = new HashMap<>();
 
   private final Map<Integer, Integer> crashes = new HashMap<>();
+  private final Map<Integer, Integer> crashCounts = new HashMap<>();
+
+  /** The snapshot will be taken no earlier than this. */
+  private final long symptomNanos;
+
   private int stepCount;
 
-  public Recorder(Program program, Threads threads) {
+  public Recorder(Program program, Threads threads, long symptomNanos) {
+    this.symptomNanos = symptomNanos;
     this.program = program;
     this.threads = threads;
     values = new ValueStore(program, heap);
@@ -118,9 +127,17 @@ public final class Recorder implements StepHooks.Listener {
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
     } else {
-      steps.set(step.number % MAX_STEPS, step).forgetPast();
+      Step oldest = steps.set(step.number % MAX_STEPS, step);
+      oldest.forgetPast();
+      step.isSkimmed =
+          site.count > MIN_RUNS_TO_SKIM
+              && symptomNanos - step.nanos > 2 * (step.nanos - oldest.nanos);
     }
     return step;
+  }
+
+  int incarnationOf(int server) {
+    return crashCounts.getOrDefault(server, 0);
   }
 
   void onCreated(Class<?> type, Step step) {
@@ -177,7 +194,10 @@ public final class Recorder implements StepHooks.Listener {
           rpc.caller.reply = rpc.reply;
         }
       }
-      case Event.Crashed(int server) -> crashes.put(server, stepCount);
+      case Event.Crashed(int server) -> {
+        crashes.put(server, stepCount);
+        crashCounts.put(server, incarnationOf(server) + 1);
+      }
       case Event.Started(int server) -> restarts.put(server, crashes.getOrDefault(server, 0));
       case Event.Lost lost -> inFlight.remove(lost.rpc());
       default -> {}

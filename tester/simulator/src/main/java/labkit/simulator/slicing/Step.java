@@ -47,6 +47,9 @@ final class Step {
     Step last;
     boolean hasReturned;
 
+    /** How often its server had crashed. */
+    int incarnation;
+
     /** The ID of the request, if the method is its handler. */
     long handledRpc = NO_RPC;
 
@@ -99,6 +102,9 @@ final class Step {
   @Nullable Value lastValue;
   long sentRpc = NO_RPC;
   boolean isForgotten;
+
+  /** Whether it records only its writes, because it will probably be forgotten. */
+  boolean isSkimmed;
 
   Step(int number, Site site, int thread, int server, long nanos) {
     this.number = number;

@@ -77,7 +77,9 @@ final class Value {
   }
 
   boolean isShown() {
-    return expression.isShown && !isOperand && Previews.isInformative(preview);
+    return expression.isShown
+        && !isOperand
+        && (expression.kind == Expression.Kind.PARAMETER || Previews.isInformative(preview));
   }
 
   void forgetPast() {

@@ -64,7 +64,29 @@ final class ValueFrame {
     }
     Expression expression = method.expressions.get(number);
     objects[expression.register()] = result;
-    values[expression.register()] = step == null ? null : evaluate(step, expression, result);
+    if (step != null) {
+      values[expression.register()] =
+          step.isSkimmed ? skim(step, expression, result) : evaluate(step, expression, result);
+    }
+  }
+
+  /** Records only what later steps may read from the heap. */
+  private @Nullable Value skim(Step step, Expression expression, @Nullable Object result) {
+    Value unknown = store.unrecorded(expression, step);
+    switch (expression.kind) {
+      case SET_FIELD, SET_ELEMENT, NEW, LAMBDA -> {
+        return evaluate(step, expression, result);
+      }
+      case SET_LOCAL -> locals[expression.slot] = unknown;
+      case CALL -> call = null;
+      case RETURN -> {
+        if (parent != null) {
+          parent.returned = unknown;
+        }
+      }
+      default -> {}
+    }
+    return unknown;
   }
 
   private @Nullable Value evaluate(Step step, Expression expression, @Nullable Object result) {
@@ -165,10 +187,16 @@ final class ValueFrame {
     while (parametersRead < method.parameters.size()) {
       int i = parametersRead++;
       Expression parameter = method.parameters.get(i);
+      if (step.isSkimmed) {
+        locals[parameter.slot] = store.unrecorded(parameter, step);
+        continue;
+      }
       Value value = newValue(step, parameter, objects[parameter.number]);
       locals[parameter.slot] = value;
       Value argument = argument(step, i);
-      if (argument != null && Previews.mayBeSame(argument.preview, value.preview)) {
+      if (argument != null
+          && (argument.origin == Origin.FORGOTTEN
+              || Previews.mayBeSame(argument.preview, value.preview))) {
         copy(value, argument);
       } else if (!tryLinkCreation(value)) {
         Value similar =
@@ -243,10 +271,9 @@ final class ValueFrame {
     if (expression.isRpc()) {
       passOn(step, expression, RPC_ARGUMENTS);
     } else if (foreign != null && expression.kind == Expression.Kind.CALL) {
-      if (expression.hasReceiver()
-          && operand(step, expression, 0) instanceof Value receiver
-          && receiver.variable == null
-          && receiver.step.equals(step)) {
+      Value receiver =
+          expression.hasReceiver() ? values[expression.operands.getFirst().register()] : null;
+      if (receiver != null && receiver.variable == null && receiver.step.equals(step)) {
         store.addToHistory(receiver, store.variableOf(object(expression, 0), server));
       }
       for (int changed : foreign.changed()) {
@@ -295,7 +322,7 @@ final class ValueFrame {
   /** This step has built the reply to the call that is in progress. */
   void onReply(@Nullable Step reply) {
     if (call != null && call.isRpc() && reply != null) {
-      returned = reply.lastValue;
+      returned = reply.isSkimmed ? store.unrecorded(call, reply) : reply.lastValue;
     }
   }
 
@@ -425,7 +452,11 @@ final class ValueFrame {
   private Value newValue(Step step, Expression expression, @Nullable Object object) {
     boolean isDetailed =
         expression.isShown && (!expression.isReceiver || (expression.kind == Expression.Kind.CALL));
-    return newValue(step, expression, object, isDetailed ? Previews.FULL_DEPTH : 0);
+    return newValue(
+        step,
+        expression,
+        object,
+        isDetailed ? Previews.FULL_DEPTH : expression.isShown && object instanceof Map ? 1 : 0);
   }
 
   private Value newValue(Step step, Expression expression, @Nullable Object object, int depth) {

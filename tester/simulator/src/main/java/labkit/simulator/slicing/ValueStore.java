@@ -34,10 +34,20 @@ final class ValueStore {
   private final SequencedMap<String, Value> handedOut = new LinkedHashMap<>();
 
   private int objectCount;
+  private @Nullable Value unrecorded;
 
   ValueStore(Program program, Heap heap) {
     this.heap = heap;
     previews = new Previews(program);
+  }
+
+  /** Stands for every value of a skimmed step. Its own step is in no excerpt. */
+  Value unrecorded(Expression expression, Step step) {
+    if (unrecorded == null) {
+      unrecorded = new Value(expression, new Step(Integer.MAX_VALUE, step.site, 0, 0, 0), null);
+      unrecorded.origin = Origin.FORGOTTEN;
+    }
+    return unrecorded;
   }
 
   /** The owner is null for a static field. */

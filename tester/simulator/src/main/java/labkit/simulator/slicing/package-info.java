@@ -8,8 +8,10 @@
  * <p>Read first: {@link labkit.simulator.slicing.Program} (the solution's code), {@link
  * labkit.simulator.slicing.Step} (one execution of a line, and what it depends on), {@link
  * labkit.simulator.slicing.Recorder} (follows one run), {@link labkit.simulator.slicing.Slice} and
- * {@link labkit.simulator.slicing.Suspects} (chooses the lines). For the Code view, {@link labkit.simulator.slicing.ValueFrame} adds values to the steps, and {@link labkit.simulator.slicing.CodeTraces} exports them. {@link
- * labkit.simulator.Investigation} calls this package.
+ * {@link labkit.simulator.slicing.Suspects} (chooses the lines). For the Code view, {@link
+ * labkit.simulator.slicing.ValueFrame} adds values to the steps, and {@link
+ * labkit.simulator.slicing.CodeTraces} exports them. {@link labkit.simulator.Investigation} calls
+ * this package.
  */
 @NullMarked
 package labkit.simulator.slicing;

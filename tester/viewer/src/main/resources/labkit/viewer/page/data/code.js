@@ -1,6 +1,7 @@
 // What the solution's code did: the data from CodeTrace.java. Steps and values go by their indexes.
 
 import { mainRun } from './run.js';
+import { statementStart, statementText } from './statements.js';
 
 export const ABSENT = -1;
 export const OMITTED = -2;
@@ -31,6 +32,10 @@ function indexBy(items, keyOf) {
 export function indexCode() {
   trace = mainRun.code;
   if (!trace) return;
+  for (const site of trace.sites) {
+    const file = trace.files[trace.methods[site.method].file];
+    if (file) site.line = statementStart(file, site.line);
+  }
   stepsByCall = indexBy(trace.steps, (it) => it.call);
   valuesByStep = indexBy(trace.values, (it) => it.step);
   callsByCaller = indexBy(trace.calls, (it) => it.caller);
@@ -74,15 +79,14 @@ export function linesAround(step) {
   const lines = new Map();
   for (const line of new Set(sites.map((it) => trace.sites[it].line))) {
     const own = sites.filter((it) => trace.sites[it].line === line);
-    if (own.every((it) => trace.sites[it].isEmpty) && /^[\s});]*$/.test(sourceLine(step, line))) {
+    if (line !== siteOfStep(step).line && /^([\s});]|else|\{)*$/.test(sourceLine(step, line)))
       continue;
-    }
     const loop = loops.find((start) => own.some((it) => isInLoop(it, start)));
     const { range, isWhole } = loop === undefined ? wholeCall(step) : iteration(step, loop);
     const ran = range.filter((it) => siteOfStep(it).line === line);
     const nearest = ran.findLast((it) => laps[it] <= laps[step]) ?? ran[0];
     lines.set(line, {
-      steps: ran.filter((it) => laps[it] === laps[nearest]),
+      steps: withLoopSetup(ran.filter((it) => laps[it] === laps[nearest])),
       count: new Set(ran.map((it) => laps[it])).size,
       condition: ran.length === 0 ? conditionAgainst(own, range) : undefined,
       isWhole,
@@ -90,6 +94,19 @@ export function linesAround(step) {
     });
   }
   return lines;
+}
+
+/** A `for` statement evaluates its first part only once, but that matters in every iteration. */
+function withLoopSetup(someSteps) {
+  const [first] = someSteps;
+  if (first === undefined || siteOfStep(first).loopEnd === ABSENT) return someSteps;
+  const all = stepsBeside(first);
+  let i = all.indexOf(first);
+  while (i > 0 && follows(all[i - 1], all[i]) && siteNumber(all[i]) >= siteNumber(first)) i--;
+  const setup = all.filter(
+    (it) => isSameExecution(it, all[i]) && siteNumber(it) < siteNumber(first),
+  );
+  return siteOfStep(all[i]).line === siteOfStep(first).line ? [...setup, ...someSteps] : someSteps;
 }
 
 const isInLoop = (site, start) => start <= site && site <= trace.sites[start].loopEnd;
@@ -126,13 +143,22 @@ export const isLastOfUnfinishedCall = (step) =>
 
 /** Climbs from sites that did not run to the last branch that turned away from them. */
 function conditionAgainst(sites, range) {
-  const unreached = new Set(sites);
+  const real = sites.filter((it) => !trace.sites[it].isEmpty);
+  const unreached = new Set(real.length > 0 ? real : sites);
+  // Staying in a loop only postpones what comes after it.
+  const earlierLoops = sitesByMethod(trace.sites[sites[0]].method).filter(
+    (it) => trace.sites[it].loopEnd < sites[0],
+  );
+  const leadsAway = ({ site, exit }, to) =>
+    exit >= 0 &&
+    exit !== to &&
+    !earlierLoops.some((it) => isInLoop(site, it) && isInLoop(exit, it));
   const found = [];
   for (const site of unreached) {
     for (const { from, to } of trace.sites[site].guards) {
       const test = range.findLast((it) => siteNumber(it) === from);
       if (test === undefined) unreached.add(from);
-      else if (trace.steps[test].exit >= 0 && trace.steps[test].exit !== to) found.push(test);
+      else if (leadsAway(trace.steps[test], to)) found.push(test);
     }
   }
   return found.length > 0 ? Math.max(...found) : undefined;
@@ -163,6 +189,7 @@ export function calleesOf(someSteps) {
   const seen = new Set();
   return entries
     .sort((a, b) => a - b)
+.filter((it) => !/\.(equals|hashCode|toString)$/.test(methodOfStep(it).name))
     .filter((it) => !seen.has(methodOfStep(it)) && seen.add(methodOfStep(it)));
 }
 
@@ -211,14 +238,7 @@ export function pathOfValue(value) {
   return path;
 }
 
-const linesByFile = new WeakMap();
-
-export function linesOfFile(file) {
-  if (!linesByFile.has(file)) linesByFile.set(file, file.text.split(/\r\n|\r|\n/));
-  return linesByFile.get(file);
-}
-
 export const fileOfStep = (step) => trace.files[methodOfStep(step).file];
 
 export const sourceLine = (step, line = siteOfStep(step).line) =>
-  linesOfFile(fileOfStep(step))[line - 1] ?? '';
+  statementText(fileOfStep(step), line);

@@ -78,7 +78,7 @@ function fillVerdict() {
   element('evidence').hidden = Boolean(problem?.isFailure && isStoryOfProof());
   element('symptom').hidden = isRepeated;
   element('symptom').textContent =
-    (problem || finding ? 'Afterward, the test reports: ' : '') + oneLine(symptom);
+    (problem || finding ? 'The test reports: ' : '') + oneLine(symptom);
 }
 
 const isStoryOfProof = () =>

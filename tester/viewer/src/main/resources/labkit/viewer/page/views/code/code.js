@@ -16,7 +16,7 @@ import {
 } from '../../data/code.js';
 import { codePlace, moveWithin, visit } from '../../state/place.js';
 import { evidenceParts } from './evidence.js';
-import { fileAndLine, methodTitle, whereAndWhen } from './links.js';
+import { fileAndLine, isAcrossRestart, methodTitle, whereAndWhen } from './links.js';
 import { saveWithoutCode } from './sharing.js';
 import { argumentChips, linksInSource, sourceRows } from './source.js';
 
@@ -107,7 +107,8 @@ export function drawCode() {
   if (drawnPlace === codePlace) return;
   const { step, note, value, field } = codePlace;
   const [source, evidence] = [element('code-source'), element('code-evidence')];
-  const title = `${methodTitle(methodOfStep(step))} (${fileAndLine(step)}) on ${whereAndWhen(step)}`;
+  const isPast = nearestStep(step, 1, (it) => isAcrossRestart(step, it)) !== undefined;
+  const title = `${methodTitle(methodOfStep(step))} (${fileAndLine(step)}) on ${whereAndWhen(step)}${isPast ? ', before a restart' : ''}`;
   const keepsFocus = document.activeElement.closest(
     '#code-tools, #code-path, #code-changes, #code-later',
   );
@@ -135,6 +136,6 @@ export function linksAt(place, includesStarts) {
   const parts = html('div', {}, argumentChips(place), linksInSource(place), evidenceParts(place));
   if (!includesStarts) parts.querySelector('#code-starts').remove();
   return [...parts.querySelectorAll('button:not([tabindex])')].map((it) =>
-    JSON.parse(it.dataset.place),
+    JSON.parse(it.getAttribute('data-place')),
   );
 }

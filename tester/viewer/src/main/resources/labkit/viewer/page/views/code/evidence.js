@@ -3,6 +3,7 @@
 import { html } from '../../lib/dom.js';
 import { beginning } from '../../lib/text.js';
 import {
+  ABSENT,
   callOfStep,
   isSameExecution,
   keptChanges,
@@ -10,15 +11,16 @@ import {
   pathOfValue,
   trace,
 } from '../../data/code.js';
-import { hostOfStep, isAcrossRestart, quotedStep } from './links.js';
+import { fileAndLine, hostOfStep, isAcrossRestart, quotedStep } from './links.js';
 
 const MAX_CALLERS = 6;
 
-/** On each side of the value. Clicking the field at either end shows more. */
+/** Clicking the field at either end of its list shows more. */
 const MAX_LISTED_CHANGES = 12;
+const MAX_LATER_CHANGES = 3;
 
 const REASONS = {
-  EXCEPTION: 'The exception came from here',
+  EXCEPTION: 'An exception or a failed check came from here',
   FAILED_CALL: 'The call that the failure names',
   WRONG_EVENT: 'Behind the first wrong event',
   STUCK_THREAD: 'A thread that may be stuck',
@@ -90,7 +92,10 @@ function pathSection({ step: current, value }) {
     }
     items.push(quotedStep({ step: link.step, value }, isSameExecution(link.step, current)));
   });
-  items.push(remarkItem(ENDINGS[trace.values[path.at(-1)].origin] ?? NOT_KEPT));
+  const { origin } = trace.values[path.at(-1)];
+  // After any other link, the last line is about a container rather than this value.
+  const isSameValue = path.every((it) => !['PART', 'LAST_CHANGE'].includes(trace.values[it].route));
+  if (origin !== 'COMPUTED' || isSameValue) items.push(remarkItem(ENDINGS[origin] ?? NOT_KEPT));
   return listSection('code-path', `Where ${valueInWords(trace.values[value])} came from`, items);
 }
 
@@ -117,13 +122,13 @@ function fieldSections({ step: current, field }) {
     listSection('code-changes', `Changes to ${title}, newest first`, before),
     listSection(
       'code-guards',
-      'Conditions tested since, which guard a change',
+      'Since then, these conditions decided whether to change it',
       asked.access.guards.map((it) => item(it)),
     ),
     listSection(
       'code-later',
-      'Later changes, as far as this page has them',
-      changeItems(later, asked, 1, item),
+      'The next changes that this page has',
+      changeItems(later.slice(0, MAX_LATER_CHANGES), asked, 1, item),
     ),
   ];
 }
@@ -153,19 +158,26 @@ function changeItems(changes, asked, by, item) {
 
 function callerSection({ step }) {
   const items = [];
-  for (let call = callOfStep(step); items.length < MAX_CALLERS; call = callOfStep(call.caller)) {
-    if (call.caller < 0) {
-      items.push(
-        remarkItem(
-          call.caller === OMITTED ? NOT_KEPT : 'The test, a new thread or other unrecorded code.',
-        ),
-      );
-      break;
-    }
-    const isOtherThread = callOfStep(call.caller).thread !== call.thread;
+  let callee = step;
+  for (
+    ;
+    callOfStep(callee).caller >= 0 && items.length < MAX_CALLERS;
+    callee = callOfStep(callee).caller
+  ) {
+    const { caller, thread } = callOfStep(callee);
+    const isOtherThread = callOfStep(caller).thread !== thread;
+    // A lambda is often on the same line as its caller.
+    if (items.length > 0 && fileAndLine(caller) === fileAndLine(callee)) items.pop();
     items.push(
-      quotedStep({ step: call.caller }, false, isOtherThread ? 'Sent or started by' : undefined),
+      quotedStep({ step: caller }, false, isOtherThread ? 'Sent or started by' : undefined),
     );
   }
+  const endings = {
+    [OMITTED]: NOT_KEPT,
+    [ABSENT]: 'The test, a new thread or other unrecorded code.',
+  };
+  items.push(
+    remarkItem(endings[callOfStep(callee).caller] ?? 'Click the last one to see its callers.'),
+  );
   return listSection('code-callers', 'Called from', items);
 }

@@ -27,17 +27,9 @@ export const hostOfStep = (step) =>
 
 export const whereAndWhen = (step) => `${hostOfStep(step)} at ${at(trace.steps[step].micros)}`;
 
-/** Whether the second step's server has been down since the first step ran on it. */
-export function isAcrossRestart(first, second) {
-  const { server } = callOfStep(second);
-  const [from, to] = [first, second].map((it) => trace.steps[it].micros);
-  const roles = mainRun.servers.find(({ number }) => number === server)?.roles ?? [];
-  return (
-    trace.isSameRun &&
-    callOfStep(first).server === server &&
-    roles.some(({ role, atMicros }) => role === 'DOWN' && from < atMicros && atMicros <= to)
-  );
-}
+export const isAcrossRestart = (first, second) =>
+  callOfStep(first).server === callOfStep(second).server &&
+  callOfStep(first).incarnation < callOfStep(second).incarnation;
 
 /** A list item that quotes a step's line. */
 export function quotedStep(place, isCurrent, heading = undefined) {
@@ -49,7 +41,7 @@ export function quotedStep(place, isCurrent, heading = undefined) {
       place,
       { 'aria-current': isCurrent && 'true' },
       heading && html('b', {}, oneLine(heading)),
-      html('code', {}, oneLine(sourceLine(step).trim())),
+      html('code', {}, oneLine(sourceLine(step))),
       html(
         'small',
         {},

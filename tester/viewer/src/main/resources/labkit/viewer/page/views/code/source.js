@@ -1,7 +1,7 @@
 // The source file, with the lines that ran in one call and their values.
 
 import { classes, html } from '../../lib/dom.js';
-import { oneLine } from '../../lib/text.js';
+import { beginning, oneLine } from '../../lib/text.js';
 import {
   argumentsOf,
   calleesOf,
@@ -11,15 +11,18 @@ import {
   isLastOfUnfinishedCall,
   isSameExecution,
   linesAround,
-  linesOfFile,
   methodOfStep,
   shownValues,
   siteOfStep,
   trace,
 } from '../../data/code.js';
+import { linesOfFile, statementEnd, statementStart } from '../../data/statements.js';
 import { hostOfStep, methodTitle, placeLink } from './links.js';
 
 const SIGNS = { ARGUMENT: '=', READ: '=', WRITE: '←', RESULT: 'returns' };
+
+/** A longer value is cut, except on the current line. */
+const MAX_CHIP_LENGTH = 70;
 
 const tokensByFile = new WeakMap();
 
@@ -56,10 +59,16 @@ export function sourceRows(place) {
   const [first, last] = [Math.min(...lines.keys()), Math.max(...lines.keys())];
   const file = tokensOf(fileOfStep(place.step));
   if (file.length < last) return html('p', {}, 'The source of this class was not saved with it.');
-  return file.map((tokens, i) => {
+  return file.map((_, i) => {
     const line = i + 1;
+    if (statementStart(fileOfStep(place.step), line) < line) return null;
     const state = lines.get(line);
-    const text = [html('i', {}, line), html('code', {}, highlighted(tokens))];
+    const text = file
+      .slice(i, statementEnd(fileOfStep(place.step), line))
+      .map((tokens, offset) => [
+        html('i', {}, line + offset),
+        html('code', {}, highlighted(tokens)),
+      ]);
     const kind = classes(
       'line',
       line >= first && line <= last && 'inside',
@@ -96,7 +105,7 @@ function lineWithLinks(place, line, state, text) {
     html(
       'span',
       { class: 'values' },
-      state.count > 1 && html('small', {}, `one of ${state.count}${state.isWhole ? '' : '+'} runs`),
+      state.count > 1 && html('small', {}, `ran ${state.count}${state.isWhole ? '' : '+'} times`),
       shownValues(state.steps).map((value) => valueChip(value, place)),
       calleesOf(state.steps).map((callee) => calleeChip(callee, step)),
       isLastOfUnfinishedCall(step) && html('small', {}, 'this call got no further'),
@@ -133,6 +142,8 @@ function valueChip(value, place) {
   const source = trace.values[producer];
   const isComputedHere =
     (source?.origin ?? origin) === 'COMPUTED' && isSameExecution(source?.step ?? step, step);
+  const isInFull = role === 'ARGUMENT' || isSameExecution(step, place.step);
+  const shownText = beginning(text, isInFull ? Infinity : MAX_CHIP_LENGTH);
   const isMarked = [place.value, place.field, trace.values[place.value]?.producer].includes(value);
   return html(
     'span',
@@ -146,11 +157,11 @@ function valueChip(value, place) {
       : oneLine(name),
     ` ${SIGNS[role]} `,
     isComputedHere
-      ? html('b', { title: 'Computed on this line' }, oneLine(text))
+      ? html('b', { title: 'Computed on this line' }, shownText)
       : placeLink(
           { step: source?.step ?? step, value },
           { class: 'content', title: 'Where did this value come from?' },
-          oneLine(text),
+          shownText,
         ),
   );
 }

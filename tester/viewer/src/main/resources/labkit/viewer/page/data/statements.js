@@ -1,0 +1,37 @@
+// A source file's lines and statements. Within a statement, the compiler's line numbers are only
+// approximate, so the Code view treats all of its lines as one.
+
+const linesByFile = new WeakMap();
+
+export function linesOfFile(file) {
+  if (!linesByFile.has(file)) linesByFile.set(file, file.text.split(/\r\n|\r|\n/));
+  return linesByFile.get(file);
+}
+
+function isContinued(file, line) {
+  const text = (linesOfFile(file)[line - 1] ?? '')
+    .replace(/"(\\.|[^"\\])*"/g, '""')
+    .replace(/\/\/.*/, '')
+    .trim();
+  if (/^$|^[@*]|^\/\*|([;{}:]|->|\*\/|\belse|\bdo)$/.test(text)) return false;
+  // A closing parenthesis may end the condition of an `if` that has no braces.
+  return !text.endsWith(')') || /^\s*([.?:&|)]|[-+] )/.test(linesOfFile(file)[line] ?? '');
+}
+
+export function statementStart(file, line) {
+  let first = line;
+  while (isContinued(file, first - 1)) first--;
+  return first;
+}
+
+export function statementEnd(file, line) {
+  let last = line;
+  while (isContinued(file, last)) last++;
+  return last;
+}
+
+export const statementText = (file, line) =>
+  linesOfFile(file)
+    .slice(line - 1, statementEnd(file, line))
+    .map((it) => it.trim())
+    .join(' ').replace(/(?<=\() | (?=\.)/g, '');
