@@ -1,5 +1,7 @@
 package mutants;
 
+import static labkit.events.CodeTrace.ABSENT;
+import static labkit.events.CodeTrace.OMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,6 +12,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Caller;
+import labkit.events.CodeTrace;
+import labkit.events.CodeTrace.Origin;
+import labkit.events.CodeTrace.Role;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.events.ViolationKind;
@@ -18,6 +23,7 @@ import labkit.mutation.Claim.Verdict;
 import labkit.mutation.InnocentLayer;
 import labkit.mutation.LineTrace.Visit;
 import labkit.mutation.SecondWitness;
+import labkit.mutation.ValueWitness;
 import labkit.simulator.fields.RunningThread;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,5 +122,35 @@ class PlantedLiesTest {
     for (MixedSolution solution : MixedSolution.all()) {
       assertThat(solution.sources()).containsKey(Path.of("raft/Raft.java"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 4, UPHELD", "2, 5, FALSE", "4, 5, UPHELD", "4, 4, FALSE"})
+  void checksAValueInTheCodeView(int second, String value, Claim.Verdict verdict) {
+    CodeTrace.Value read =
+        new CodeTrace.Value(
+            0,
+            Role.READ,
+            "term",
+            value,
+            Origin.COPY,
+            OMITTED,
+            OMITTED,
+            Origin.COPY,
+            new CodeTrace.Access(0, 1, 1, /* isChange= */ false, List.of()));
+    CodeTrace trace =
+        new CodeTrace(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of("term"),
+            List.of(new CodeTrace.Call(0, 0, 1, ABSENT, 1, /* hasReturned= */ true)),
+            List.of(new CodeTrace.Step(0, 0, 0, second * 1_000_000L, ABSENT)),
+            List.of(read),
+            List.of(),
+            List.of(),
+            5_000_000,
+            /* isSameRun= */ true);
+    assertThat(new ValueWitness(trace).check(HISTORY)).map(Claim::verdict).containsExactly(verdict);
   }
 }

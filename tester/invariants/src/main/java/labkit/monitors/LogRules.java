@@ -300,12 +300,16 @@ final class LogRules {
               : new EntryTrace(server, index)
                   .blameCommit()
                   .orElseGet(() ->
-                      announced.term() < 0 ? fallback.because("%s has not yet acknowledged any AppendEntries since it started", server) : fallback.because(
-                          "in term %d, the leader has sent %s entries through index %d, with a leaderCommit of at most %d",
-                          announced.term(),
-                          server,
-                          announced.lastIndex(),
-                          announced.leaderCommit())));
+                      announced.term() < 0
+                          ? fallback.because(
+                              "%s has not yet acknowledged any AppendEntries since it started",
+                              server)
+                          : fallback.because(
+                              "in term %d, the leader has sent %s entries through index %d, with a leaderCommit of at most %d",
+                              announced.term(),
+                              server,
+                              announced.lastIndex(),
+                              announced.leaderCommit())));
     }
 
     private boolean canCheck() {

@@ -218,9 +218,9 @@ class CodeViewTest extends BrowserTest {
         INDEX_STORED_AS_TEXT,
         "RUN='-run TestContractSnapshotIndex4C' rsm1");
     assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ");
-follow("#code-starts li:nth-child(3) button");
-assertThat(currentLine()).isEqualTo("message = applyChannel.receive();");
-follow(".callee");
+    follow("#code-starts li:nth-child(3) button");
+    assertThat(currentLine()).isEqualTo("message = applyChannel.receive();");
+    follow(".callee");
 
     follow("[data-name=lastApplied] .name");
     assertThat(texts("#code-changes li").getFirst()).matches("lastApplied ← \\d{8}.*Rsm.restore.*");

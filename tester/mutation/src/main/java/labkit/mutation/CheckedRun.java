@@ -39,6 +39,11 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
           claims.addAll(witness.check(runs.history(run, witness.fields()), trace.visits));
         }
       }
+      run.log()
+          .details()
+          .codeTrace()
+          .map(ValueWitness::new)
+          .ifPresent(values -> claims.addAll(values.check(runs.history(run, values.fields()))));
       results.add(
           gson.toJson(new CheckedRun(seed, run.failure().isPresent(), run.report(), claims)));
     }

@@ -4,7 +4,9 @@ package labkit.mutation;
 public record Claim(Check check, Verdict verdict, String text) {
   public enum Check {
     INNOCENT_LAYER,
-    SECOND_WITNESS
+    SECOND_WITNESS,
+    /** The second witness, on the values in the Code view. */
+    CODE_VIEW
   }
 
   public enum Verdict {

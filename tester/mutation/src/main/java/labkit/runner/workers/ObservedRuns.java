@@ -10,6 +10,7 @@ import labkit.events.EventLog;
 import labkit.events.FieldHistory;
 import labkit.events.Violation;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.simulator.FieldRecording;
@@ -21,6 +22,7 @@ import org.apache.commons.lang3.Validate;
 /** Runs and explains tests in this JVM as a replay's worker does, but keeps each run's events. */
 public final class ObservedRuns {
   private static final List<String> ALL_FIELDS = List.of("all");
+  private static final Duration HANG_TIMEOUT = Duration.ofMinutes(1);
 
   private final SolutionOutline solution =
       new SolutionOutline(ClassList.SOLUTION.read(), List.of());
@@ -44,8 +46,11 @@ public final class ObservedRuns {
 
   public ObservedRuns(String testClass) throws ClassNotFoundException {
     FieldRecording.enable(select(ALL_FIELDS)); // classes get their hooks as they are loaded
-    SimulationSetup simulation = SimulationSetup.defaults(Duration.ofMinutes(1));
-    setup = WorkerSetup.forSweep(testClass, simulation, WorkerSetup.Tracing.ALWAYS);
+    SimulationSetup simulation = SimulationSetup.defaults(HANG_TIMEOUT);
+    // Asking for a timeline records the Code view's values. No file is written.
+    setup =
+        WorkerSetup.forSweep(testClass, simulation)
+            .forKnownFailure(HANG_TIMEOUT, FailureArtifacts.DEFAULT);
     executor =
         new SimulatedTestExecutor(
             Class.forName(testClass, false, ObservedRuns.class.getClassLoader()),

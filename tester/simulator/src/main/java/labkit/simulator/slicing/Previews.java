@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.ClassList;
 import labkit.events.OneLine;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -207,8 +208,11 @@ final class Previews {
   }
 
   private boolean isOpen(Class<?> type) {
-    return program.contains(type.getName().replace('.', '/'))
-        || (type.isRecord() && Modifier.isPublic(type.getModifiers()));
+    String name = type.getName().replace('.', '/');
+    return program.contains(name)
+        || (type.isRecord()
+            && (Modifier.isPublic(type.getModifiers())
+                || !ClassList.PRECOMPILED.read().contains(name)));
   }
 
   /**

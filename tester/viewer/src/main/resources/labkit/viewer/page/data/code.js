@@ -189,7 +189,7 @@ export function calleesOf(someSteps) {
   const seen = new Set();
   return entries
     .sort((a, b) => a - b)
-.filter((it) => !/\.(equals|hashCode|toString)$/.test(methodOfStep(it).name))
+    .filter((it) => !/\.(equals|hashCode|toString)$/.test(methodOfStep(it).name))
     .filter((it) => !seen.has(methodOfStep(it)) && seen.add(methodOfStep(it)));
 }
 

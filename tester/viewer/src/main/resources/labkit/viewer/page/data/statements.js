@@ -34,4 +34,5 @@ export const statementText = (file, line) =>
   linesOfFile(file)
     .slice(line - 1, statementEnd(file, line))
     .map((it) => it.trim())
-    .join(' ').replace(/(?<=\() | (?=\.)/g, '');
+    .join(' ')
+    .replace(/(?<=\() | (?=\.)/g, '');
