@@ -76,4 +76,12 @@ public final class OneLine {
       default -> false;
     };
   }
+
+  /** Keeps both ends of a long string, because appending changes only its end. */
+  public static String withoutMiddle(String text, int length) {
+    int half = length / 2;
+    return text.length() <= length
+        ? text
+        : text.substring(0, half) + "…" + text.substring(text.length() - half);
+  }
 }

@@ -135,6 +135,9 @@ public final class ThirdPartyNotices {
                 The libraries below are redistributed unmodified in `lib/`, each under its own license. Their source code is
                 available from the project URLs. The license texts and notices follow the table.
 
+                The kit's own jar includes parts of [Prism](https://prismjs.com), whose MIT license is in
+                `labkit/viewer/prism/LICENSE` there.
+
                 | Jar | Version | License | Project |
                 | --- | --- | --- | --- |
                 """)

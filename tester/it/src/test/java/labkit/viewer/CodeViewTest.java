@@ -212,7 +212,8 @@ class CodeViewTest extends BrowserTest {
   }
 
   @Test
-  void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
+  @Tag("soak")
+void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
     replay(
         "index-stored-as-text",
         INDEX_STORED_AS_TEXT,

@@ -1,5 +1,7 @@
 package labkit.simulator.slicing;
 
+import labkit.events.OneLine;
+import java.util.Collections;
 import static labkit.events.CodeTrace.ABSENT;
 import static labkit.events.CodeTrace.OMITTED;
 
@@ -218,7 +220,7 @@ public final class CodeTraces {
     List<Value> chain = value.chain();
     Origin route = value.origin;
     for (int i = 0; i < chain.size() - 1; i++) {
-      route = ObjectUtils.max(route, chain.get(i).origin);
+      route = Collections.max(List.of(route, chain.get(i).origin));
     }
     Expression expression = value.expression;
     String text =
@@ -228,7 +230,7 @@ public final class CodeTraces {
         indexOf(value.step),
         roleOf(value),
         nameOf(value),
-        StringUtils.abbreviate(text, "…", MAX_TEXT_LENGTH),
+        OneLine.withoutMiddle(text, MAX_TEXT_LENGTH),
         value.origin,
         include(value.from, all),
         include(chain.isEmpty() ? null : chain.getLast(), all),
@@ -253,7 +255,7 @@ public final class CodeTraces {
       return expression.text;
     }
     String container = expression.operands.getFirst().text;
-    String key = StringUtils.abbreviate(Previews.format(value.key), "…", MAX_TEXT_LENGTH);
+    String key = OneLine.withoutMiddle(Previews.format(value.key), MAX_TEXT_LENGTH);
     return expression.isAssignment()
         ? container + "[" + key + "]"
         : container
