@@ -80,7 +80,7 @@ record CorrectVariant(PatchedSolution solution, Pattern tests) {
     if (packages.contains("kvsrv")) {
       return Layer.SINGLE_SERVER;
     }
-    if (packages.contains("shardkv")) {
+    if (packages.contains("shardkv") || solution.title().startsWith("drawn-after-5")) {
       return Layer.SHARDS;
     }
     return Set.of("raft", "design").containsAll(packages) ? Layer.RAFT : Layer.SERVICE;

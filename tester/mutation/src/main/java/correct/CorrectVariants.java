@@ -18,7 +18,7 @@ public final class CorrectVariants {
             Catalog.variants().stream().map(CorrectVariant::of),
             Stream.of("2A", "3A", "3B", "3C", "4B", "5A", "5B", "6A", "6B")
                 .map(CorrectVariant::implementedThrough),
-            Stream.of("3B", "3C", "4A", "4B").map(CorrectVariant::drawnThrough),
+            Stream.of("3A", "3B", "3C", "4A", "4B", "5A", "5B").map(CorrectVariant::drawnThrough),
             Stream.of(withoutFastBacktracking(), withSlowestBacktracking()))
         .flatMap(variants -> variants)
         .toList();
