@@ -57,7 +57,18 @@ class TorturePersistenceTest {
       }
       torture.restartSome();
     }
+    crashAllWithUnusualText(cluster, torture);
     torture.endInAgreement();
+  }
+
+  /** Whatever format the log is saved in, a command must come back exactly as it was. */
+  private static void crashAllWithUnusualText(RaftCluster cluster, TortureSteps torture)
+      throws InterruptedException {
+    String command = "any text: \"quotes\", \\ and\nlines;\u0085\u00e4 \ud83d\ude00";
+    int leader = torture.awaitLeader();
+    var _ = cluster.run().fork("starter", () -> cluster.start(leader, command));
+    Thread.sleep(HEARTBEAT);
+    cluster.servers().crashAll();
   }
 
   /**

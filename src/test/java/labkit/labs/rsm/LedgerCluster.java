@@ -41,7 +41,7 @@ public final class LedgerCluster implements AttackTarget {
 
   public static final int SERVERS = 3;
 
-  private static final Duration ELECTION = Requirement.EXECUTION.limit();
+  private static final Duration ELECTION = Requirement.EXECUTION.limit(); // 10 s
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MAX_LEADERS = 5;
 
@@ -52,7 +52,7 @@ public final class LedgerCluster implements AttackTarget {
   record Member(RsmPeer rsm, RaftPeer raft, Ledger ledger) {}
 
   private final RsmPeer.Factory factory;
-  private final int maxRaftState;
+  private volatile int maxRaftState;
   private final Ledger.Book book = new Ledger.Book();
   private final AtomicReferenceArray<Member> members;
   private final Cluster cluster;
@@ -214,6 +214,14 @@ public final class LedgerCluster implements AttackTarget {
                             }));
   }
 
+  /** Crashes all servers, and restarts them with another maxRaftState. */
+  public void restartWithLimit(int bytes) {
+    servers().crashAll();
+    maxRaftState = bytes;
+    Guarantees.of(servers()).ifPresent(it -> it.setMaxRaftState(bytes));
+    servers().startAll();
+  }
+
   public void restartKilled() {
     for (int server : servers().all()) {
       if (killed.contains(members.get(server))) {
@@ -323,6 +331,7 @@ public final class LedgerCluster implements AttackTarget {
     int term = newestTerm();
     submitUntilDone();
     checkAllReturn();
+    // REPLICAS_EXECUTE is 5 s by default.
     boolean agree = Await.until(Requirement.REPLICAS_EXECUTE.limit(), () -> allHave(book.size()));
     if (!agree && newestTerm() == term) {
       throw CheckFailedError.fatal(

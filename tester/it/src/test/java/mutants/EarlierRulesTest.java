@@ -246,14 +246,21 @@ class EarlierRulesTest {
     }
   }
 
-  /** None of these bugs needs a restart or a snapshot, except the last, which is in Part 4C. */
+  /** None of these bugs needs anything from a later part. */
   @ParameterizedTest
   @CsvSource({
     "old-term-committed, raft, TestExploreReplication3B",
     "reply-of-an-earlier-leadership, raft, TestExploreReplication3B",
     "term-not-adopted, raft, TestExploreReplication3B",
     "overwritten-put-stays-pending, kvraft, TestExploreRequests4B",
-    "snapshot-index-lags-in-a-backlog, rsm, TestExploreCalls4C"
+    "boxed-terms, raft, TestExploreElections3B",
+    "frozen-data-not-in-snapshots, shardkv, TestExploreMoves5A",
+    "late-install-thaws, shardkv, TestExploreMoves5A",
+    "delete-ignores-the-configuration-number, shardkv, TestExploreMoves5A",
+    "late-delete-obeyed, shardkv, TestExploreMoves5A",
+    "late-freeze-obeyed, shardkv, TestExploreMoves5A",
+    "numbers-not-in-snapshots, shardkv, TestExploreMoves5A",
+    "repeated-install-undoes-later-puts, shardkv, TestExploreMoves5A"
   })
   @Tag("soak")
   void aPartCatchesItsOwnBugInAScenarioThatEarlierRulesLack(
@@ -265,6 +272,22 @@ class EarlierRulesTest {
         SimulationWorker.forScripts(Optional.of(Catalog.mutant(mutant).compile()), lab, "")) {
       assertThat(added)
           .anyMatch(it -> worker.run(it.script(Scenario.NO_STALL), it.number()).isFailure());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "snapshot-between-two-of-a-batch, rsm.RsmTest, TestContractSnapshotIndex4C",
+    "saved-lines-end-anywhere, raft.TortureTest, TestTorturePersistence3C"
+  })
+  @Tag("soak")
+  void aStepThatEarlierRulesLackCatchesItsBugWithEachSeed(
+      String mutant, String testClass, String test) {
+    Path classes = Catalog.mutant(mutant).compile();
+
+    assertThat(run(classes, testClass, test, Rules.V1_5_0).kind()).isEqualTo(Kind.PASSED);
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), testClass)) {
+      assertThat(List.of(1, 2, 3, 4)).allMatch(seed -> worker.run(test, seed).isFailure());
     }
   }
 

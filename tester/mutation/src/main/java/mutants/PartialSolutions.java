@@ -27,7 +27,7 @@ public final class PartialSolutions {
   private static final Pattern RELIABLE_PUTS =
       Pattern.compile("^Test(ReliablePut|PutConcurrentReliable|MemPut)");
 
-  /** Never patched: even a 5A solution rejects stale steps, though only 5C's tests need that. */
+  /** Never patched: even a 5A solution must reject stale steps. */
   private static final String FILE_WITH_CONFIG_NUMBER_CHECKS = "shardkv/Shard.java";
 
   /** By mutant, the last part to keep: its bug needs that code, but an earlier test catches it. */
