@@ -160,7 +160,7 @@ class RaftTest {
     long expected = cluster.size() * sent;
     expect(
         Harm.MESSAGES,
-        got <= Requirement.REPLICATION_BYTES.amount(),
+        got <= Requirement.REPLICATION_BYTES.amount(), // 200000
         "too many RPC bytes; got %d, expected %d",
         got,
         expected);
@@ -427,7 +427,7 @@ class RaftTest {
     expect(
         Harm.MESSAGES,
         1 <= forElection
-            && isWithinBudget(cluster, forElection, Requirement.ELECTION_RPCS.amount()),
+            && isWithinBudget(cluster, forElection, Requirement.ELECTION_RPCS.amount()), // 30
         "too many or few RPCs (%d) to elect initial leader",
         forElection);
 
@@ -445,7 +445,7 @@ class RaftTest {
     int idle = cluster.network().totalRpcs() - before;
     expect(
         Harm.MESSAGES,
-        isWithinBudget(cluster, idle, Requirement.IDLE_RPCS.amount()),
+        isWithinBudget(cluster, idle, Requirement.IDLE_RPCS.amount()), // 60
         "too many RPCs (%d) for 1 second of idleness",
         idle);
 
@@ -492,7 +492,7 @@ class RaftTest {
     }
     expect(
         Harm.MESSAGES,
-        isWithinBudget(cluster, rpcs, Requirement.REPLICATION_RPCS.amount()),
+        isWithinBudget(cluster, rpcs, Requirement.REPLICATION_RPCS.amount()), // 42
         "too many RPCs (%d) for %d entries",
         rpcs,
         10);

@@ -27,9 +27,9 @@ class TortureNumbersTest {
   private static final int INTERVAL = 12;
   private static final int MANY_ENTRIES = 3000;
   private static final Duration TORTURE = Duration.ofSeconds(10);
-  private static final Duration LONGEST_COMMIT = Requirement.COMMIT.limit();
+  private static final Duration LONGEST_COMMIT = Requirement.COMMIT.limit(); // 2 s
   private static final Duration LONGEST_CATCH_UP = Duration.ofSeconds(80);
-  private static final Duration LONGEST_STALL = Requirement.FOLLOWER_PROGRESS.limit();
+  private static final Duration LONGEST_STALL = Requirement.FOLLOWER_PROGRESS.limit(); // 10 s
   private static final Duration LONGER_THAN_TIMEOUTS = Duration.ofMillis(2500);
   private static final Duration POLL = Duration.ofMillis(100);
 

@@ -108,7 +108,7 @@ class RsmTest {
 
     healed.set(true);
     counters.cluster().servers().connectAll();
-    if (!isDoneWithin(decs, Requirement.DEPOSED_SUBMIT.limit().toMillis())) {
+    if (!isDoneWithin(decs, Requirement.DEPOSED_SUBMIT.limit().toMillis())) { // 1 s by default
       CheckFailedError.fatal(
           "submit() calls on the old leader did not return after the partition healed");
     }

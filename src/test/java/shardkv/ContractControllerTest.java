@@ -384,7 +384,7 @@ class ContractControllerTest extends AbstractShardTest {
             .cluster()
             .run()
             .fork("controller A", () -> joinOrLeave(slow.controller(), before, SECOND));
-    Thread.sleep(Requirement.NEXT_IS_STORED.limit());
+    Thread.sleep(Requirement.NEXT_IS_STORED.limit()); // 1 s
     Await.until(Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(down));
     slow.connections().disconnect();
     cluster.cluster().group(down).startAll();

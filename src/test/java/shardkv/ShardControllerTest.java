@@ -25,7 +25,9 @@ class ShardControllerTest extends AbstractShardTest {
   /** The first key's shard moves in every round in which a controller fails. */
   private static final List<String> MOVING_KEYS = List.of("k2", "k0");
 
-  /** A join or a leave pauses briefly once its change has finished. */
+  /**
+   * A join or a leave pauses briefly once its change has finished. CHANGE_AFTER_RESTART is 4.8 s.
+   */
   private static final int CHANGE_SECONDS =
       (int) Requirement.CHANGE_AFTER_RESTART.limit().plus(ShardSteps.AFTER_CHANGE).toSeconds();
 

@@ -184,7 +184,7 @@ class ShardKvTest extends AbstractShardTest {
     CompletableFuture<Integer> reading =
         steps.cluster().cluster().run().fork("reader", () -> readAll(steps, clerk, keys));
     check(
-        isDoneWithin(reading, (int) Requirement.NEW_CLERK_READS.limit().toSeconds()),
+        isDoneWithin(reading, (int) Requirement.NEW_CLERK_READS.limit().toSeconds()), // 2 s
         "Gets didn't finish");
     end(steps);
   }

@@ -35,6 +35,7 @@ import raft.RaftState;
 /** A replicated key/value service and its clients, for the tests of Labs 4B and 4C. */
 public final class KvCluster implements AttackTarget {
 
+  // CLERK_RETURNS is 10 s by default.
   public static final Duration OPERATION_LIMIT = Requirement.CLERK_RETURNS.limit();
 
   /** The key that targeted fault injection reads and writes. */

@@ -24,8 +24,8 @@ public final class CommandStream {
   /** A Raft may send the first commands at once, and only then begin to hold them back. */
   private static final int FIRST_COMMANDS = 20;
 
-  private static final Duration COMMIT_DEADLINE = Requirement.COMMIT.limit();
-  private static final Duration CATCH_UP_DEADLINE = Requirement.FOLLOWER_PROGRESS.limit();
+  private static final Duration COMMIT_DEADLINE = Requirement.COMMIT.limit(); // 2 s
+  private static final Duration CATCH_UP_DEADLINE = Requirement.FOLLOWER_PROGRESS.limit(); // 10 s
   private static final Duration POLL = Duration.ofMillis(10);
 
   /** Longer than the time between two commands, so new ones arrive while a request is in flight. */

@@ -19,7 +19,7 @@ public final class SnapshotRounds {
     CRASHES
   }
 
-  private static final int MAX_LOG_BYTES = Requirement.SNAPSHOT_TRIMS.amount();
+  private static final int MAX_LOG_BYTES = Requirement.SNAPSHOT_TRIMS.amount(); // 2000
 
   private final RaftCluster cluster;
 

@@ -37,7 +37,7 @@ public final class CounterCluster {
 
   public static final int SERVERS = 3;
 
-  private static final long SUBMIT_LIMIT_MS = Requirement.EXECUTION.limit().toMillis();
+  private static final long SUBMIT_LIMIT_MS = Requirement.EXECUTION.limit().toMillis(); // 10 s
   private static final long PAUSE_AFTER_ROUND_MS = 50;
   private static final int ELECTION_POLLS = 500;
   private static final long ELECTION_POLL_MS = 10;

@@ -214,8 +214,8 @@ final class LedgerSubmits {
     for (Waiting submit : waiting) {
       Duration deadline =
           (ledgers.servers().isRunning(submit.server)
-                  ? Requirement.SUBMIT_RETURNS
-                  : Requirement.KILLED_SUBMIT)
+                  ? Requirement.SUBMIT_RETURNS // 5 s by default
+                  : Requirement.KILLED_SUBMIT) // 5 s by default
               .limit();
       if (!returns(submit, deadline)
           && !(ledgers.servers().interruptKilled() && returns(submit, deadline))) {

@@ -26,7 +26,10 @@ final class RefusalChecks {
   /** Long enough for an Rsm to have reacted to the last election. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
 
-  /** By then, any Rsm has given up on what the last election displaced, however slow its clock. */
+  /**
+   * By then, any Rsm has given up on what the last election displaced, however slow its clock.
+   * DEPOSED_SUBMIT is 1 s by default.
+   */
   private static final Duration REACTION = Requirement.DEPOSED_SUBMIT.limit().plusMillis(300);
 
   /** Longer than a commit takes, and shorter than a timeout. */

@@ -33,6 +33,7 @@ import shardkv.ShardController;
  */
 public final class ShardSteps {
 
+  // CALL_RETURNS is 20 s by default.
   public static final int PATIENCE_SECONDS = (int) Requirement.CALL_RETURNS.limit().toSeconds();
 
   public static final int FIRST_GROUP = 1;

@@ -16,8 +16,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the assignments of Labs 3, 4 and 5 require, and the only place where their limits
- * are typed.
+ * Everything that the assignments of Labs 3, 4 and 5 require. The tests take the deadlines and the
+ * quoted amounts from here.
  *
  * <p>A deadline has a condition and an outcome, from which its row in the assignment's table is
  * generated. Any other requirement quotes the assignment, with its limit filled in.

@@ -35,13 +35,36 @@ class LimitsTest {
       "new java.util.concurrent.CompletableFuture<>()"
           + ".completeOnTimeout(0, $1, java.util.concurrent.TimeUnit.MILLISECONDS).join();";
 
-  static Stream<Requirement> limits() {
-    return Stream.of(Requirement.values()).filter(it -> it.isDeadline() || it.amount() > 0);
+  /** A solution's title in limits.txt, and the milliseconds, bytes or RPCs that it may use. */
+  record Limit(String title, long amount) {
+
+    static Limit of(Requirement limit) {
+      return new Limit(
+          limit.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+          limit.isDeadline() ? limit.limit().toMillis() : limit.amount());
+    }
+
+    /** A limit whose number is not in {@link Requirement}. Fails if the page no longer says so. */
+    static Limit quoted(String title, long amount, String page, String words) throws IOException {
+      assertThat(Files.readString(Path.of("docs", page))).containsIgnoringWhitespaces(words);
+      return new Limit(title, amount);
+    }
+  }
+
+  static Stream<Limit> limits() throws IOException {
+    return Stream.concat(
+        Stream.of(Requirement.values()).map(Limit::of).filter(it -> it.amount > 0),
+        Stream.of(
+            Limit.quoted("raft-kill", 2000, "lab3.md", "returns promptly (within 2 s)"),
+            Limit.quoted("rsm-kill", 2000, "lab4.md", "**`kill`** returns within 2 s"),
+            Limit.quoted("constructor", 10_000, "students/threads.md", "a constructor within 10 s"),
+            Limit.quoted("rsm-log-limit", 2000, "lab4.md", "exceeds twice the limit"),
+            Limit.quoted("kv-log-limit", 8000, "lab4.md", "exceeds eight times the limit")));
   }
 
   @Test
   void everyLimitHasASolutionWhosePatchesApply() throws IOException {
-    for (Requirement limit : limits().toList()) {
+    for (Limit limit : limits().toList()) {
       assertThat(using(limit, INSIDE).hash())
           .as("%s", limit)
           .isNotEqualTo(using(limit, OUTSIDE).hash());
@@ -52,7 +75,7 @@ class LimitsTest {
   @MethodSource("limits")
   @Tag("long")
   @Tag("soak")
-  void aSolutionJustInsidePassesWithoutANote(Requirement limit) throws IOException {
+  void aSolutionJustInsidePassesWithoutANote(Limit limit) throws IOException {
     TaskResult result = run(using(limit, INSIDE));
 
     assertThat(complaints(result)).as("%s", limit).isEmpty();
@@ -63,10 +86,10 @@ class LimitsTest {
   @MethodSource("limits")
   @Tag("long")
   @Tag("soak")
-  void aSolutionClearlyOutsideFailsOrGetsItsNote(Requirement limit) throws IOException {
+  void aSolutionClearlyOutsideFailsOrGetsItsNote(Limit limit) throws IOException {
     // That deadline starts over once the server's threads have been interrupted.
     PatchedSolution solution =
-        using(limit, limit == Requirement.KILLED_SUBMIT ? 1 + OUTSIDE : OUTSIDE);
+        using(limit, limit.equals(Limit.of(Requirement.KILLED_SUBMIT)) ? 1 + OUTSIDE : OUTSIDE);
     Detector detector = solution.detector();
     TaskResult result = run(solution);
 
@@ -81,12 +104,10 @@ class LimitsTest {
   }
 
   /** A solution that uses this share of a limit. */
-  static PatchedSolution using(Requirement limit, double share) throws IOException {
-    String title = limit.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  static PatchedSolution using(Limit limit, double share) throws IOException {
+    String title = limit.title;
     PatchedSolution template = PatchedSolution.named(title, CatalogFile.read(SOLUTIONS, List.of()));
-    String amount =
-        Long.toString(
-            Math.round(share * (limit.isDeadline() ? limit.limit().toMillis() : limit.amount())));
+    String amount = Long.toString(Math.round(share * limit.amount));
     List<Patch> patches =
         template.patches().stream()
             .map(it ->
@@ -122,7 +143,8 @@ class LimitsTest {
       throws IOException {
     Requirement limit = adaptable.requirement();
     Duration max = adaptable.maxLimit().orElseThrow();
-    PatchedSolution solution = using(limit, INSIDE * max.toMillis() / limit.limit().toMillis());
+    PatchedSolution solution =
+        using(Limit.of(limit), INSIDE * max.toMillis() / limit.limit().toMillis());
 
     TaskResult result = runAdapted(solution, Map.of(limit.name(), max.toSeconds() + " s"), classes);
 

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.Requirement;
 import org.apache.commons.lang3.EnumUtils;
 import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,6 +111,27 @@ class RequirementsTest {
         .filteredOn(item -> quotations.stream().noneMatch(item::contains))
         .as("items that need a row in %s", TABLES)
         .isEmpty();
+  }
+
+  /** A handout has {@link Requirement} only in a jar, so a comment gives the number. */
+  @Test
+  void aLabTestShowsEachLimitThatItUses() throws IOException {
+    Pattern use =
+        Pattern.compile("Requirement\\.([A-Z_]+)\\b(?!\\.describeLimit|\\.isOnlyNoted)(.*)");
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String source = Files.readString(file);
+        String prose = StringUtils.normalizeSpace(source.replace('*', ' '));
+        for (MatchResult match : use.matcher(source).results().toList()) {
+          Requirement used = Requirement.valueOf(match.group(1));
+          String limit = used.isDeadline() ? used.describeLimit() : String.valueOf(used.amount());
+          assertThat(
+                  match.group(2).contains("// " + limit) || prose.contains(used + " is " + limit))
+              .as("%s says that %s is %s", file, used, limit)
+              .isTrue();
+        }
+      }
+    }
   }
 
   private static List<Requirement> requirementsOf(int lab) {
