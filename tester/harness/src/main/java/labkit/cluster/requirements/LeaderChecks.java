@@ -31,8 +31,12 @@ final class LeaderChecks {
   /** Per follower and second. The lab's budget assumes two followers. */
   private static final int MAX_HEARTBEATS = Requirement.IDLE_RPCS.amount() / 2;
 
+  /** The lab asks for about ten, and a fast clock adds a quarter. */
+  private static final int NOTABLE_HEARTBEATS = 15;
+
   /** The leader's requests to one follower. */
   private static final class Contact {
+    final SendDelays delays = new SendDelays();
     long sentNanos;
 
     /** When the follower first heard from the leader after the last fault. */
@@ -54,7 +58,6 @@ final class LeaderChecks {
     final int term;
     final long sinceNanos;
     final Map<Integer, Contact> contacts = new HashMap<>();
-    final SendDelays delays = new SendDelays();
 
     /** When it last sent anything, or accepted a command while it had no other to commit. */
     long activeNanos;
@@ -209,19 +212,24 @@ final class LeaderChecks {
         && current.leader == server
         && current.firstIndex > 0
         && server.lastCommand >= server.acceptedInTerm()) {
-      current.delays.onCommand(nanos);
+      for (Server follower : group.majority()) {
+        // A follower whose log still needs repair may get only one request per heartbeat.
+        if (follower.id != server.id && follower.applied >= current.firstIndex - 1) {
+          current.contact(follower.id).delays.onCommand(nanos);
+        }
+      }
     }
   }
 
-  void onReply(int to, long nanos) {
+  void onReply(int from, int to, long nanos) {
     Reign current = reign;
     if (current != null && current.leader.id == to) {
-      current.delays.onReply(nanos);
+      current.contact(from).delays.onReply(nanos);
     }
   }
 
   void onDelivered(int from, int to, long nanos) {
-    onReply(to, nanos); // a reply may be an RPC of its own
+    onReply(from, to, nanos); // a reply may be an RPC of its own
     Reign current = reign;
     if (current != null && current.leader.id == from) {
       Contact contact = current.contact(to);
@@ -236,33 +244,34 @@ final class LeaderChecks {
     if (current == null || current.leader.id != from || to == from) {
       return;
     }
-    current.delays.onSent(nanos, group).ifPresent(median -> noteDelay(current, median, nanos));
+    Contact contact = current.contact(to);
+    contact.delays.onSent(nanos, group).ifPresent(median -> noteDelay(current, to, median, nanos));
     if (nanos - current.activeNanos > SLOW_SEND_NANOS) {
       checkPromptness(current, nanos);
     }
     current.activeNanos = nanos;
-    Contact contact = current.contact(to);
     contact.sentNanos = nanos;
     if (nanos - contact.firstNanos > SECOND_NANOS || !Arrays.equals(request, contact.request)) {
       contact.request = request;
       contact.firstNanos = nanos;
       contact.count = 0;
     }
-    if (++contact.count > MAX_HEARTBEATS) {
+    if (++contact.count > NOTABLE_HEARTBEATS) {
       checkBudget(current, to, contact, nanos);
     }
   }
 
-  private void noteDelay(Reign current, long medianNanos, long nanos) {
+  private void noteDelay(Reign current, int to, long medianNanos, long nanos) {
     findings.note(
         Requirement.PROMPT_SEND,
         ("%s, the leader of term %d, held most of its last few commands before %s for at least %s,"
-                + " although it had no others to commit; send each new command within %d ms")
+                + " although S%d was ready for them; send each new command to every follower within %d ms")
             .formatted(
                 current.leader,
                 current.term,
                 seconds(nanos),
                 seconds(medianNanos),
+                to,
                 Requirement.PROMPT_SEND.amount()));
   }
 
@@ -302,7 +311,7 @@ final class LeaderChecks {
         ("%s, the leader of term %d, sent S%d the same request %d times in the second before %s;"
                 + " an idle leader should send about ten heartbeats per second")
             .formatted(leader, current.term, to, contact.count, seconds(nanos));
-    if (group.majority().contains(follower)) {
+    if (contact.count > MAX_HEARTBEATS && group.majority().contains(follower)) {
       findings.fail(Requirement.IDLE_RPCS, message);
     } else {
       findings.note(Requirement.IDLE_RPCS, message);

@@ -282,7 +282,7 @@ public final class RequirementMonitor {
         excuse(flight.from.number(), nanos);
       }
       if (leaders != null && flight.from.kind() == Caller.Kind.SERVER) {
-        leaders.onReply(flight.from.number(), nanos);
+        leaders.onReply(flight.to, flight.from.number(), nanos);
       }
       traffic.onArrived(rpc, flight, nanos);
     }

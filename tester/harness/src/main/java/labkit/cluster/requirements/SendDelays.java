@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 import labkit.Requirement;
 
 /**
- * How long one leader holds the commands that it gets while it has nothing else to do. Any request
- * counts as sending the command, so a delay is never overestimated.
+ * How long one leader holds back from one follower the commands that it gets while it is idle. Any
+ * request counts as sending the command, so a delay is never overestimated.
  */
 final class SendDelays {
 

@@ -169,7 +169,10 @@ class RequirementMonitorTest {
   private static String electionAfterSilence(int millis) {
     Run run = new Run("raft.ScriptTest");
     run.pass(500, () -> List.of(1, 2).forEach(run::heartbeat));
-    run.pass(millis, () -> run.heartbeat(1));
+    for (int i = 0; i < millis / 100; i++) {
+      run.pass(100);
+      run.heartbeat(1);
+    }
     run.states[2] = new RaftState(2, false);
     run.pass(POLL_MS);
     return String.join("\n", run.findings);
@@ -177,8 +180,8 @@ class RequirementMonitorTest {
 
   @Test
   void aFloodOfHeartbeatsFailsOnlyIfTheFollowerIsConnected() {
-    assertThat(floodWhileIsolating(-1)).startsWith("IDLE_RPCS fails: S0, the leader of term 1");
-    assertThat(floodWhileIsolating(2)).startsWith("IDLE_RPCS gets a note");
+    assertThat(floodWhileIsolating(-1)).contains("IDLE_RPCS fails: S0, the leader of term 1");
+    assertThat(floodWhileIsolating(2)).startsWith("IDLE_RPCS gets a note").doesNotContain("fails");
   }
 
   private static String floodWhileIsolating(int server) {
@@ -188,11 +191,28 @@ class RequirementMonitorTest {
     run.pass(1_500, () -> List.of(1, 2).forEach(run::heartbeat));
     assertThat(run.findings).isEmpty();
     run.pass(2_000, () -> List.of(1, 2, 2).forEach(run::heartbeat));
-    return run.findings.getFirst();
+    return String.join("\n", run.findings);
   }
 
   @Test
-  void notesALeaderThatHoldsMostCommandsUnlessStallsCouldExplainIt() {
+  void notesHeartbeatsThatAreFrequentButWithinTheBudget() {
+    assertThat(sendHeartbeatsEvery(100)).isEmpty();
+    assertThat(sendHeartbeatsEvery(50))
+        .isNotEmpty()
+        .allMatch(it -> it.startsWith("IDLE_RPCS gets a note"));
+  }
+
+  private static List<String> sendHeartbeatsEvery(int millis) {
+    Run run = new Run("raft.ScriptTest");
+    for (int i = 0; i < 60; i++) {
+      run.pass(millis);
+      List.of(1, 2).forEach(run::heartbeat);
+    }
+    return run.findings;
+  }
+
+  @Test
+  void notesALeaderThatKeepsOneFollowerWaitingUnlessStallsCouldExplainIt() {
     int limit = Requirement.PROMPT_SEND.amount();
     assertThat(holdCommands(limit, 0)).isEmpty();
     assertThat(holdCommands(2 * limit, 0))
@@ -209,8 +229,9 @@ class RequirementMonitorTest {
       run.pass(2 * POLL_MS);
       run.monitor.onStartCalled(0).run();
       run.add(new Event.Accepted(0, index, 1));
+      run.heartbeat(1);
       run.nanos += Duration.ofMillis(delayMs).toNanos();
-      List.of(1, 2).forEach(run::heartbeat);
+      run.heartbeat(2);
       for (int server : SERVERS) {
         run.add(new Event.Applied(server, index, "command"));
       }
