@@ -253,6 +253,8 @@ class EarlierRulesTest {
     "reply-of-an-earlier-leadership, raft, TestExploreReplication3B",
     "term-not-adopted, raft, TestExploreReplication3B",
     "overwritten-put-stays-pending, kvraft, TestExploreRequests4B",
+    "version-error-is-cached, kvraft, TestExploreRequests4B",
+    "last-rejection-outlives-its-term, raft, TestExploreFollowers3B",
     "boxed-terms, raft, TestExploreElections3B",
     "frozen-data-not-in-snapshots, shardkv, TestExploreMoves5A",
     "late-install-thaws, shardkv, TestExploreMoves5A",
