@@ -52,7 +52,7 @@ public final class LedgerCluster implements AttackTarget {
   record Member(RsmPeer rsm, RaftPeer raft, Ledger ledger) {}
 
   private final RsmPeer.Factory factory;
-  private volatile int maxRaftState;
+  private int maxRaftState;
   private final Ledger.Book book = new Ledger.Book();
   private final AtomicReferenceArray<Member> members;
   private final Cluster cluster;
