@@ -22,12 +22,16 @@ final class SendDelays {
   private final List<Long> delays = new ArrayList<>();
   private long sinceNanos = NOT_WAITING;
 
+  /** While any request has no reply, the leader may wait for its next heartbeat. */
+  private int unanswered;
+
   void onCommand(long nanos) {
     sinceNanos = nanos;
   }
 
   /** The leader may have been waiting for this reply. */
   void onReply(long nanos) {
+    unanswered = Math.max(0, unanswered - 1);
     if (sinceNanos != NOT_WAITING) {
       sinceNanos = nanos;
     }
@@ -35,9 +39,10 @@ final class SendDelays {
 
   /** Returns the median of the latest delays, if there are enough and it is too long. */
   OptionalLong onSent(long nanos, Group group) {
-    if (sinceNanos != NOT_WAITING && sinceNanos > group.calmSinceNanos()) {
+    if (unanswered == 0 && sinceNanos != NOT_WAITING && sinceNanos > group.calmSinceNanos()) {
       delays.add(nanos - sinceNanos);
     }
+    unanswered++;
     sinceNanos = NOT_WAITING;
     if (delays.size() < SAMPLES) {
       return OptionalLong.empty();

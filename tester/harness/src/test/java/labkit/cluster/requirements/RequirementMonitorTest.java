@@ -222,8 +222,20 @@ class RequirementMonitorTest {
     assertThat(holdCommands(2 * limit, limit)).isEmpty();
   }
 
-  private static List<String> holdCommands(int delayMs, int stallMs) {
+  @Test
+  void aLeaderMayHoldCommandsForAFollowerThatHasNotReplied() {
     Run run = new Run("raft.ScriptTest");
+    run.pass(2 * POLL_MS);
+    run.add(new Event.Delivered(run.send(0, 2), 2));
+
+    assertThat(holdCommands(run, 20, 0)).isEmpty();
+  }
+
+  private static List<String> holdCommands(int delayMs, int stallMs) {
+    return holdCommands(new Run("raft.ScriptTest"), delayMs, stallMs);
+  }
+
+  private static List<String> holdCommands(Run run, int delayMs, int stallMs) {
     run.stallNanos = Duration.ofMillis(stallMs).toNanos();
     for (int index = 1; index <= 12; index++) {
       run.pass(2 * POLL_MS);
