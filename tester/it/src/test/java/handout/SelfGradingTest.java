@@ -1,11 +1,11 @@
 package handout;
 
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import handout.HandoutCopy.Output;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,8 +99,10 @@ class SelfGradingTest {
         .anyMatch(
             row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=. .*Versions4B.* kvraft1"));
     assertThat(graded.err() + graded.out()).containsOnlyOnce("replay:");
-String link = rows(graded).stream().filter(row -> row.startsWith("timeline: ")).findFirst().orElseThrow();
-assertThat(Path.of(URI.create(StringUtils.substringBetween(link, " ", "#view=code")))).isNotEmptyFile();
+    String link =
+        rows(graded).stream().filter(row -> row.startsWith("timeline: ")).findFirst().orElseThrow();
+    assertThat(Path.of(URI.create(StringUtils.substringBetween(link, " ", "#view=code"))))
+        .isNotEmptyFile();
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
     for (Path file : cached(handout, ".class")) {
       Files.write(file, new byte[0]); // as after a power loss

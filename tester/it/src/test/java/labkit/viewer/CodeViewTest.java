@@ -213,7 +213,7 @@ class CodeViewTest extends BrowserTest {
 
   @Test
   @Tag("soak")
-void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
+  void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
     replay(
         "index-stored-as-text",
         INDEX_STORED_AS_TEXT,

@@ -59,13 +59,13 @@ final class ValueText {
 
   private static String scalar(@Nullable Object value) {
     return switch (value) {
-      case String text -> '"' + OneLine.of(OneLine.withoutMiddle(text, MAX_STRING_LENGTH), FULL_LENGTH) + '"';
+      case String text ->
+          '"' + OneLine.of(OneLine.withoutMiddle(text, MAX_STRING_LENGTH), FULL_LENGTH) + '"';
       case Character character -> "'" + OneLine.of(character.toString()) + "'";
       case Enum<?> constant -> constant.name();
       case null, default -> String.valueOf(value);
     };
   }
-
 
   private static String withParts(Mirror mirror, List<Mirror> parts, int room) {
     int inner = Math.max(1, room - COLLECTION_OVERHEAD);

@@ -1,11 +1,10 @@
 package labkit.simulator.slicing;
 
-import labkit.events.OneLine;
-import java.util.Collections;
 import static labkit.events.CodeTrace.ABSENT;
 import static labkit.events.CodeTrace.OMITTED;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,8 +20,7 @@ import labkit.events.CodeTrace;
 import labkit.events.CodeTrace.Origin;
 import labkit.events.CodeTrace.Reason;
 import labkit.events.CodeTrace.Role;
-import org.apache.commons.lang3.ObjectUtils;
-import org.apache.commons.lang3.StringUtils;
+import labkit.events.OneLine;
 import org.jspecify.annotations.Nullable;
 
 /** Converts an {@link Excerpt} of a recording to the {@link CodeTrace} that a timeline shows. */

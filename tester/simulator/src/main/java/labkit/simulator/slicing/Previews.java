@@ -27,7 +27,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.ClassList;
 import labkit.events.OneLine;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +40,7 @@ final class Previews {
   private static final int MAX_FIELDS = 8;
   private static final int MAX_SCALAR_ELEMENTS = 7;
   private static final int MAX_OTHER_ELEMENTS = 2;
-private static final int MAX_STRING_LENGTH = 60;
-  
+  private static final int MAX_STRING_LENGTH = 60;
 
   /** Reading these takes no lock, and calls no comparator or subclass. */
   private static final Pattern PLAIN_COLLECTION =
