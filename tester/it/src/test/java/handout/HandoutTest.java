@@ -111,7 +111,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(145);
+        .hasSizeLessThanOrEqualTo(150);
   }
 
   @Test

@@ -141,8 +141,8 @@ class PlantedLiesTest {
     CodeTrace trace =
         new CodeTrace(
             List.of(),
-            List.of(),
-            List.of(),
+            List.of(new CodeTrace.Method("Raft.adopt", 0, /* isLambda= */ false)),
+            List.of(new CodeTrace.Site(0, 20, ABSENT, List.of(), /* isEmpty= */ false)),
             List.of("term"),
             List.of(new CodeTrace.Call(0, 0, 1, ABSENT, 1, /* hasReturned= */ true)),
             List.of(new CodeTrace.Step(0, 0, 0, second * 1_000_000L, ABSENT)),

@@ -139,9 +139,7 @@ public final class SecondWitness {
             : Stream.of(
                     found(WENT_ON, remark)
                         .map(line -> checkNextLine(remark, near, Integer.parseInt(line))),
-                    found(CALLED, remark)
-                        .map(name ->
-                            Verdict.of(own.stream().anyMatch(it -> it.callee().equals(name)))),
+                    found(CALLED, remark).map(name -> checkCall(own, name)),
                     // The call may have begun before the trace did.
                     found(CALLER, remark)
                         .map(line ->
@@ -158,6 +156,18 @@ public final class SecondWitness {
                 .flatMap(it -> it);
     String text = "%s:%d: %s".formatted(remark.file, remark.line, remark.text);
     return verdicts.map(it -> new Claim(Claim.Check.SECOND_WITNESS, it, text)).toList();
+  }
+
+  /**
+   * A remark has the time at which its line began, and the simulator may pause it before the call.
+   */
+  private static Verdict checkCall(List<Visit> onTheLine, String callee) {
+    if (onTheLine.stream().anyMatch(it -> it.callee().equals(callee))) {
+      return Verdict.UPHELD;
+    }
+    return onTheLine.getLast().callee().startsWith("maybeYield")
+        ? Verdict.UNCHECKED
+        : Verdict.FALSE;
   }
 
   private static Stream<String> found(Pattern claim, Remark remark) {

@@ -42,10 +42,12 @@ public record ValueWitness(CodeTrace trace) {
   public List<Claim> check(FieldHistory history) {
     Map<String, List<FieldChange>> byField =
         history.changes().stream()
-            .collect(Collectors.groupingBy(it -> it.owner() + "." + it.variable().field()));
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.owner() + "." + it.variable().type() + "." + it.variable().field()));
     return checkableValues()
         .map(value -> {
-          String field = "S" + serverOf(value) + "." + value.name();
+          String field = "S" + serverOf(value) + "." + classOf(value) + "." + value.name();
           List<FieldChange> changes = byField.get(field);
           Claim.Verdict verdict =
               changes == null
@@ -92,6 +94,12 @@ public record ValueWitness(CodeTrace trace) {
 
   private Step stepOf(Value value) {
     return trace.steps().get(value.step());
+  }
+
+  /** The simple name of the class whose method has used the value. */
+  private String classOf(Value value) {
+    String method = trace.methods().get(trace.sites().get(stepOf(value).site()).method()).name();
+    return method.replaceFirst("('s .*|\\.[^.]*)$", "").replaceFirst(".*\\.", "");
   }
 
   private int serverOf(Value value) {

@@ -157,7 +157,7 @@ final class Activation implements StepHooks.Frame {
   public void read(@Nullable Object owner, int number) {
     Variable field = recorder.program.variables.get(number);
     if (values != null) {
-      values.onFieldRead(field);
+      values.outgoing.onFieldRead(field);
     }
     Shadow shadow = recorder.heap.find(owner, server);
     Cell cell = shadow == null ? null : shadow.findField(field);
@@ -270,7 +270,7 @@ final class Activation implements StepHooks.Frame {
     thread.latest = current;
     link(Link.RESULT, thread.reply);
     if (values != null) {
-      values.onReply(thread.reply);
+      values.outgoing.onReply(thread.reply);
     }
     thread.reply = null;
     if (receiver != null
@@ -321,7 +321,7 @@ final class Activation implements StepHooks.Frame {
   public void invoking(int expression) {
     try {
       if (values != null && current != null && recorder.isRecordingValues()) {
-        values.beforeCall(current, expression);
+        values.outgoing.begin(current, current.site.method.expressions.get(expression));
       }
     } catch (RuntimeException | LinkageError e) {
       recorder.valueError = e;

@@ -70,7 +70,7 @@ final class Expression {
     this.operands = List.copyOf(operands);
   }
 
-  /** Where a {@link ValueFrame} keeps its latest result. */
+  /** Where {@link Registers} keep its latest result. */
   int register() {
     return alternative == null ? number : alternative.register();
   }
@@ -90,6 +90,10 @@ final class Expression {
 
   boolean isRpc() {
     return name.equals("call") && owner.equals("labrpc/ClientEnd");
+  }
+
+  boolean isPersisterCall() {
+    return owner.equals("raft/Persister");
   }
 
   boolean isJdkCall() {

@@ -64,6 +64,16 @@ final class Value {
     return source != null;
   }
 
+  /** Returns this value. Without a source, it counts as computed. */
+  Value copiedFrom(@Nullable Value source) {
+    tryLink(Origin.COPY, source);
+    return this;
+  }
+
+  boolean tryLinkCreation() {
+    return contents != null && tryLink(Origin.COPY, contents.creation);
+  }
+
   /** The values that it was copied from, back to one that was stored or computed. */
   List<Value> chain() {
     List<Value> chain = new ArrayList<>();
