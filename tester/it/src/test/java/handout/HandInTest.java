@@ -78,6 +78,7 @@ class HandInTest {
   }
 
   @Test
+  @Tag("soak")
   void packsALibrarysSourceAndAPartAlthoughAnUngradedOneBreaksARule() throws IOException {
     HandoutCopy handout =
         handout("hand-in-ungraded")
@@ -98,6 +99,7 @@ class HandInTest {
   }
 
   @Test
+  @Tag("soak")
   void saysThatTheGraderTakesALibraryOnlyAsSourceCode(@TempDir Path folder) throws IOException {
     HandoutCopy handout =
         handout("hand-in-library").withQuickPlan(256).withSource("rsm/Uses.java", USES_LIBRARY);

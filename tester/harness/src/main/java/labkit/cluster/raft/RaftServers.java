@@ -165,7 +165,7 @@ abstract class RaftServers {
   /** Calls a server's Raft in such a way that a report can start from this call. */
   private <T> Optional<T> call(int server, String method, Supplier<T> body) {
     FailedCall call = new FailedCall(server, method, run().events().nowNanos());
-    Optional<T> result = servers().ask(server, body::get);
+    Optional<T> result = servers().ask(server, body);
     result.ifPresent(_ -> run().events().diagnosis().onReturned(call));
     return result;
   }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -340,7 +341,10 @@ record Facts(
   private static Stream<Step> withConditions(Step step) {
     return step.statement().reversed().stream()
         .flatMap(part ->
-            Stream.iterate(part, it -> it != null && it.site.isOnLineOf(part.site), it -> it.guard)
+            Stream.iterate(
+                    part,
+                    it -> it != null && it.site.isOnLineOf(part.site),
+                    it -> Objects.requireNonNull(it).guard)
                 .limit(MAX_CONDITIONS))
         .flatMap(it -> it.statement().reversed().stream());
   }
