@@ -43,8 +43,8 @@ public final class CodeCostBenchmark {
         List.of(
             new Replay(Catalog.mutant("vote-for-shorter-log"), "TestBackup3B", "raft1"),
             new Replay(Catalog.mutant("snapshot-forgotten"), "TestSnapshotRecover4C", "kvraft1"),
-            new Replay(failingAt(400), "TestConcurrent4B", "kvraft1"),
-            new Replay(failingAt(4000), "TestConcurrent4B", "kvraft1"));
+            new Replay(failingAfter(3), "TestFigure8Unreliable3C", "raft1"),
+            new Replay(failingAfter(30), "TestFigure8Unreliable3C", "raft1"));
     List<String> checkouts = Stream.concat(Stream.of(baselines), Stream.of(".")).toList();
     System.out.println(
         "| bug | checkout | verdict s | suspect lines s | page s | MB | opens in s |");
@@ -68,16 +68,20 @@ public final class CodeCostBenchmark {
     System.exit(0);
   }
 
-  /** The index sets the run's length. */
-  private static PatchedSolution failingAt(int index) {
-    String line = "opsSinceSnapshot++;";
+  private static PatchedSolution failingAfter(int seconds) {
+    String constant = "private static final int TICK_MS";
+    String sleep = "Thread.sleep(TICK_MS);";
     return PatchedSolution.ofReference(
-        "throws-at-index-" + index,
+        "throws-after-" + seconds + "-s",
         List.of(
+            new Patch("raft/Ticker.java", constant, "private int ticks; " + constant),
             new Patch(
-                "rsm/Rsm.java",
-                line,
-                line + " java.util.Objects.checkIndex(index, " + index + ");")));
+                "raft/Ticker.java",
+                sleep,
+                sleep
+                    + " java.util.Objects.checkIndex(++ticks * TICK_MS / 1000, "
+                    + seconds
+                    + ");")));
   }
 
   /** Times count from the test's first line, since compiling is no part of this. */

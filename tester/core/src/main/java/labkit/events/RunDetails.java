@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import labkit.RuleChange;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ public final class RunDetails {
   private volatile int scriptLine;
   private volatile int failedScriptLine;
   private volatile FieldHistory fieldHistory = FieldHistory.NONE;
-  private volatile @Nullable CodeTrace codeTrace;
+  private volatile Supplier<Optional<CodeTrace>> codeTrace = Optional::empty;
 
   RunDetails() {}
 
@@ -103,12 +104,14 @@ public final class RunDetails {
     return fieldHistory;
   }
 
-  public void setCodeTrace(CodeTrace trace) {
+  public void setCodeTrace(Supplier<Optional<CodeTrace>> trace) {
     codeTrace = trace;
   }
 
   /** Empty unless the run was simulated, and was repeated to investigate its failure. */
-  public Optional<CodeTrace> codeTrace() {
-    return Optional.ofNullable(codeTrace);
+  public synchronized Optional<CodeTrace> codeTrace() {
+    Optional<CodeTrace> trace = codeTrace.get();
+    codeTrace = () -> trace; // lets go of the whole recording
+    return trace;
   }
 }

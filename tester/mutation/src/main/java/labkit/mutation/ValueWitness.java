@@ -12,6 +12,7 @@ import labkit.events.CodeTrace.Origin;
 import labkit.events.CodeTrace.Role;
 import labkit.events.CodeTrace.Step;
 import labkit.events.CodeTrace.Value;
+import labkit.events.Event;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 
@@ -51,6 +52,7 @@ public record ValueWitness(CodeTrace trace) {
           List<FieldChange> changes = byField.get(field);
           Claim.Verdict verdict =
               changes == null
+                      || isAfterStop(value, history)
                       || !history.notes().isEmpty()
                       || changes.getFirst().variable().isStatic()
                   ? Claim.Verdict.UNCHECKED
@@ -61,6 +63,17 @@ public record ValueWitness(CodeTrace trace) {
               "%s = %s at %d µs".formatted(field, value.text(), stepOf(value).micros()));
         })
         .toList();
+  }
+
+  /** {@code FIELD=} stops following a server just before its {@code kill} method is called. */
+  private boolean isAfterStop(Value value, FieldHistory history) {
+    return history.lifecycle().stream()
+        .filter(it ->
+            it.micros() <= stepOf(value).micros()
+                && it.event().laneServer().orElse(-1) == serverOf(value))
+        .reduce((_, last) -> last)
+        .filter(it -> it.event() instanceof Event.Crashed || it.event() instanceof Event.Exited)
+        .isPresent();
   }
 
   /** Whether one of the server's objects had this value at some time during the step. */

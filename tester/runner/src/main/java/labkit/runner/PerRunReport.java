@@ -106,8 +106,9 @@ final class PerRunReport extends Reporter {
       // A later failure may be abbreviated, which leaves out its notes.
       if (flags.verbose && !hasFailed) {
         unannouncedVerdict = null;
-        openingRows = fitted(verdict.opening());
-        openingRows.forEach(this::printed);
+        List<String> rows = fitted(verdict.opening());
+        rows.stream().filter(row -> !openingRows.remove(row)).forEach(this::printed);
+        openingRows = rows;
       }
     } else if (!hasRunningTestFailed) {
       hasRunningTestFailed = true;

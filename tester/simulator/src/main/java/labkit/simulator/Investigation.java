@@ -60,12 +60,13 @@ public final class Investigation {
    *
    * @param proof what an experiment has shown, if anything
    * @param leads the likeliest first
+   * @param trace takes a while, so the lines can be printed first; call it at most once
    * @param problem why something that was wanted is missing
    */
   public record Answer(
       Optional<String> proof,
       List<Lead> leads,
-      Optional<CodeTrace> trace,
+      Supplier<Optional<CodeTrace>> trace,
       Optional<String> problem) {
 
     public Answer {
@@ -203,7 +204,7 @@ public final class Investigation {
 
   private Answer conclusion(Set<Product> wanted) {
     if (recording == null) {
-      return new Answer(Optional.empty(), List.of(), Optional.empty(), Optional.of(NOT_REACHED));
+      return new Answer(Optional.empty(), List.of(), Optional::empty, Optional.of(NOT_REACHED));
     }
     lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
     // Waking threads throughout a slow run has changed its times.
@@ -219,11 +220,16 @@ public final class Investigation {
         lostWakeup.map(LostWakeup::proof),
         leads,
         wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty()
-            ? CodeTraces.of(recording, symptom, question.hints, leads, showsTimes)
-            : Optional.empty(),
+            ? traceOf(recording, leads, showsTimes)
+            : Optional::empty,
         recorder
             .valueError()
             .map(it -> "an internal error left the timeline without its Code view: " + it));
+  }
+
+  private Supplier<Optional<CodeTrace>> traceOf(
+      Recording steps, List<Lead> leads, boolean isSameRun) {
+    return () -> CodeTraces.of(steps, symptom, question.hints, leads, isSameRun);
   }
 
   /** Call this as a simulated test fails, while its events are still being recorded. */

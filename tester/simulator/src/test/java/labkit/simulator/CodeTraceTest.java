@@ -54,6 +54,7 @@ class CodeTraceTest {
               return Optional.empty();
             })
         .trace()
+        .get()
         .orElseThrow();
   }
 

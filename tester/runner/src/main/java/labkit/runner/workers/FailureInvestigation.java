@@ -87,7 +87,7 @@ final class FailureInvestigation {
       cpuLimit = cpuLimit.multipliedBy(2); // values take about as long again
     }
     Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
-    answer.trace().ifPresent(log.details()::setCodeTrace);
+    log.details().setCodeTrace(answer.trace());
     List<String> lines = new ArrayList<>(answer.proof().stream().toList());
     if (wanted.contains(Product.CODE_TRACE)) {
       answer.problem().ifPresent(it -> report.addNote("note: " + it));

@@ -68,11 +68,9 @@ record VerdictExplainer(
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
     } else if (FailureInvestigation.isPossible(setup)) {
-      report
-          .failure()
-          .filter(_ -> !task.isExploredScenario())
-          .ifPresent(it -> announceOpening(task, it, report));
+      announceOpening(task, report, 1);
       reruns.ifPresent(it -> it.investigate(report));
+      announceOpening(task, report, Integer.MAX_VALUE);
     }
   }
 
@@ -161,13 +159,16 @@ record VerdictExplainer(
     toParent.accept(WorkerMessage.activity(activity));
   }
 
-  /** Lets the user start reading while the solution's steps are being recorded. */
-  private void announceOpening(Task task, Failure failure, TaskReport report) {
-    if (!report.isMinimized()) { // or else the report may be about another seed
+  /** Lets the user start reading while the steps are recorded and the timeline is written. */
+  private void announceOpening(Task task, TaskReport report, int lineCount) {
+    Failure failure = report.failure().orElse(null);
+    // Minimizing may change the seed, and an exploration adds to the report.
+    if (failure != null && !report.isMinimized() && !task.isExploredScenario()) {
       List<String> lines = new ArrayList<>(report.evidence().notes());
-      lines.add(failure.linesWithSeed(task.seed()).getFirst());
+      failure.linesWithSeed(task.seed()).stream().limit(lineCount).forEach(lines::add);
       toParent.accept(
-          WorkerMessage.verdict(new Worker.Verdict(lines.getLast(), /* isCostly= */ false, lines)));
+          WorkerMessage.verdict(
+              new Worker.Verdict(failure.headlines().getLast(), /* isCostly= */ false, lines)));
     }
   }
 }
