@@ -2,8 +2,10 @@ package labkit.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,22 @@ class JvmCachesTest {
     Path cache = folder.resolve("version.aot");
     java(JvmCaches.recordingOptions(cache));
     assertThat(loadingLog(cache)).doesNotContainPattern(MACHINE_CODE);
+  }
+
+  @Test
+  void aRecordingYieldsToOtherTerminalsToo(@TempDir Path folder) throws Exception {
+    Path group = Path.of("/proc/self/autogroup");
+    assumeTrue(Files.exists(group), "needs Linux's autogroups");
+    String ownGroup = Files.readString(group);
+    Path seen = folder.resolve("with space");
+
+    JvmCaches.startWithLowPriority(
+            List.of("sh", "-c", "{ nice; cat " + group + "; } >\"$0\"", seen.toString()))
+        .orElseThrow()
+        .waitFor();
+
+    assertThat(Files.readString(seen)).startsWith("19\n").endsWith("nice 19\n");
+    assertThat(Files.readString(group)).isEqualTo(ownGroup);
   }
 
   private static String loadingLog(Path cache) throws IOException, InterruptedException {
