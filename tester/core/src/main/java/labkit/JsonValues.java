@@ -5,7 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import java.io.Reader;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Lists a message's strings, numbers and booleans, whatever its fields are called. */
@@ -23,11 +25,17 @@ public final class JsonValues {
   }
 
   public static List<String> of(JsonElement json) {
-    return switch (json) {
-      case JsonObject object ->
-          object.asMap().values().stream().flatMap(it -> of(it).stream()).toList();
-      case JsonArray array -> array.asList().stream().flatMap(it -> of(it).stream()).toList();
-      default -> json.isJsonNull() ? List.of() : List.of(json.getAsString());
-    };
+    List<String> values = new ArrayList<>();
+    collect(json, values);
+    return values;
+  }
+
+  private static void collect(JsonElement json, List<String> values) {
+    switch (json) {
+      case JsonPrimitive value -> values.add(value.getAsString());
+      case JsonObject object -> object.entrySet().forEach(it -> collect(it.getValue(), values));
+      case JsonArray array -> array.forEach(it -> collect(it, values));
+      default -> {}
+    }
   }
 }

@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import labkit.events.OneLine;
 import org.apache.commons.lang3.Validate;
@@ -43,7 +42,19 @@ public final class CommandReader {
   /** A command that nests deeper counts as unreadable, because it may contain a cycle. */
   private static final int MAX_DEPTH = 255;
 
-  private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
+  /** Not a hash map, because in a simulation every class has the same hash code. */
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          List<Field> fields = FieldUtils.getAllFieldsList(type);
+          fields.removeIf(it ->
+              it.isSynthetic()
+                  || (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) != 0);
+          fields.forEach(field -> field.setAccessible(true));
+          return fields;
+        }
+      };
 
   private enum Shape {
     SCALAR,
@@ -108,8 +119,11 @@ public final class CommandReader {
 
   private static Node read(Part whole, int depthLeft) throws IllegalAccessException {
     Validate.isTrue(depthLeft > 0);
+    if (whole.value == null || isScalar(whole.value)) {
+      return new Node(Shape.SCALAR, whole.value, List.of());
+    }
     List<Part> parts = new ArrayList<>();
-    Shape shape = whole.value == null ? Shape.SCALAR : split(whole.value, whole.declared, parts);
+    Shape shape = split(whole.value, whole.declared, parts);
     List<Node> children = new ArrayList<>(parts.size());
     for (Part part : parts) {
       children.add(read(part, depthLeft - 1));
@@ -117,13 +131,21 @@ public final class CommandReader {
     return new Node(shape, whole.value, children);
   }
 
+  private static boolean isScalar(Object value) {
+    return value instanceof String
+        || (value instanceof Number && isJdkClass(value.getClass()))
+        || value instanceof Enum<?>
+        || value instanceof Boolean
+        || value instanceof byte[]
+        || value instanceof Character
+        || value instanceof UUID;
+  }
+
   /** Adds the object's elements or fields to {@code parts}. */
   private static Shape split(Object object, Type declared, List<Part> parts)
       throws IllegalAccessException {
     Class<?> type = object.getClass();
-    if (object instanceof Enum<?> || object instanceof byte[]) {
-      return Shape.SCALAR;
-    }
+
     if (type.isArray()) {
       Type element = DeclaredTypes.componentOf(declared, type);
       for (int i = 0; i < Array.getLength(object); i++) {
@@ -135,13 +157,12 @@ public final class CommandReader {
       return splitContainer(object, declared, parts);
     }
     if (!isJdkClass(type)) {
-      for (Field field : fieldsOf(type)) {
+      for (Field field : FIELDS.get(type)) {
         parts.add(new Part(field.get(object), field.getGenericType()));
       }
       return Shape.STRUCT;
     }
     return switch (object) {
-      case String _, Number _, Boolean _, Character _, UUID _ -> Shape.SCALAR;
       case Map.Entry<?, ?> entry -> {
         parts.add(new Part(entry.getKey(), DeclaredTypes.argumentOf(declared, 0)));
         parts.add(new Part(entry.getValue(), DeclaredTypes.argumentOf(declared, 1)));
@@ -174,23 +195,37 @@ public final class CommandReader {
   }
 
   private static String format(Node node) {
-    List<String> parts = new ArrayList<>(node.children.size());
-    node.children.forEach(child -> parts.add(format(child)));
-    return switch (node.shape) {
-      case SCALAR ->
-          switch (node.source) {
-            case Enum<?> constant -> constant.name();
-            case byte[] bytes -> Arrays.toString(bytes);
-            case null, default -> String.valueOf(node.source);
-          };
-      case SEQUENCE -> parts.toString();
-      case SET -> parts.stream().sorted().toList().toString();
-      case MAP_ENTRY -> String.join("=", parts);
-      case STRUCT -> {
-        Iterator<Field> fields = fieldsOf(node.type()).iterator();
-        parts.replaceAll(part -> fields.next().getName() + "=" + part);
-        yield node.type().getSimpleName() + parts;
+    StringBuilder text = new StringBuilder();
+    append(node, text);
+    return text.toString();
+  }
+
+  private static void append(Node node, StringBuilder text) {
+    switch (node.shape) {
+      case SCALAR -> text.append(formatScalar(node.source));
+      case SEQUENCE -> text.append(node.children.stream().map(CommandReader::format).toList());
+      case SET -> text.append(node.children.stream().map(CommandReader::format).sorted().toList());
+      case MAP_ENTRY -> {
+        append(node.children.getFirst(), text);
+        append(node.children.getLast(), text.append('='));
       }
+      case STRUCT -> {
+        List<Field> fields = FIELDS.get(node.type());
+        text.append(node.type().getSimpleName()).append('[');
+        for (int i = 0; i < fields.size(); i++) {
+          text.append(i == 0 ? "" : ", ").append(fields.get(i).getName()).append('=');
+          append(node.children.get(i), text);
+        }
+        text.append(']');
+      }
+    }
+  }
+
+  private static String formatScalar(@Nullable Object value) {
+    return switch (value) {
+      case Enum<?> constant -> constant.name();
+      case byte[] bytes -> Arrays.toString(bytes);
+      case null, default -> String.valueOf(value);
     };
   }
 
@@ -200,7 +235,7 @@ public final class CommandReader {
         case null -> JsonNull.INSTANCE;
         case Number number -> new JsonPrimitive(number);
         case Boolean flag -> new JsonPrimitive(flag);
-        default -> new JsonPrimitive(format(node));
+        default -> new JsonPrimitive(formatScalar(node.source));
       };
     }
     JsonArray parts = new JsonArray();
@@ -213,7 +248,7 @@ public final class CommandReader {
     }
     JsonObject fields = new JsonObject();
     Iterator<JsonElement> values = parts.iterator();
-    fieldsOf(node.type()).forEach(field -> fields.add(field.getName(), values.next()));
+    FIELDS.get(node.type()).forEach(field -> fields.add(field.getName(), values.next()));
     JsonObject wrapper = new JsonObject();
     wrapper.add(node.type().getSimpleName(), fields);
     return wrapper;
@@ -221,18 +256,5 @@ public final class CommandReader {
 
   private static boolean isJdkClass(Class<?> type) {
     return type.getName().startsWith("java.");
-  }
-
-  /** Avoids computeIfAbsent, which may take a lock even if the class is already cached. */
-  private static List<Field> fieldsOf(Class<?> type) {
-    List<Field> fields = FIELDS.get(type);
-    if (fields == null) {
-      fields = FieldUtils.getAllFieldsList(type);
-      fields.removeIf(it ->
-          it.isSynthetic() || (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) != 0);
-      fields.forEach(field -> field.setAccessible(true));
-      FIELDS.put(type, fields);
-    }
-    return fields;
   }
 }

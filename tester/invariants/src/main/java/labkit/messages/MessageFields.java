@@ -90,10 +90,13 @@ public final class MessageFields {
 
   /** Guesses a log index: the highest number in any field but a term, or {@link #UNKNOWN}. */
   int highestIndex() {
-    return fields.stream()
-        .filter(field -> !field.isTruncated && !in.endsWithTerm(field.nameFrom, field.nameTo))
-        .mapToInt(field -> in.parseInt(field.from, field.to))
-        .reduce(UNKNOWN, Math::max);
+    int highest = UNKNOWN;
+    for (Field field : fields) {
+      if (!field.isTruncated && !in.endsWithTerm(field.nameFrom, field.nameTo)) {
+        highest = Math.max(highest, in.parseInt(field.from, field.to));
+      }
+    }
+    return highest;
   }
 
   /** Whether the field is true. If it is missing, neither this nor {@link #isFalse} holds. */

@@ -3,6 +3,7 @@ package labkit.messages;
 import static labkit.messages.MessageFields.UNKNOWN;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import labkit.events.Event;
@@ -70,10 +71,8 @@ public final class SavedSnapshot {
     stateBytes = event.stateBytes();
     snapshotBytes = event.snapshotBytes();
     // A server does not install a snapshot of entries that it has already applied.
-    int pendingIndex =
-        pendingInstalls.stream()
-            .filter(lastIndex -> lastIndex > applied)
-            .reduce(UNKNOWN, Math::max);
+    int highestPending = pendingInstalls.isEmpty() ? UNKNOWN : Collections.max(pendingInstalls);
+    int pendingIndex = highestPending > applied ? highestPending : UNKNOWN;
     boolean mayBeEqualInstall = pendingIndex > index && indexBySize.isEmpty();
     boolean mayBeNew = event.isNewSnapshot() || hasStateShrunk || mayBeEqualInstall;
     boolean mayBeFromLeader = mayBeNew && maxReceivedIndex > applied;

@@ -92,7 +92,9 @@ public final class ClusterMonitors implements EventListener {
     FactsUpdater own = updatersByGroup.get(group);
     List<FactsUpdater> ownGroup = own == null ? List.of() : List.of(own);
     latestEventUpdaters = group == ALL_GROUPS ? updatersByGroup.values() : ownGroup;
-    latestEventUpdaters.forEach(updater -> updater.update(recorded));
+    for (FactsUpdater updater : latestEventUpdaters) {
+      updater.update(recorded);
+    }
   }
 
   private void onMonitorFailed(Monitor monitor, Throwable thrown) {

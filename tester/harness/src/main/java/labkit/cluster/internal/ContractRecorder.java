@@ -42,9 +42,21 @@ final class ContractRecorder {
    */
   private record Call(long thread, ContractMethod method, int number, @Nullable Object argument) {}
 
-  private record Entry(int index, Object command) {
+  private static final class Entry {
+    final int index;
+    private final Object command;
+    private @Nullable Predicate<@Nullable Object> isPart;
+
+    Entry(int index, Object command) {
+      this.index = index;
+      this.command = command;
+    }
+
     boolean holds(@Nullable Object request) {
-      return CommandReader.partsOf(command).test(request);
+      if (isPart == null) {
+        isPart = CommandReader.partsOf(command);
+      }
+      return isPart.test(request);
     }
   }
 

@@ -59,6 +59,9 @@ final class StoredConfigs extends Monitor {
   private final Map<String, Value> valuesByKey = new HashMap<>();
   private final Set<Config> stored = new HashSet<>();
 
+  /** Clerks read the same few values thousands of times. */
+  private final Map<String, List<Config>> configsByValue = new HashMap<>();
+
   /** By configuration number, the time of its last successful Put, which typically publishes it. */
   private final Map<Integer, Long> lastPutNanos = new HashMap<>();
 
@@ -195,7 +198,11 @@ final class StoredConfigs extends Monitor {
   }
 
   /** The configurations in a value, oldest first. Number 0 is a placeholder, and is skipped. */
-  private static List<Config> configsIn(String value) {
+  private List<Config> configsIn(String value) {
+    return configsByValue.computeIfAbsent(value, StoredConfigs::parseAll);
+  }
+
+  private static List<Config> parseAll(String value) {
     return CONFIG
         .matcher(value)
         .results()

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import labkit.Rules;
 import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
@@ -24,6 +25,8 @@ public final class ClusterFacts {
   private static final long MAX_EVENT_GAP_NANOS = 500_000_000;
 
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
+
+  Rules rules = Rules.LATEST;
 
   private final TreeMap<Integer, ServerFacts> servers = new TreeMap<>();
   final ViolationLog violationLog = new ViolationLog(this);
@@ -205,5 +208,10 @@ public final class ClusterFacts {
   /** Whether the network has ever been set to duplicate requests. */
   public boolean mayHaveDuplicates() {
     return mayHaveDuplicates;
+  }
+
+  /** The rules that the run is judged by. A new invariant must not apply under earlier ones. */
+  public Rules rules() {
+    return rules;
   }
 }

@@ -29,7 +29,7 @@ public final class FactsUpdater {
   private final EnumMap<Callback, Monitor[]> subscribers = new EnumMap<>(Callback.class);
   private final BiConsumer<Monitor, Throwable> onFailure;
   private final FactsFromMessages messageFacts;
-  private final Rules rules;
+
   private final List<Monitor> allMonitors;
   private final Map<String, LogCommand> commandsByText = new HashMap<>();
   private final PreVoteDetector preVoteDetector = new PreVoteDetector();
@@ -42,7 +42,7 @@ public final class FactsUpdater {
   /** If a monitor throws, it is dropped and passed to {@code onFailure}. */
   public FactsUpdater(
       Rules rules, List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
-    this.rules = rules;
+    facts.rules = rules;
     allMonitors = List.copyOf(monitors);
     messageFacts = new FactsFromMessages(facts, rules);
     for (Callback callback : Callback.values()) {
@@ -196,7 +196,7 @@ public final class FactsUpdater {
         || sent.to() < 0) {
       return null;
     }
-    RaftExchange rpc = new RaftExchange(sent, kind, rules);
+    RaftExchange rpc = new RaftExchange(sent, kind, facts.rules());
     if (rpc.isFromLeader()) {
       preVoteDetector.onLeading(rpc.from, rpc.term);
     }

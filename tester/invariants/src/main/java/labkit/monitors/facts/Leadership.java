@@ -1,8 +1,10 @@
 package labkit.monitors.facts;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -78,11 +80,10 @@ public final class Leadership {
 
   /** The last index that this many servers have, counting the leader, or 0. */
   int lastIndexHeldBy(int serverCount) {
-    return matchIndex.values().stream()
-        .sorted(Comparator.reverseOrder())
-        .skip(serverCount - 2L) // the leader is one of them, and findFirst() takes another
-        .findFirst()
-        .orElse(0);
+    int followers = serverCount - 1;
+    List<Integer> indexes = new ArrayList<>(matchIndex.values());
+    indexes.sort(Comparator.reverseOrder());
+    return followers <= indexes.size() ? indexes.get(followers - 1) : 0;
   }
 
   /** The last index that a majority is known to have, counting the leader, or 0. */

@@ -11,21 +11,23 @@ import labkit.messages.CommandReader;
  *
  * @param text the command's fields as text, or {@link CommandReader#UNREADABLE}
  * @param requests the standard requests in the command, in order
+ * @param operations the Gets and Puts among them
  */
-public record LogCommand(String text, List<Request> requests) {
-
+public record LogCommand(String text, List<Request> requests, List<KvOperation> operations) {
   private static final int MAX_DISPLAY_LENGTH = 60;
+
+  LogCommand(String text, List<Request> requests) {
+    this(
+        text,
+        requests,
+        requests.stream()
+            .filter(KvOperation.class::isInstance)
+            .map(KvOperation.class::cast)
+            .toList());
+  }
 
   public boolean isReadable() {
     return !text.equals(CommandReader.UNREADABLE);
-  }
-
-  /** The Gets and Puts among its requests. */
-  public List<KvOperation> operations() {
-    return requests.stream()
-        .filter(KvOperation.class::isInstance)
-        .map(KvOperation.class::cast)
-        .toList();
   }
 
   public String abbreviated() {

@@ -254,6 +254,9 @@ abstract class MutableServerFacts {
 
   /** The highest commit index that the server may have if it accepts all unanswered requests. */
   public int maxLegalCommitIndex() {
+    if (unansweredLeaderRpcs.isEmpty()) {
+      return Math.max(legalCommitIndex, 0);
+    }
     int max = legalCommitIndex;
     for (RaftExchange rpc : unansweredLeaderRpcs) {
       if (rpc.isSnapshot()) {
