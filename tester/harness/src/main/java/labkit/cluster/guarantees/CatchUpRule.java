@@ -102,7 +102,7 @@ final class CatchUpRule {
 
   private Optional<Lag> lagBehind(Server leader) {
     int term = leader.state.term();
-    int goal = Math.max(leader.lastCommand, leader.acceptedTerm == term ? leader.acceptedIndex : 0);
+    int goal = Math.max(leader.lastCommand, leader.acceptedInTerm());
     return voters().stream()
         .filter(it -> it.applied < goal)
         .min(Comparator.comparingInt(it -> it.applied))

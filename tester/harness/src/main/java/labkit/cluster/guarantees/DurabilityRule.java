@@ -75,7 +75,7 @@ final class DurabilityRule {
     if (isExperimentRunning) {
       onCommandAfterRestart(Objects.requireNonNull(suspicion), server, index, command);
     } else if (isPersistenceRequired
-        && index > group.highestApplied // so no snapshot can cover it yet
+        && index > group.highestApplied() // so no snapshot can cover it yet
         && (suspicion == null || !suspicion.isStrong())) {
       searchDisks(server, index, command);
     }

@@ -102,13 +102,12 @@ public final class GuaranteeChecker implements ServerObserver {
     durability.onCommand(server, index, command);
     safety.onCommand(server, index, command);
     size.onCommand(group.server(server));
-    group.server(server).lastCommand = index;
-    group.onReceived(server, index);
+    group.onCommand(group.server(server), index);
   }
 
   @Override
   public void onSnapshot(int server, int index) {
-    group.onReceived(server, index);
+    group.onApplied(group.server(server), index);
   }
 
   @Override

@@ -7,41 +7,26 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.cluster.Cluster;
+import labkit.cluster.requirements.GroupProgress;
+import labkit.cluster.requirements.ServerProgress;
 import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
 import raft.RaftPeer;
-import raft.RaftState;
 
 /** What {@link GuaranteeChecker} knows about the servers. Reading it runs none of their code. */
-final class ObservedGroup {
+final class ObservedGroup extends GroupProgress {
 
   /** More than any rule waits. */
   private static final Duration TIME_FOR_A_CHECK = Duration.ofSeconds(20);
 
   /** One server, from its start to its next start. */
-  static final class Server {
+  static final class Server extends ServerProgress {
     final int number;
     final Persister disk;
 
-    /** False once it has crashed or been killed. */
-    boolean isRunning;
-
     /** Null until the first getState(). */
     @Nullable RaftPeer raft;
-
-    /** The latest result of getState(), which the kit polls. */
-    RaftState state = new RaftState(0, false);
-
-    /** The index of the last command that its service has received. */
-    int lastCommand;
-
-    /** How far its service has got. Until its first message, this is only an upper bound. */
-    int applied;
-
-    // The latest command that start() has accepted, if the test calls start() itself.
-    int acceptedTerm;
-    int acceptedIndex;
 
     // How many commands it has applied since its Raft state last shrank or was small enough.
     int commandsOverLimit;
@@ -69,9 +54,6 @@ final class ObservedGroup {
 
   final Set<Integer> possiblyRemoved = new TreeSet<>();
 
-  /** The highest index that any server has ever applied. */
-  int highestApplied;
-
   /** Whether any server has started for a second time. */
   boolean hasRestarted;
 
@@ -91,14 +73,10 @@ final class ObservedGroup {
     hasRestarted |= !started.add(number);
     Server server = new Server(number, disk);
     server.isRunning = true;
-    // The service reads its snapshot from the disk, and the kit cannot tell where it ends.
-    server.applied = disk.snapshotSize() > 0 ? highestApplied : 0;
+    if (disk.snapshotSize() > 0) {
+      onStartFromSnapshot(server);
+    }
     servers.set(number, server);
-  }
-
-  void onReceived(int number, int index) {
-    server(number).applied = index;
-    highestApplied = Math.max(highestApplied, index);
   }
 
   long nowNanos() {

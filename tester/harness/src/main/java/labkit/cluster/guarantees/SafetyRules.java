@@ -119,11 +119,7 @@ public final class SafetyRules {
               + " needs an index of its own",
           server.number, index, term);
     }
-    if (term > server.acceptedTerm
-        || (term == server.acceptedTerm && index > server.acceptedIndex)) {
-      server.acceptedTerm = term;
-      server.acceptedIndex = index;
-    }
+    server.onAccepted(index, term);
   }
 
   boolean isStartInProgress() {

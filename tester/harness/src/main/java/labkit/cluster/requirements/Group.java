@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <em>calm</em>: its servers reach each other and no other server, no message between them is lost
  * or late, and the simulator holds up none of them.
  */
-final class Group {
+final class Group extends GroupProgress {
 
   private final int size;
   private final Testbed testbed;
@@ -27,8 +27,6 @@ final class Group {
 
   /** Since then, the majority has only lost servers. */
   private long lastJoinNanos;
-
-  private int highestApplied;
 
   // The last time at which every server was in a calm majority, and the last gap between two such.
   private long lastHealthyNanos = -1;
@@ -56,25 +54,15 @@ final class Group {
 
   void onRestoredSnapshot(Server server, int bytes) {
     server.snapshotBytes = bytes;
-    // The kit cannot tell where the snapshot ends.
-    server.applied = highestApplied;
-    server.snapshotIndex = highestApplied;
+    onStartFromSnapshot(server);
+    server.snapshotIndex = server.applied;
   }
 
   void onAccepted(Server server, int index, int term) {
     for (Server other : servers.values()) {
       other.hasLostEntries |= other.acceptedTerm < term && other.acceptedIndex >= index;
     }
-    if (term > server.acceptedTerm
-        || (term == server.acceptedTerm && index > server.acceptedIndex)) {
-      server.acceptedTerm = term;
-      server.acceptedIndex = index;
-    }
-  }
-
-  void onApplied(Server server, int index) {
-    server.applied = index;
-    highestApplied = Math.max(highestApplied, index);
+    server.onAccepted(index, term);
   }
 
   void onLinksChanged(long nanos) {

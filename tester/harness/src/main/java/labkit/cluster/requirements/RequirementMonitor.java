@@ -211,10 +211,7 @@ public final class RequirementMonitor {
       }
       case Event.SnapshotTaken(int _, int index, int bytes) when logs != null ->
           logs.onSnapshotTaken(server, index, bytes, nanos);
-      case Event.Applied(int _, int index, Object _) -> {
-        server.lastCommand = index;
-        group.onApplied(server, index);
-      }
+      case Event.Applied(int _, int index, Object _) -> group.onCommand(server, index);
       case Event.SnapshotApplied(int _, int index) -> {
         // Raft may have ignored the service's own snapshot, because it had this newer one.
         server.unsavedSnapshotNanos = -1;
