@@ -36,7 +36,11 @@ public final class FailureSummary {
   private final Cause cause;
 
   public FailureSummary(RecordedRun recording) {
-    timeline = Timeline.of(recording);
+    this(Timeline.of(recording));
+  }
+
+  public FailureSummary(Timeline timeline) {
+    this.timeline = timeline;
     cause = Cause.of(timeline);
   }
 

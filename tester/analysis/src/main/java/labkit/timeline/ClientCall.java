@@ -109,4 +109,13 @@ public final class ClientCall {
   public boolean isPendingAt(long nanos) {
     return start.nanos() <= nanos && nanos < endNanos();
   }
+
+  /**
+   * Overridden because all identity hashes are 1 in a simulating JVM, which would make lookups
+   * linear.
+   */
+  @Override
+  public int hashCode() {
+    return called.operation();
+  }
 }

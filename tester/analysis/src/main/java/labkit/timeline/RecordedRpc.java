@@ -162,4 +162,13 @@ public final class RecordedRpc {
       default -> throw new IllegalArgumentException("not part of an RPC: " + entry);
     }
   }
+
+  /**
+   * Overridden because all identity hashes are 1 in a simulating JVM, which would make lookups
+   * linear.
+   */
+  @Override
+  public int hashCode() {
+    return Long.hashCode(number());
+  }
 }

@@ -19,6 +19,9 @@ import simulated.Journeys;
 
 @Tag("simulated")
 class CodeTraceTest {
+  private static final Investigation.Question QUESTION =
+      new Investigation.Question(
+          Optional.empty(), Optional.empty(), Optional.empty(), false, Hints.NONE, Long.MAX_VALUE);
 
   static {
     Simulation.prepare("simulated.Journeys");
@@ -39,13 +42,7 @@ class CodeTraceTest {
     Simulation.Outcome original = simulate(route);
     assertThat(original.failure()).isNull();
     return Investigation.answer(
-            new Investigation.Question(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                Hints.NONE,
-                Long.MAX_VALUE),
+            QUESTION,
             InvestigationTest.classesIn(Journeys.class),
             wanted,
             Duration.ofMinutes(1),
@@ -107,5 +104,19 @@ class CodeTraceTest {
         .anyMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
     assertThat(record("field", Set.of(Product.CODE_TRACE)).starts())
         .noneMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
+  }
+
+  @Test
+  void saysSoIfTheRerunEndsBeforeTheFailure() {
+    Investigation.Answer answer =
+        Investigation.answer(
+            QUESTION,
+            InvestigationTest.classesIn(Journeys.class),
+            Set.of(Product.CODE_TRACE),
+            Duration.ofMinutes(1),
+            Optional::empty);
+
+    assertThat(answer.trace().get()).isEmpty();
+    assertThat(answer.problem().orElseThrow()).startsWith("there is no Code view");
   }
 }

@@ -2,7 +2,6 @@ package labkit.viewer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ final class ClusterHistory {
   private final Map<LinkedSegment, Integer> segmentIndexes = new LinkedHashMap<>();
 
   /** Caches {@link #segmentIndexes}, so that a long log is not traversed at every event. */
-  private final IdentityHashMap<LogSegment, Integer> indexByIdentity = new IdentityHashMap<>();
+  private final Map<IdentityKey, Integer> indexByIdentity = new HashMap<>();
 
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
   private final List<ClusterData.Reach> clientReaches = new ArrayList<>();
@@ -119,18 +118,20 @@ final class ClusterHistory {
   /** Stores a log as a linked list that reuses known prefixes. Returns its last segment's index. */
   private int linkSegments(List<LogSegment> log) {
     int linkedCount = log.size();
-    while (linkedCount > 0 && !indexByIdentity.containsKey(log.get(linkedCount - 1))) {
+    while (linkedCount > 0
+        && !indexByIdentity.containsKey(new IdentityKey(log.get(linkedCount - 1)))) {
       linkedCount--;
     }
     int index =
         linkedCount == 0
             ? ClusterData.NO_SEGMENT
-            : Objects.requireNonNull(indexByIdentity.get(log.get(linkedCount - 1)));
+            : Objects.requireNonNull(
+                indexByIdentity.get(new IdentityKey(log.get(linkedCount - 1))));
     for (LogSegment segment : log.subList(linkedCount, log.size())) {
       LinkedSegment next =
           new LinkedSegment(segment.first(), segment.last(), segment.term(), index);
       index = segmentIndexes.computeIfAbsent(next, _ -> segmentIndexes.size());
-      indexByIdentity.put(segment, index);
+      indexByIdentity.put(new IdentityKey(segment), index);
     }
     return index;
   }

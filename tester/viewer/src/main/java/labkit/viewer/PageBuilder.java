@@ -39,16 +39,24 @@ final class PageBuilder {
   private PageBuilder() {}
 
   static PageData build(Timeline timeline, RunSummary summary) {
-    return build(timeline, summary, Optional.empty(), Optional.empty());
+    return build(
+        timeline,
+        new PageCode(timeline.recording()),
+        new PageServers(timeline),
+        summary,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Also includes a similar passing run for comparison, and the script that reproduces the run. */
   static PageData build(
       Timeline timeline,
+      PageCode code,
+      PageServers servers,
       RunSummary summary,
       Optional<SimilarRun> similar,
       Optional<ReproScript> script) {
-    PageServers servers = new PageServers(timeline);
+
     ServiceHistory service = ServiceHistory.of(timeline);
     Cause cause = Cause.of(timeline);
     Optional<ClientCall> guilty = new GuiltyOperation(timeline, service.findings()).find(cause);
@@ -86,7 +94,7 @@ final class PageBuilder {
         servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
         PageService.toData(timeline, service, rpcs, guilty),
         FieldData.of(recording.log().details().fieldHistory()),
-        recording.log().details().codeTrace().orElse(null),
+        code,
         thinning.notes(),
         similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
   }

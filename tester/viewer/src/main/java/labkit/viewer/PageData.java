@@ -6,7 +6,6 @@ import com.google.gson.JsonSerializer;
 import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
-import labkit.events.CodeTrace;
 import labkit.events.Event;
 import labkit.messages.RaftMessage;
 import labkit.report.ReproScript;
@@ -44,11 +43,11 @@ public record PageData(
     ClusterData cluster,
     ServiceData service,
     FieldData recorded,
-    @Nullable CodeTrace code,
+    PageCode code,
     List<String> notes,
     @Nullable Comparison beside) {
 
-  private static final Gson GSON =
+  static final Gson GSON =
       new GsonBuilder()
           .disableHtmlEscaping()
           .registerTypeAdapter(

@@ -2,10 +2,9 @@ package labkit.viewer;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,7 +57,7 @@ final class PageThinning {
 
   private final PageFocus focus;
   private final long endMicros;
-  private final Set<Object> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<IdentityKey> omitted = new HashSet<>();
   private final List<String> notes = new ArrayList<>();
 
   /** Chooses what to omit. {@code fixedCount} counts the operations and test steps, which stay. */
@@ -84,7 +83,7 @@ final class PageThinning {
   }
 
   <T> List<T> withoutOmitted(Collection<T> all) {
-    return all.stream().filter(item -> !omitted.contains(item)).toList();
+    return all.stream().filter(item -> !omitted.contains(new IdentityKey(item))).toList();
   }
 
   /** Keeps every nth state of a server, its last, those in the focus, and each new role or term. */
@@ -128,7 +127,7 @@ final class PageThinning {
         break;
       }
       remaining -= item.eventCount();
-      omitted.add(item.value());
+      omitted.add(new IdentityKey(item.value()));
       (item.isInFocus() ? insideFocus : outsideFocus).merge(item.kind(), 1, Integer::sum);
       nearestMicros.put(item.kind(), item.distanceMicros());
     }

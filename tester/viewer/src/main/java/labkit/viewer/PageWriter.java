@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import labkit.AtomicFile;
 import labkit.Sha256;
@@ -47,7 +48,11 @@ final class PageWriter {
       throw new IOException("cannot write the timeline to " + file);
     }
     Files.createDirectories(folder);
-    AtomicFile.write(file, html(compress(data.toJson()), "", ""));
+    AtomicFile.write(file, html(data));
+  }
+
+  static String html(PageData data) throws IOException {
+    return html(compress(data.toJson()), "", "");
   }
 
   /** {@code origin} is an extra source for the security policy to allow; empty for none. */
@@ -106,10 +111,17 @@ final class PageWriter {
 
   private static String compress(String data) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (OutputStream out = new GZIPOutputStream(bytes)) {
+    try (OutputStream out = new FastGzip(bytes)) {
       out.write(data.getBytes(StandardCharsets.UTF_8));
     }
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  private static final class FastGzip extends GZIPOutputStream {
+    FastGzip(OutputStream out) throws IOException {
+      super(out);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
   }
 
   /** The hash that allows an inline script or style in the content security policy. */

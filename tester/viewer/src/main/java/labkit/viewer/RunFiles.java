@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.AtomicFile;
 import labkit.GeneratedFolder;
 import labkit.ProjectLayout;
 import labkit.events.RecordedRun;
@@ -17,6 +18,7 @@ import labkit.timeline.RunSummary;
 import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.function.Failable;
 
 /** Writes a run's HTML timeline, text log, Perfetto trace and a script that reproduces it. */
 public final class RunFiles {
@@ -24,7 +26,17 @@ public final class RunFiles {
   public static final Path FOLDER = ProjectLayout.CURRENT.timelines();
   private static final int MAX_NAME_LENGTH = 80;
 
-  private RunFiles() {}
+  private final RecordedRun recording;
+  private final PageCode code;
+  private final Timeline timeline;
+  private final PageServers servers;
+
+  public RunFiles(RecordedRun recording) {
+    this.recording = recording;
+    code = new PageCode(recording);
+    timeline = Timeline.of(recording);
+    servers = new PageServers(timeline);
+  }
 
   /** There is no script if the run cannot be expressed as one. */
   public record WrittenFiles(Path page, Path log, Path trace, Optional<Path> script) {}
@@ -32,14 +44,18 @@ public final class RunFiles {
   /** The files go in {@code folder}, unless {@code pageFile} gives the HTML timeline's path. */
   public record Destination(Path folder, Optional<Path> pageFile) {}
 
-  public static void writePage(RecordedRun recording, RunSummary summary, Path file)
-      throws IOException {
-    PageWriter.write(file, PageBuilder.build(Timeline.of(recording), summary));
+  public Timeline timeline() {
+    return timeline;
+  }
+
+  public void writePage(RunSummary summary, Path file) throws IOException {
+    PageWriter.write(
+        file,
+        PageBuilder.build(timeline, code, servers, summary, Optional.empty(), Optional.empty()));
   }
 
   /** Names the files after the test and seed. The timeline also shows any similar passing run. */
-  public static WrittenFiles write(
-      RecordedRun recording,
+  public WrittenFiles write(
       RunSummary summary,
       Destination destination,
       EventFormatter.MessageDetail messageDetail,
@@ -52,7 +68,7 @@ public final class RunFiles {
             destination.folder.resolve(test + "-" + recording.seed() + ".html"));
     String baseName = page.getFileName().toString().replaceFirst("\\.html?$", "");
     Files.createDirectories(page.toAbsolutePath().getParent());
-    Timeline timeline = Timeline.of(recording);
+
     // People edit scripts and annotate logs.
     GeneratedFolder generated = GeneratedFolder.open(destination.folder);
     Path script = generated.writableName(page.resolveSibling(baseName + ".play"));
@@ -63,17 +79,21 @@ public final class RunFiles {
             generated.writableName(page.resolveSibling(baseName + ".log")),
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
+    PageData data = PageBuilder.build(timeline, code, servers, summary, similarRun, reproScript);
+    Background<String> html = new Background<>(Failable.asSupplier(() -> PageWriter.html(data)));
+
     List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
     try (Writer out = Files.newBufferedWriter(files.log())) {
       TextLog.write(out, timeline, summary.plusLines(scriptLine), messageDetail);
     }
     generated.record(files.log());
-    PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, reproScript));
+
     if (reproScript.isPresent()) {
       Files.writeString(script, reproScript.get().text());
       generated.record(script);
     }
-    TraceEvents.write(files.trace(), timeline, summary);
+    TraceEvents.write(files.trace(), timeline, servers, summary);
+    AtomicFile.write(page, html.await());
     return files;
   }
 }

@@ -76,14 +76,15 @@ final class TraceEvents {
     this.out = out;
   }
 
-  static void write(Path file, Timeline timeline, RunSummary summary) throws IOException {
+  static void write(Path file, Timeline timeline, PageServers servers, RunSummary summary)
+      throws IOException {
     try (OutputStream bytes = new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
         JsonWriter out =
             new JsonWriter(
                 new BufferedWriter(
                     new OutputStreamWriter(bytes, StandardCharsets.UTF_8), BUFFER_BYTES))) {
       out.beginObject().name("displayTimeUnit").value("ms").name("traceEvents").beginArray();
-      new TraceEvents(timeline, out).writeEvents();
+      new TraceEvents(timeline, out).writeEvents(servers);
       out.endArray().name("otherData").beginObject();
       out.name("test").value(OneLine.of(timeline.recording().test()));
       out.name("seed").value(String.valueOf(timeline.recording().seed()));
@@ -94,13 +95,13 @@ final class TraceEvents {
     }
   }
 
-  private void writeEvents() throws IOException {
+  private void writeEvents(PageServers servers) throws IOException {
     endWithArgument(beginEvent("M", "process_name", SERVERS, 0), "name", "servers");
     endWithArgument(beginEvent("M", "process_name", CLIENTS, 0), "name", "clients");
     endWithArgument(beginEvent("M", "process_name", TEST, 0), "name", "test");
     nameThread(TEST, "test");
     nameThread(NETWORK, "network");
-    PageServers servers = new PageServers(timeline);
+
     for (PageData.Server server : servers.lanes()) {
       writeServer(server, servers.history().statesOf(server.number()));
     }

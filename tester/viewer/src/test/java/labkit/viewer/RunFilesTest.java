@@ -216,7 +216,7 @@ class RunFilesTest {
 
   private RunFiles.WrittenFiles write(Path target, Optional<Path> page) throws IOException {
     RunFiles.Destination place = new RunFiles.Destination(target, page);
-    return RunFiles.write(
-        recording, summary, place, EventFormatter.MessageDetail.SHORT, Optional.empty());
+    return new RunFiles(recording)
+        .write(summary, place, EventFormatter.MessageDetail.SHORT, Optional.empty());
   }
 }

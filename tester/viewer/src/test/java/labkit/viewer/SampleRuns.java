@@ -35,8 +35,14 @@ final class SampleRuns {
   /** A failed run, with a passing one for comparison. */
   static PageData withPassingRun(SyntheticRun failing, SyntheticRun passing) {
     Optional<SimilarRun> similar = Optional.of(new SimilarRun(passing.recording(), "passes"));
+    Timeline timeline = failing.timeline();
     return PageBuilder.build(
-        failing.timeline(), SyntheticRun.failed("wrong"), similar, Optional.empty());
+        timeline,
+        new PageCode(timeline.recording()),
+        new PageServers(timeline),
+        SyntheticRun.failed("wrong"),
+        similar,
+        Optional.empty());
   }
 
   /** An isolated leader serves a Get locally, after a new leader has changed the value. */

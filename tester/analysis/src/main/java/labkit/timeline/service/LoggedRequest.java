@@ -43,4 +43,13 @@ public final class LoggedRequest {
   boolean hasResult(Response result) {
     return effect != null && effect.result().equals(result);
   }
+
+  /**
+   * Overridden because all identity hashes are 1 in a simulating JVM, which would make lookups
+   * linear.
+   */
+  @Override
+  public int hashCode() {
+    return entry.index();
+  }
 }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import labkit.events.RecordedRun;
 import labkit.report.FailureSummary;
 import labkit.simulator.Simulation;
@@ -54,13 +54,13 @@ public record FailureArtifacts(
 
   /** The notes on the evidence, to print below a failure. The rest is for the log. */
   public List<String> serverStateLines(RunEvidence run) {
-    return evidence(run, FailureSummary::brief);
+    return evidence(
+        () -> recording(run).map(it -> new FailureSummary(it).brief()).orElse(List.of()));
   }
 
-  private static List<String> evidence(
-      RunEvidence run, Function<FailureSummary, List<String>> part) {
+  private static List<String> evidence(Supplier<List<String>> lines) {
     try {
-      return recording(run).map(FailureSummary::new).map(part).orElse(List.of());
+      return lines.get();
     } catch (RuntimeException e) {
       return List.of("    cannot show the servers' state: " + e);
     }
@@ -95,13 +95,16 @@ public record FailureArtifacts(
       }
       Optional<Path> file = Optional.ofNullable(timelineFile).map(Path::of);
       RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
+      RunFiles files = new RunFiles(recording.get());
       RunSummary full =
-          hasFailed ? summary.plusLines(evidence(run, FailureSummary::full)) : summary;
+          hasFailed
+              ? summary.plusLines(evidence(() -> new FailureSummary(files.timeline()).full()))
+              : summary;
       if (timelinePolicy == TimelinePolicy.FAILED_PAGE_ONLY) {
-        RunFiles.writePage(recording.get(), full, file.orElseThrow());
+        files.writePage(full, file.orElseThrow());
         return List.of();
       }
-      Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
+      Path page = files.write(full, destination, rpcDetail, similarRun).page();
       return List.of("info: wrote history visualization to " + page);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return List.of("info: could not write the history visualization: " + e);

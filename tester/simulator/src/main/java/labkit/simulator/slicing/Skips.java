@@ -3,7 +3,6 @@ package labkit.simulator.slicing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -119,13 +118,13 @@ final class Skips {
 
   private Optional<Step> nextExecution(Site site, Step after) {
     List<Step> steps = executionsOf(site, after.server);
-    int next = countBefore(steps, site, after.number + 1);
+    int next = countBefore(steps, after.number + 1);
     return next == steps.size() ? Optional.empty() : Optional.of(steps.get(next));
   }
 
   private Optional<Step> lastExecution(Site branch, int server, int before) {
     List<Step> steps = executionsOf(branch, server);
-    int earlier = countBefore(steps, branch, before);
+    int earlier = countBefore(steps, before);
     return earlier == 0 ? Optional.empty() : Optional.of(steps.get(earlier - 1));
   }
 
@@ -133,10 +132,17 @@ final class Skips {
     return executions.getOrDefault(site, Map.of()).getOrDefault(server, List.of());
   }
 
-  private static int countBefore(List<Step> steps, Site site, int number) {
-    int index =
-        Collections.binarySearch(
-            steps, new Step(number, site, 0, 0, 0), Comparator.comparingInt(it -> it.number));
-    return index < 0 ? -index - 1 : index;
+  private static int countBefore(List<Step> steps, int number) {
+    int low = 0;
+    int high = steps.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (steps.get(middle).number < number) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }
