@@ -76,6 +76,19 @@ class PerRunReportTest {
   }
 
   @Test
+  void anInterruptDoesNotRepeatTheLinesThatWereAnnounced() {
+    progress = progress("-v");
+    progress.runStarted(new Run("TestA", 7));
+    progress.failed(
+        new Worker.Verdict("Fatal: lost", /* isCostly= */ false, List.of("seed 7: Fatal: lost")));
+    progress.printed("seed 7: Fatal: lost");
+    progress.printed("    first wrong: S0");
+    progress.aborted(Failure.of(Failure.Kind.STOPPED, "signal: interrupt"));
+
+    assertThat(printed()).containsOnlyOnce("Fatal: lost").contains("first wrong: S0");
+  }
+
+  @Test
   void anEditorSuggestsTheCommandsOfTheLabThatIncludesATest() throws ClassNotFoundException {
     SuggestedCommands commands =
         IdeFailureListener.commandsFor(Class.forName("kvraft.ContractKvTest")).orElseThrow();

@@ -47,6 +47,7 @@ final class PerRunReport extends Reporter {
   private @Nullable String unannouncedVerdict;
   private List<String> openingRows =
       new ArrayList<>(); // of the running test's report, already printed
+  private List<String> openingLines = new ArrayList<>(); // the same, before they were wrapped
   private double totalRunSeconds;
 
   PerRunReport(Flags flags, Console console) {
@@ -75,6 +76,7 @@ final class PerRunReport extends Reporter {
     bufferedLines.clear();
     hasRunningTestFailed = false;
     openingRows = new ArrayList<>();
+    openingLines = new ArrayList<>();
     unannouncedVerdict = null;
     console.testStarted(run.test());
     if (flags.verbose) {
@@ -87,6 +89,13 @@ final class PerRunReport extends Reporter {
 
   @Override
   public synchronized void printed(String line) {
+    // A worker that is stopped while it explains a failure prints that failure from the start.
+    if (!openingLines.remove(line)) {
+      print(line);
+    }
+  }
+
+  private void print(String line) {
     progressLine.clear();
     if (flags.verbose || running == null) {
       console.println(line);
@@ -107,8 +116,9 @@ final class PerRunReport extends Reporter {
       if (flags.verbose && !hasFailed) {
         unannouncedVerdict = null;
         List<String> rows = fitted(verdict.opening());
-        rows.stream().filter(row -> !openingRows.remove(row)).forEach(this::printed);
+        rows.stream().filter(row -> !openingRows.remove(row)).forEach(this::print);
         openingRows = rows;
+        openingLines = new ArrayList<>(verdict.opening());
       }
     } else if (!hasRunningTestFailed) {
       hasRunningTestFailed = true;
