@@ -27,6 +27,7 @@ import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
+import labkit.runner.workers.WorkerHolder;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
@@ -55,7 +56,7 @@ final class SimulationWorker implements AutoCloseable {
   private final List<String> latestCommand;
   private final WorkerSetup setup;
   private final List<String> printed = new ArrayList<>();
-  private Worker worker;
+  private final WorkerHolder holder = new WorkerHolder();
   private Rules rules;
   private long lastTaskNumber;
 
@@ -94,7 +95,7 @@ final class SimulationWorker implements AutoCloseable {
     latestCommand = command;
     this.rules = rules;
     this.setup = setup;
-    worker = start();
+    holder.ensure(this::start);
   }
 
   /** Starts a worker that explains each failure in full, as for one seed. */
@@ -170,6 +171,10 @@ final class SimulationWorker implements AutoCloseable {
     }
   }
 
+  private Worker worker() {
+    return holder.current().orElseThrow();
+  }
+
   private Worker start() {
     try {
       Worker started = Worker.start(commandUnder(rules), setup, new RunListener(), SILENCE_TIMEOUT);
@@ -185,20 +190,20 @@ final class SimulationWorker implements AutoCloseable {
     boolean hasOtherTests = !commandUnder(version).equals(commandUnder(rules));
     rules = version;
     if (hasOtherTests) {
-      restart(worker.cpuTime());
+      restart(worker().cpuTime());
     }
     return this;
   }
 
   private void restart(Duration cpuOfProcess) {
     cpuOffset = cpuOffset.plus(cpuOfProcess);
-    worker.close();
-    worker = start();
+    holder.discard();
+    holder.ensure(this::start);
   }
 
   /** The names of the tests in the worker's test class. */
   List<String> tests() {
-    return worker.tests().stream().map(TestMethod::name).toList();
+    return worker().tests().stream().map(TestMethod::name).toList();
   }
 
   TaskResult run(String test, int seed) {
@@ -234,7 +239,7 @@ final class SimulationWorker implements AutoCloseable {
 
   private TaskResult run(Task task) {
     return tryRun(task, NO_CPU_LIMIT)
-        .orElseGet(() -> TaskResult.workerExited(task.number(), worker.causeOfDeath()));
+        .orElseGet(() -> TaskResult.workerExited(task.number(), worker().causeOfDeath()));
   }
 
   /**
@@ -245,27 +250,25 @@ final class SimulationWorker implements AutoCloseable {
     Task task = new Task(++lastTaskNumber, test, seed, NO_REPLAY).searching(Search.UNTIL_FAILURE);
     return tryRun(task, cpuLimit)
         .or(() ->
-            Optional.of(worker.causeOfDeath())
+            Optional.of(worker().causeOfDeath())
                 .filter(cause -> cause.reason().contains("OutOfMemoryError"))
                 .map(cause -> TaskResult.workerExited(lastTaskNumber, cause)));
   }
 
   private Optional<TaskResult> tryRun(Task task, Duration cpuLimit) {
-    if (worker.hasEnded()) {
-      worker = start();
-    }
+    Worker running = holder.ensure(this::start);
     printed.clear();
-    Duration before = worker.cpuTime();
+    Duration before = running.cpuTime();
     cpuDeadline = Optional.of(before.plus(cpuLimit));
-    Optional<TaskResult> result = worker.run(task.under(rules));
-    if (cpuDeadline.isEmpty() && !worker.hasEnded()) {
+    Optional<TaskResult> result = running.run(task.under(rules));
+    if (cpuDeadline.isEmpty() && !worker().hasEnded()) {
       // The run finished just as it was stopped. Don't let the next run receive that stop.
       restart(before);
     }
     cpuDeadline = Optional.empty();
-    if (worker.hasEnded()) {
+    if (worker().hasEnded()) {
       cpuOffset = cpuOffset.plus(before); // the CPU time of its last run died with it
-      worker.close();
+      worker().close();
     }
     result.ifPresent(SimulationWorker::requireWorkingMonitors);
     return result;
@@ -279,10 +282,11 @@ final class SimulationWorker implements AutoCloseable {
 
     @Override
     public void stillRunning(String activity) {
-      if (cpuDeadline.isPresent() && worker.cpuTime().compareTo(cpuDeadline.get()) > 0) {
+      if (cpuDeadline.isPresent() && worker().cpuTime().compareTo(cpuDeadline.get()) > 0) {
         cpuDeadline = Optional.empty();
-        worker.stop(
-            Failure.of(Failure.Kind.STOPPED, "out of CPU time"), /* wantsThreadDump= */ false);
+        worker()
+            .stop(
+                Failure.of(Failure.Kind.STOPPED, "out of CPU time"), /* wantsThreadDump= */ false);
       }
     }
   }
@@ -299,11 +303,12 @@ final class SimulationWorker implements AutoCloseable {
 
   /** The total CPU time of all runs, excluding process startup. */
   Duration cpu() {
-    return worker.hasEnded() ? cpuOffset : cpuOffset.plus(worker.cpuTime());
+    return cpuOffset.plus(
+        holder.current().filter(it -> !it.hasEnded()).map(Worker::cpuTime).orElse(Duration.ZERO));
   }
 
   @Override
   public void close() {
-    worker.close();
+    holder.close();
   }
 }

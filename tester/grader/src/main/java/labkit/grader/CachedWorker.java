@@ -19,6 +19,7 @@ import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerHolder;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.Tracing;
@@ -37,8 +38,9 @@ final class CachedWorker implements AutoCloseable {
   /** Applies when a worker fails to start, or is killed by something other than the grader. */
   private static final int MAX_WORKER_RETRIES = 5;
 
-  /** For a run that is repeated with traces or race detection. A replay has no such limit. */
-  private static final Duration MAX_CPU_TO_EXPLAIN = Duration.ofSeconds(30);
+  // For repeated runs; a replay has no such limits. The first includes recording the code's steps.
+  private static final Duration MAX_CPU_TO_EXPLAIN = Duration.ofSeconds(45);
+  private static final Duration MAX_CPU_FOR_RACES = Duration.ofSeconds(30);
 
   /** A run that reaches its real-time limit is to blame if it used this share of it on the CPU. */
   private static final double MIN_CPU_SHARE_OF_LIMIT = 1 / 3.0;
@@ -58,15 +60,15 @@ final class CachedWorker implements AutoCloseable {
   private final RunLimits limits;
   private final Isolation isolation;
   private final String referenceClassPath;
+  private final WorkerHolder holder = new WorkerHolder();
   private FailableFunction<Path, Optional<Process>, IOException> spare = _ -> Optional.empty();
-  private volatile boolean isStopped;
 
   private Tracing tracing = Tracing.FOR_VERDICTS;
   private RaceDetection races = RaceDetection.OFF;
   private Jit jit = Jit.QUICK; // for the next start
   private Jit jitInUse = Jit.QUICK;
   private Program loaded = new Program("", "");
-  private volatile @Nullable SandboxedWorker worker;
+
   private @Nullable Sandbox sandbox;
   private int runs; // since the worker started
   private Ending ending = Ending.REPORTED; // of the latest run
@@ -90,7 +92,7 @@ final class CachedWorker implements AutoCloseable {
 
   /** Whether a worker is running, and these settings optimize more than its own. */
   boolean isOutdoneBy(Jit other) {
-    return worker != null && other.compareTo(jitInUse) > 0;
+    return holder.current().isPresent() && other.compareTo(jitInUse) > 0;
   }
 
   void compileWith(Jit wanted) {
@@ -101,9 +103,7 @@ final class CachedWorker implements AutoCloseable {
   }
 
   Optional<String> activity() {
-    return Optional.ofNullable(worker)
-        .map(it -> it.worker().activity())
-        .filter(it -> !it.isEmpty());
+    return holder.current().map(Worker::activity).filter(it -> !it.isEmpty());
   }
 
   Ending ending() {
@@ -176,20 +176,20 @@ final class CachedWorker implements AutoCloseable {
     Program program = request.program();
     WorkerSetup traced = setupOf(program).forKnownFailure(limits.timeout(), files);
     List<String> order = orders.get(program);
-    SandboxedWorker running = worker;
+    Worker running = holder.current().orElse(null);
     try {
       if (running == null
           || !loaded.equals(program)
           || order.isEmpty()
-          || !running.worker().trySwitchTo(traced, order)) {
+          || !running.trySwitchTo(traced, order)) {
         discard();
         throwIfStopped();
         running = start(program, traced);
       }
-      Duration cpuDeadline = running.worker().cpuTime().plus(MAX_CPU_TO_EXPLAIN);
-      Optional<TaskResult> result = running.worker().run(request.task(), cpuDeadline);
+      Duration cpuDeadline = running.cpuTime().plus(MAX_CPU_TO_EXPLAIN);
+      Optional<TaskResult> result = running.run(request.task(), cpuDeadline);
       throwIfStopped();
-      if (result.isEmpty() && running.worker().cpuTime().compareTo(cpuDeadline) > 0) {
+      if (result.isEmpty() && running.cpuTime().compareTo(cpuDeadline) > 0) {
         return Optional.of(TaskResult.of(0, TaskResult.Kind.SKIPPED, "too slow", null, 0));
       }
       return result.filter(it -> it.kind() != TaskResult.Kind.WORKER_EXITED);
@@ -209,7 +209,7 @@ final class CachedWorker implements AutoCloseable {
     try {
       Worker current = ensureStarted(request.program());
       Optional<TaskResult> result =
-          current.run(request.task(), current.cpuTime().plus(MAX_CPU_TO_EXPLAIN));
+          current.run(request.task(), current.cpuTime().plus(MAX_CPU_FOR_RACES));
       throwIfStopped();
       if (result.isEmpty() || current.hasEnded()) {
         discard();
@@ -230,7 +230,9 @@ final class CachedWorker implements AutoCloseable {
   }
 
   private boolean isWarmFor(String classPath) {
-    return worker != null && runs < limits.runsPerWorker() && loaded.classPath().equals(classPath);
+    return holder.current().isPresent()
+        && runs < limits.runsPerWorker()
+        && loaded.classPath().equals(classPath);
   }
 
   boolean isWarmForOtherLab(Program program) {
@@ -239,21 +241,21 @@ final class CachedWorker implements AutoCloseable {
 
   /** After a worker's first run, its order is still a fresh JVM's, unless it is empty. */
   void shareOrder(Program program, InitializerOrders orders) {
-    SandboxedWorker fresh = worker;
-    if (fresh != null && runs == 1 && !orders.contains(program)) {
-      List<String> order = fresh.worker().initializerOrder();
-      if (!order.isEmpty()) {
-        orders.put(program, order);
-      }
+    if (runs == 1 && !orders.contains(program)) {
+      holder
+          .current()
+          .map(Worker::initializerOrder)
+          .filter(order -> !order.isEmpty())
+          .ifPresent(order -> orders.put(program, order));
     }
   }
 
   void switchOrDiscard(Program program, InitializerOrders orders) {
     List<String> freshOrder = orders.get(program);
-    SandboxedWorker warm = worker;
+    Worker warm = holder.current().orElse(null);
     WorkerSetup setup = setupOf(program);
     // Without an order, an attempt would only repeat a failing or hanging initializer.
-    if (warm != null && !freshOrder.isEmpty() && warm.worker().trySwitchTo(setup, freshOrder)) {
+    if (warm != null && !freshOrder.isEmpty() && warm.trySwitchTo(setup, freshOrder)) {
       loaded = program;
     } else {
       discard();
@@ -287,16 +289,15 @@ final class CachedWorker implements AutoCloseable {
     if (!loaded.equals(program) || runs >= limits.runsPerWorker()) {
       discard();
     }
-    SandboxedWorker running = worker;
+    Worker running = holder.current().orElse(null);
     if (running == null) {
       running = start(program);
     }
     throwIfStopped();
-    return running.worker();
+    return running;
   }
 
-  private SandboxedWorker start(Program program)
-      throws MachineException, Worker.NotStartedException {
+  private Worker start(Program program) throws MachineException, Worker.NotStartedException {
     return start(program, setupOf(program));
   }
 
@@ -304,7 +305,7 @@ final class CachedWorker implements AutoCloseable {
     return SandboxedWorker.setup(program.testClass(), limits, tracing, races);
   }
 
-  private SandboxedWorker start(Program program, WorkerSetup setup)
+  private Worker start(Program program, WorkerSetup setup)
       throws MachineException, Worker.NotStartedException {
     try {
       Sandbox opened = sandbox == null ? Sandbox.open(isolation) : sandbox;
@@ -318,35 +319,26 @@ final class CachedWorker implements AutoCloseable {
               ? booted.get()
               : SandboxedWorker.boot(opened, program.classPath(), limits, races, jit.options());
       SandboxedWorker started = SandboxedWorker.connect(opened, process, setup, limits);
-      worker = started;
       loaded = program;
       jitInUse = jit;
       runs = 0;
-      if (isStopped) {
-        discard();
-      }
-      return started;
+      return holder.hold(started.worker(), started::close);
     } catch (IOException e) {
       throw new MachineException(e);
     }
   }
 
-  synchronized void discard() {
-    SandboxedWorker old = worker;
-    worker = null;
-    if (old != null) {
-      old.close();
-    }
+  void discard() {
+    holder.discard();
   }
 
   /** Cancels the current run and all later ones. */
   void stop() {
-    isStopped = true;
-    discard();
+    holder.close();
   }
 
   void throwIfStopped() {
-    if (isStopped) {
+    if (holder.isClosed()) {
       throw new CancellationException();
     }
   }

@@ -2,7 +2,6 @@ package labkit.runner;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import labkit.Rules;
 import labkit.runner.RunList.Run;
@@ -14,12 +13,14 @@ import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.Worker.NotStartedException;
 import labkit.runner.workers.WorkerCommand;
+import labkit.runner.workers.WorkerHolder;
 import labkit.runner.workers.WorkerSetup;
 import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds one worker (the JVM that runs tests), which it starts on demand and replaces if it dies.
+ * Runs a command's tests in one worker (a child JVM), which it starts on demand and replaces if it
+ * dies.
  *
  * <p>One thread runs tests; any thread may call {@link #stop} and {@link #close}.
  */
@@ -41,8 +42,7 @@ final class WorkerSlot implements AutoCloseable {
   /** A JVM that is booting or waiting for its setup. */
   private volatile @Nullable Process prestarted;
 
-  private volatile @Nullable Worker worker;
-  private volatile boolean isClosed;
+  private final WorkerHolder holder = new WorkerHolder();
   private boolean hasDied; // in the last run, other than by being killed for not responding
   private long taskCount;
 
@@ -69,27 +69,19 @@ final class WorkerSlot implements AutoCloseable {
   }
 
   void startInThisProcess() throws NotStartedException {
-    worker = Worker.inThisProcess(setup, listener);
+    holder.ensure(() -> Worker.inThisProcess(setup, listener));
   }
 
   /** The current worker, or a new one if it has ended. */
   Worker ensureWorker() throws NotStartedException {
-    Worker last = worker;
-    if (last != null && !last.hasEnded()) {
-      return last;
-    }
-    if (last != null) {
-      last.close();
-    }
+    return holder.ensure(this::start);
+  }
+
+  private Worker start() throws NotStartedException {
     Process spare = prestarted;
     prestarted = null;
     Process process = spare == null ? Worker.startProcess(command) : spare;
-    Worker next = new Worker(process, setup, listener, timeout);
-    worker = next;
-    if (isClosed) { // another thread may have closed the slot while the worker was starting
-      next.close();
-    }
-    return next;
+    return new Worker(process, setup, listener, timeout);
   }
 
   TaskResult run(Run run) throws NotStartedException {
@@ -120,31 +112,31 @@ final class WorkerSlot implements AutoCloseable {
 
   /** Whether the worker died in its last run, and an earlier run in this slot may be to blame. */
   boolean mayHaveDiedFromEarlierRun() {
-    return hasDied && taskCount > 1 && !isClosed;
+    return hasDied && taskCount > 1 && !holder.isClosed();
   }
 
   /** Asks the worker to stop its test; returns whether there is a worker. */
   boolean stop(Failure reason, boolean wantsThreadDump) {
-    Worker running = worker;
-    if (running != null) {
-      running.stop(reason, wantsThreadDump);
-    }
-    return running != null;
+    Optional<Worker> running = holder.current();
+    running.ifPresent(it -> it.stop(reason, wantsThreadDump));
+    return running.isPresent();
   }
 
   /** The CPU time that the current worker has used; zero if there is none. */
   Duration cpuTime() {
-    return Optional.ofNullable(worker).map(Worker::cpuTime).orElse(Duration.ZERO);
+    return holder.cpuTime();
   }
 
   void awaitExit() throws InterruptedException {
-    Objects.requireNonNull(worker).awaitExit();
+    Optional<Worker> running = holder.current();
+    if (running.isPresent()) {
+      running.get().awaitExit();
+    }
   }
 
   @Override
   public void close() {
-    isClosed = true;
+    holder.close();
     Optional.ofNullable(prestarted).ifPresent(Process::destroyForcibly);
-    Optional.ofNullable(worker).ifPresent(Worker::close);
   }
 }
