@@ -11,8 +11,8 @@ import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.course.reports.PrairieLearnQuestion;
 import labkit.course.reports.Visibility;
 import labkit.grader.MemoryBudget;
+import labkit.grader.RunCosts;
 import labkit.grader.SeedKey;
-import labkit.grader.SubmissionGrader;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
@@ -162,7 +162,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
   }
 
   private static double estimateSeconds(PlannedTest test, Lab lab) {
-    return SubmissionGrader.costOf(test, lab)
+    return RunCosts.of(test, lab)
         * (lab.packages().contains("shardkv") ? SECONDS_PER_SHARDED_COST : SECONDS_PER_COST);
   }
 

@@ -31,8 +31,13 @@ public final class AuditRounds {
 
   /** Returns once every audit has finished or the queue has been stopped. */
   public void run(WorkQueue queue, int threads) throws InterruptedException {
+    run(queue, threads, List.of());
+  }
+
+  /** The same, with other jobs that use the time for which the first attempts leave cores idle. */
+  public void run(WorkQueue queue, int threads, List<Job> meanwhile) throws InterruptedException {
     queue.run(unfinished.stream().<Job>map(audit -> audit::chooseTests).toList(), threads);
-    List<Job> firstTries = new ArrayList<>();
+    List<Job> firstTries = new ArrayList<>(meanwhile);
     for (SubmissionAudit audit : unfinished) {
       audit.pendingTests().forEach(test -> firstTries.add(firstTry(audit, test)));
     }

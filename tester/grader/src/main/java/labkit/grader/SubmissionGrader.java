@@ -22,8 +22,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.Lab;
-import labkit.TestName;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.compilation.StoredCode;
@@ -62,9 +60,6 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** With fewer seeds left, starting another worker takes longer than running them. */
   private static final int MIN_SEEDS_TO_SHARE = 5;
-
-  /** An exploration counts as one run, but takes about as long as this many. */
-  private static final int EXPLORATION_COST = 30;
 
   /** The rank of a test that is not to be run. */
   private static final int UNWANTED = Integer.MAX_VALUE;
@@ -109,9 +104,6 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     build = new SubmissionBuild(settings, submission, folder);
     inputHashes = settings.scorer().gradingIdentity(submission.hash());
   }
-
-  /** A test's seeds, numbered from 1, on the student's or the kit's Raft. Threads may share it. */
-  private record SeedBatch(PlannedTest test, RaftImplementation raft) {}
 
   /** How many threads are working on a batch, and which seeds they are running. */
   private static final class Claims {
@@ -269,13 +261,34 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
         running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
     String loaded = testClassByThread.get(Thread.currentThread());
     Optional<SeedBatch> next =
-        mostUrgent(waiting).stream()
+        candidates().stream()
             .min(
                 Comparator.comparing((SeedBatch it) -> !testClass(it).equals(loaded))
                     .thenComparing(it -> busyTestClasses.contains(testClass(it)))
                     .thenComparingInt(this::position));
     next.ifPresent(waiting::remove);
     return next.map(this::joinBatch);
+  }
+
+  private List<SeedBatch> candidates() {
+    List<SeedBatch> urgent = mostUrgent(waiting);
+    if (urgent.isEmpty() || !urgent.stream().allMatch(this::isForExplorers)) {
+      return urgent;
+    }
+    List<SeedBatch> seeds = waiting.stream().filter(it -> !it.isExploration()).toList();
+    long explorers = running.keySet().stream().filter(this::isForExplorers).count();
+    return RunCosts.hasEnoughExplorers(
+            explorers, expectedThreads, costOf(waiting) - costOf(seeds), costOf(seeds))
+        ? mostUrgent(seeds)
+        : urgent;
+  }
+
+  /**
+   * Whether it is a whole exploration, and other threads can run the seeds meanwhile; see {@link
+   * RunCosts}.
+   */
+  private boolean isForExplorers(SeedBatch batch) {
+    return order.isPresent() && expectedThreads > 1 && batch.isExploration() && rank(batch) >= 0;
   }
 
   private String testClass(SeedBatch batch) {
@@ -316,8 +329,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
       throws IOException, MachineException {
     String test = batch.test().name();
     int rank = rank(batch);
-    Jit jit = jitFor(batch);
-    runner.tune(rank < 0 ? Jit.QUICK : jit, jit, initializerOrders);
+    runner.tune(rank < 0 || isForExplorers(batch) ? Jit.QUICK : jitFor(batch), initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
@@ -374,21 +386,18 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private synchronized Jit jitFor(SeedBatch batch) {
-    long cost =
-        Stream.concat(Stream.of(batch), waiting.stream().filter(it -> rank(it) != UNWANTED))
-            .mapToLong(it -> costOf(it.test(), settings.lab(it.test().name())))
-            .sum();
+    long cost = costOf(List.of(batch)) + costOf(waiting);
     return Jit.forCost(
         Math.min(
             cost / Math.max(expectedThreads, running.size()),
             settings.plan().limits().runsPerWorker()));
   }
 
-  /** Estimates the work in all of a test's runs, as {@link Jit#cost} does. */
-  public static long costOf(PlannedTest test, Lab lab) {
-    return TestName.of(test.name()).isExploration()
-        ? EXPLORATION_COST
-        : Jit.cost(test.seeds(), lab.testClassOf(test.name()));
+  private long costOf(Collection<SeedBatch> batches) {
+    return batches.stream()
+        .filter(it -> rank(it) != UNWANTED)
+        .mapToLong(it -> RunCosts.of(it.test(), settings.lab(it.test().name())))
+        .sum();
   }
 
   private synchronized Claims claims(SeedBatch batch) {

@@ -243,8 +243,9 @@ final class SelfGrading {
     }
     Standing standing = standing();
     if (standing.isRunnable() && standing.firstPartNotPassed().isEmpty()) {
-      checkForRaces();
-      audit(new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited));
+      audit(
+          new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited),
+          raceChecks());
     }
   }
 
@@ -303,29 +304,32 @@ final class SelfGrading {
     }
   }
 
-  private void checkForRaces() throws InterruptedException {
+  private List<Job> raceChecks() {
     List<PartProgress> parts =
         grader.progress().stream().filter(order.selection()::includes).toList();
     List<Job> jobs = new ArrayList<>();
     for (List<RunKey> runs : races.missingRuns(parts)) {
       jobs.add(runner -> races.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
     }
-    if (!jobs.isEmpty()) {
-      status.begin("looking for data races and shared static fields");
-      auditQueue.run(jobs, threads);
-    }
+    return jobs;
   }
 
-  private void audit(SubmissionAudit audit) throws IOException, InterruptedException {
+  private void audit(SubmissionAudit audit, List<Job> raceChecks)
+      throws IOException, InterruptedException {
     for (String test : audit.pendingTests()) {
       if (cache.hasPassedAudit(test)) {
         audit.recordPass(test);
       }
     }
     audited = Optional.of(audit.file());
-    if (!audit.pendingTests().isEmpty() && !auditQueue.isStopped()) {
+    if (!raceChecks.isEmpty()) {
+      status.begin("looking for data races and shared static fields");
+    }
+    if (audit.pendingTests().isEmpty()) {
+      auditQueue.run(raceChecks, threads);
+    } else {
       status.begin("audit: running the servers as separate processes");
-      new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads);
+      new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads, raceChecks);
       whyNotAudited = audit.whyPostponed();
     }
   }
