@@ -29,7 +29,8 @@ targets-bench:
 	  $(N:%=-rounds %) $(if $(WITH),-only '$(WITH)')
 
 # How long a student waits for make grade, with the reference or with STUDENT=DIR. BASELINE=DIR alternates with another
-# checkout. N is the number of mutants, and WITH selects some of "lab3 lab4 lab5 mutants".
+# checkout. N is the number of mutants, and WITH selects some of "lab3 lab4 lab5 mutants". Add "passes" to
+# leave out the labs' failures.
 grade-bench:
 	@$(BENCH) bench.GradeBenchmark $(if $(STUDENT),-solution '$(STUDENT)') $(if $(BASELINE),-baseline '$(BASELINE)') \
 	  $(N:%=-mutants %) $(if $(WITH),-only '$(WITH)')

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
@@ -19,10 +20,12 @@ record BenchHandout(Path folder) {
 
   record Run(String test, double cpuMs) {}
 
-  static BenchHandout build(Path checkout, Path out) throws IOException, InterruptedException {
+  static BenchHandout build(Path checkout, Path out, Optional<Path> plan)
+      throws IOException, InterruptedException {
     BenchHandout handout = new BenchHandout(out.resolve("raft-labs"));
     Path log = FileTree.withParents(out.resolveSibling("handout.log"));
-    run("make handout PARTS='3 4 5' OUT='%s'".formatted(out), checkout, log);
+    String planVariable = plan.map(" PLAN='%s'"::formatted).orElse("");
+    run("make handout PARTS='3 4 5' OUT='%s'%s".formatted(out, planVariable), checkout, log);
     handout.use(Path.of("src", "main", "java"));
     handout.run("sh lab record-caches");
     return handout;
@@ -95,12 +98,9 @@ record BenchHandout(Path folder) {
 
   private static ProcessCost run(String command, Path in, Path log)
       throws IOException, InterruptedException {
-    Process process = start(command, in, log);
-    ProcessCost cost = ProcessCost.awaitExit(process);
-    if (process.exitValue() != 0) {
-      throw new IOException(command + " failed; see " + log);
+    try (Command running = new Command(start(command, in, log), log)) {
+      return running.finish().sample();
     }
-    return cost;
   }
 
   private static Process start(String command, Path in, Path log) throws IOException {
@@ -130,6 +130,15 @@ record BenchHandout(Path folder) {
       this.process = process;
       this.log = log;
       meter = new ProcessCost.Meter(process);
+    }
+
+    /** Waits for a command that must succeed. */
+    ProcessCost.Meter finish() throws IOException, InterruptedException {
+      meter.awaitExit();
+      if (process.exitValue() != 0) {
+        throw new IOException("the command failed; see " + log);
+      }
+      return meter;
     }
 
     ProcessCost costSoFar() {

@@ -7,9 +7,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.FileTree;
 import mutants.GradeSample;
 import mutants.PatchedSolution;
@@ -27,6 +31,8 @@ public final class GradeBenchmark implements Callable<Integer> {
 
   private static final Path OUTPUT = Path.of("target", "grade-bench").toAbsolutePath();
   private static final Path REFERENCE = Path.of("src", "main", "java");
+  private static final int CORES = 2;
+  private static final int COMPARED_ROUNDS = 3;
   private static final List<String> LABS = List.of("3", "4", "5");
   private static final String VERDICT = "Test\\w+ (still )?fails\\.";
   private static final String REPLAY = "    replay: ";
@@ -56,11 +62,14 @@ public final class GradeBenchmark implements Callable<Integer> {
   @Option(names = "-mutants")
   private int mutants = 30;
 
-  /** Some of the words lab3, lab4, lab5 and mutants. */
+  /**
+   * Some of the words lab3, lab4, lab5 and mutants. The word passes leaves out the labs' failures.
+   */
   @Option(names = "-only")
   private String only = "lab3 lab4 lab5 mutants";
 
   private final List<BenchHandout> handouts = new ArrayList<>();
+  private @Nullable BenchHandout withBaselinesPlan;
   private int edits;
 
   /** Measures something in one handout, with a cost for each of the row's labels. */
@@ -77,44 +86,76 @@ public final class GradeBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     FileTree.delete(OUTPUT);
-    handouts.add(BenchHandout.build(Path.of(""), OUTPUT.resolve("current")));
+    handouts.add(BenchHandout.build(Path.of(""), OUTPUT.resolve("current"), Optional.empty()));
     if (baseline != null) {
-      handouts.add(BenchHandout.build(baseline, OUTPUT.resolve("baseline")));
+      handouts.add(BenchHandout.build(baseline, OUTPUT.resolve("baseline"), Optional.empty()));
+      Path plan = handouts.getLast().folder().resolve("build/plan.json");
+      withBaselinesPlan =
+          BenchHandout.build(Path.of(""), OUTPUT.resolve("earlier-plan"), Optional.of(plan));
     }
     System.out.println(
         baseline == null
-            ? "| What | Elapsed s | CPU s |\n| --- | ---: | ---: |"
-            : "| What | Elapsed s | CPU s | Baseline, elapsed s | CPU s | Ratio, elapsed | CPU |\n| --- |"
-                + " ---: |".repeat(6));
-    for (String lab : LABS.stream().filter(it -> only.contains("lab" + it)).toList()) {
-      measurePass(lab);
-    }
+            ? "| What | Elapsed s | CPU s | Peak MB |\n| --- | ---: | ---: | ---: |"
+            : "| What | Elapsed s | CPU s | Peak MB | Baseline, elapsed s | CPU s | Peak MB | Ratio, elapsed | CPU |\n| --- |"
+                + " ---: |".repeat(8));
+    List<String> labs = LABS.stream().filter(it -> only.contains("lab" + it)).toList();
+    measurePasses(labs);
     Files.write(OUTPUT.resolve("yields.properties"), YieldTable.of(handouts.getFirst()));
-    if (only.contains("lab4")) {
+    if (labs.contains("4") && !only.contains("passes")) {
       measureBugFixing();
     }
-    if (only.contains("lab5")) {
+    if (labs.contains("5") && !only.contains("passes")) {
       measureHang();
     }
     if (only.contains("mutants")) {
       measureMutants();
     }
+    handouts.getFirst().use(REFERENCE);
+    handouts.getFirst().use(solution);
+    for (String lab : labs) {
+      System.out.println();
+      new GradeAccount(handouts.getFirst(), OUTPUT.resolve("profile-" + lab))
+          .measure(grade(lab), CORES)
+          .forEach(System.out::println);
+    }
     return 0;
   }
 
   private static String grade(String lab) {
-    return "make J=2 RUN='-run %s' grade".formatted(lab);
+    return "make J=%d RUN='-run %s' grade".formatted(CORES, lab);
   }
 
   // ---- Steps
 
-  private void measurePass(String lab) throws IOException, InterruptedException {
-    measure(
-        handout -> {
-          handout.use(solution);
-          return List.of(handout.run(grade(lab)));
-        },
-        "Lab %s passes, with its audit".formatted(lab));
+  /** Leaves the last round's runs in the caches, for the steps that follow. */
+  private void measurePasses(List<String> labs) throws IOException, InterruptedException {
+    List<BenchHandout> all =
+        Stream.concat(handouts.stream(), Stream.ofNullable(withBaselinesPlan)).toList();
+    Map<String, List<List<ProcessCost>>> roundsByLab = new TreeMap<>();
+    for (int round = 0; round < (baseline == null ? 1 : COMPARED_ROUNDS); round++) {
+      for (BenchHandout handout : all) {
+        startAfresh(handout);
+        handout.use(solution);
+      }
+      for (String lab : labs) {
+        List<ProcessCost> costs = new ArrayList<>();
+        for (BenchHandout handout : all) {
+          costs.add(handout.run(grade(lab)));
+        }
+        roundsByLab.computeIfAbsent(lab, _ -> new ArrayList<>()).add(costs);
+        printPass("Lab %s passes, with its audit".formatted(lab), costs);
+      }
+    }
+    if (baseline != null) {
+      roundsByLab.forEach((lab, rounds) -> printPass("The median of Lab " + lab, medians(rounds)));
+    }
+  }
+
+  private void printPass(String label, List<ProcessCost> costs) {
+    printRow(label, costs.subList(0, handouts.size()));
+    if (withBaselinesPlan != null) {
+      printRow("The same under the baseline's plan", List.of(costs.getLast(), costs.get(1)));
+    }
   }
 
   private void measureBugFixing() throws IOException, InterruptedException {
@@ -267,7 +308,8 @@ public final class GradeBenchmark implements Callable<Integer> {
       double elapsed = median(column.stream().map(ProcessCost::elapsedSeconds).toList());
       long exactBelow =
           column.stream().filter(it -> !it.isLowerBound() && it.cpuSeconds() <= cpu).count();
-      medians.add(new ProcessCost(cpu, elapsed, 2 * exactBelow < column.size()));
+      double peakMb = median(column.stream().map(ProcessCost::peakMb).toList());
+      medians.add(new ProcessCost(cpu, elapsed, peakMb, 2 * exactBelow < column.size()));
     }
     return medians;
   }
@@ -283,6 +325,7 @@ public final class GradeBenchmark implements Callable<Integer> {
       String format = cost.isLowerBound() ? "over %.1f" : "%.1f";
       row.add(String.format(Locale.ROOT, format, cost.elapsedSeconds()));
       row.add(String.format(Locale.ROOT, format, cost.cpuSeconds()));
+      row.add(Long.toString(Math.round(cost.peakMb())));
     }
     if (costs.size() > 1) {
       ProcessCost ours = costs.getFirst();

@@ -1,16 +1,24 @@
 package bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * The elapsed time of a process, and the CPU time that it and all its descendants used.
  *
+ * @param peakMb the most memory that they used at once, counting shared pages once; 0 outside Linux
  * @param isLowerBound whether the measurement ended before what it was waiting for
  */
-record ProcessCost(double cpuSeconds, double elapsedSeconds, boolean isLowerBound) {
+record ProcessCost(double cpuSeconds, double elapsedSeconds, double peakMb, boolean isLowerBound) {
 
   static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
 
@@ -20,38 +28,73 @@ record ProcessCost(double cpuSeconds, double elapsedSeconds, boolean isLowerBoun
    * for, and those in a sandbox.
    */
   static final class Meter {
+    /** Reading a process's memory takes milliseconds. */
+    private static final int SAMPLES_PER_MEMORY_READING = 20;
 
     private final Process process;
     private final long startNanos = System.nanoTime();
-    private final Map<ProcessHandle, Long> cpuNanos = new HashMap<>();
+    private final Map<ProcessHandle, Usage> usage = new HashMap<>();
+    private int samples;
+    private double peakMb;
+
+    record Usage(long pid, String command, double cpuSeconds) {}
 
     Meter(Process process) {
       this.process = process;
     }
 
     ProcessCost sample() {
-      Stream.concat(Stream.of(process.toHandle()), process.descendants())
-          .forEach(
-              it -> it.info().totalCpuDuration().ifPresent(cpu -> cpuNanos.put(it, cpu.toNanos())));
-      long totalNanos = cpuNanos.values().stream().mapToLong(Long::longValue).sum();
-      return new ProcessCost(totalNanos / 1e9, (System.nanoTime() - startNanos) / 1e9, false);
+      List<ProcessHandle> all =
+          Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+      for (ProcessHandle each : all) {
+        ProcessHandle.Info info = each.info();
+        Optional<String> command = info.commandLine(); // empty once it is exiting
+        if (command.isPresent()) {
+          info.totalCpuDuration()
+              .ifPresent(cpu ->
+                  usage.put(each, new Usage(each.pid(), command.get(), cpu.toNanos() / 1e9)));
+        }
+      }
+      if (samples++ % SAMPLES_PER_MEMORY_READING == 0) {
+        peakMb = Math.max(peakMb, all.stream().mapToDouble(Meter::memoryMb).sum());
+      }
+      double cpu = usage.values().stream().mapToDouble(Usage::cpuSeconds).sum();
+      return new ProcessCost(cpu, (System.nanoTime() - startNanos) / 1e9, peakMb, false);
+    }
+
+    private static double memoryMb(ProcessHandle process) {
+      try {
+        String totals = Files.readString(Path.of("/proc/" + process.pid() + "/smaps_rollup"));
+        return NumberUtils.toLong(
+                StringUtils.strip(StringUtils.substringBetween(totals, "Pss:", "kB")))
+            / 1024.0;
+      } catch (IOException _) {
+        return 0;
+      }
+    }
+
+    ProcessCost awaitExit() throws InterruptedException {
+      do {
+        sample();
+      } while (!process.waitFor(SAMPLE_INTERVAL));
+      return sample();
+    }
+
+    List<Usage> processes() {
+      return List.copyOf(usage.values());
     }
   }
 
   static ProcessCost awaitExit(Process process) throws InterruptedException {
-    Meter meter = new Meter(process);
-    do {
-      meter.sample();
-    } while (!process.waitFor(SAMPLE_INTERVAL));
-    return meter.sample();
+    return new Meter(process).awaitExit();
   }
 
   ProcessCost asLowerBound() {
-    return new ProcessCost(cpuSeconds, elapsedSeconds, true);
+    return new ProcessCost(cpuSeconds, elapsedSeconds, peakMb, true);
   }
 
   ProcessCost since(ProcessCost start) {
     return new ProcessCost(
-        cpuSeconds - start.cpuSeconds, elapsedSeconds - start.elapsedSeconds, isLowerBound);
+        cpuSeconds - start.cpuSeconds, elapsedSeconds - start.elapsedSeconds, peakMb, isLowerBound);
   }
 }
