@@ -22,7 +22,8 @@ import labkit.script.Action;
  * S2 are running from the start.
  *
  * <pre>
- * S0 asks S1 t1 3: granted             RequestVote; S0's log ends with entry 3 from term 1
+ * S0 asks S1 t5 3 t2: granted          S0 saves and campaigns in term 5; its last entry, 3, is of term 2
+ * S0 asks S1 t5 3: granted             the last entry's term defaults to 1, even for an empty log
  * S0 sends S1 t1 2+3 commit 1: ok      the three entries after entry 2
  * S0 sends S1 t2 snapshot 3 t1: ok     a snapshot up to entry 3, which is of term 1
  * S0 sends S1 Raft.beat {'n':1}: {}    a custom RPC
