@@ -1,5 +1,7 @@
 package labkit.viewer;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import com.google.gson.TypeAdapter;
 import com.google.gson.annotations.JsonAdapter;
 import com.google.gson.stream.JsonReader;
@@ -12,21 +14,60 @@ import labkit.events.RecordedRun;
 /** A run's {@link CodeTrace} as JSON. It is most of a page, so it is prepared in the background. */
 @JsonAdapter(PageCode.Adapter.class)
 public final class PageCode {
+  private static final Gson GSON =
+      new GsonBuilder()
+          .disableHtmlEscaping()
+          .registerTypeAdapter(CodeTrace.Step.class, new StepRow())
+          .registerTypeAdapter(CodeTrace.Value.class, new ValueRow())
+          .create();
+
   private final Background<Optional<String>> json;
 
   PageCode(RecordedRun recording) {
-    json = new Background<>(() -> recording.log().details().codeTrace().map(PageData.GSON::toJson));
+    json = new Background<>(() -> recording.log().details().codeTrace().map(GSON::toJson));
   }
 
-  static final class Adapter extends TypeAdapter<PageCode> {
+  abstract static class WriteOnly<T> extends TypeAdapter<T> {
+    @Override
+    public T read(JsonReader in) {
+      throw new UnsupportedOperationException("only the page reads its data");
+    }
+  }
+
+  static final class Adapter extends WriteOnly<PageCode> {
     @Override
     public void write(JsonWriter out, PageCode code) throws IOException {
       out.jsonValue(code.json.await().orElse(null));
     }
+  }
 
+  // Steps and values are so many that they go without their field names, which data/code.js
+  // restores.
+
+  private static final class StepRow extends WriteOnly<CodeTrace.Step> {
     @Override
-    public PageCode read(JsonReader in) {
-      throw new UnsupportedOperationException("only the page reads its data");
+    public void write(JsonWriter out, CodeTrace.Step step) throws IOException {
+      out.beginArray().value(step.site()).value(step.call()).value(step.position());
+      out.value(step.micros()).value(step.exit()).endArray();
+    }
+  }
+
+  private static final class ValueRow extends WriteOnly<CodeTrace.Value> {
+    @Override
+    public void write(JsonWriter out, CodeTrace.Value value) throws IOException {
+      out.beginArray().value(value.step()).value(value.role().name());
+      out.value(value.name()).value(value.text()).value(value.origin().name());
+      out.value(value.from()).value(value.producer()).value(value.route().name());
+      CodeTrace.Access access = value.access();
+      if (access != null) {
+        out.beginArray().value(access.field()).value(access.owner());
+        out.value(access.changes()).value(access.isChange());
+        for (int guard : access.guards()) {
+          out.value(guard);
+        }
+        out.endArray();
+      }
+      out.endArray();
     }
   }
 }

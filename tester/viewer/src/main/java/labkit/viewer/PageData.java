@@ -47,7 +47,7 @@ public record PageData(
     List<String> notes,
     @Nullable Comparison beside) {
 
-  static final Gson GSON =
+  private static final Gson GSON =
       new GsonBuilder()
           .disableHtmlEscaping()
           .registerTypeAdapter(

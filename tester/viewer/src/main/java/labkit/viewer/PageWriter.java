@@ -52,6 +52,7 @@ final class PageWriter {
   }
 
   static String html(PageData data) throws IOException {
+    String _ = script(); // first, because the data may still have to wait for its code
     return html(compress(data.toJson()), "", "");
   }
 

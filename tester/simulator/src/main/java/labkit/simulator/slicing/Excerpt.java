@@ -74,11 +74,18 @@ final class Excerpt {
     if (read.variable == null || read.isChange || !read.isShown()) {
       return List.of();
     }
+    if (read.guards == null) {
+      read.guards = findGuards(read, read.variable);
+    }
+    return read.guards;
+  }
+
+  private List<Step> findGuards(Value read, Variable variable) {
     int after = read.previousChange == null ? -1 : read.previousChange.step.number;
     // A thread that is still waiting has missed everything up to the end.
     boolean isWaiting = read.step.next == null && !read.step.site.exits.isEmpty();
     return skips
-        .between(read.variable, read.step.server, after, isWaiting ? lastNumber : read.step.number)
+        .between(variable, read.step.server, after, isWaiting ? lastNumber : read.step.number)
         .stream()
         .filter(it -> it.skip().weight() >= MIN_GUARD_WEIGHT)
         .sorted(Comparator.comparingDouble(it -> -it.skip().weight()))

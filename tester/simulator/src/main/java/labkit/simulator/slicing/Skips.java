@@ -99,10 +99,13 @@ final class Skips {
   List<Skipped> between(Variable variable, int server, int after, int before) {
     List<Skipped> found = new ArrayList<>();
     for (Skip skip : byVariable.getOrDefault(variable, List.of())) {
-      lastExecution(skip.edge.from, server, before)
-          .filter(step -> step.number > after && !skip.edge.equals(step.exit))
-          .filter(step -> !hasRunAnyway(skip.effect, step))
-          .ifPresent(step -> found.add(new Skipped(skip, step)));
+      Step step = lastExecution(skip.edge.from, server, before).orElse(null);
+      if (step != null
+          && step.number > after
+          && !skip.edge.equals(step.exit)
+          && !hasRunAnyway(skip.effect, step)) {
+        found.add(new Skipped(skip, step));
+      }
     }
     return found;
   }

@@ -46,6 +46,9 @@ final class Value {
   /** Its index in the {@link CodeTrace}. A map would be slow, since all identity hashes are 1. */
   int index = CodeTrace.OMITTED;
 
+  /** Caches {@link Excerpt#guardsOf}. */
+  @Nullable List<Step> guards;
+
   /** Adds itself to the step. */
   Value(Expression expression, Step step, @Nullable Object preview) {
     this.expression = expression;

@@ -29,8 +29,30 @@ function indexBy(items, keyOf) {
   return (key) => groups.get(key) ?? [];
 }
 
+// The rows that PageCode.java writes.
+const readStep = ([site, call, position, micros, exit]) => ({ site, call, position, micros, exit });
+
+function readAccess([field, owner, changes, isChange, ...guards]) {
+  return { field, owner, changes, isChange, guards };
+}
+
+function readValue([step, role, name, text, origin, from, producer, route, access]) {
+  return {
+    step,
+    role,
+    name,
+    text,
+    origin,
+    from,
+    producer,
+    route,
+    access: access && readAccess(access),
+  };
+}
+
 export function indexCode() {
-  trace = mainRun.code;
+  const { code } = mainRun;
+  trace = code && { ...code, steps: code.steps.map(readStep), values: code.values.map(readValue) };
   if (!trace) return;
   for (const site of trace.sites) {
     const file = trace.files[trace.methods[site.method].file];
