@@ -20,6 +20,7 @@ class DifferentialTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void theyAgreeOnEveryKindOfViolation() {
     assertThat(compare(1, 9, 12, 10_000).labels)
         .containsAll(

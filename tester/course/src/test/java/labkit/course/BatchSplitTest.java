@@ -1,5 +1,6 @@
 package labkit.course;
 
+import labkit.Sampled;
 import static labkit.grader.submissions.TestArchives.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,6 +89,7 @@ class BatchSplitTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled("^\\[\\d]") // one seed for each style
   void idsAndGradesDoNotDependOnTheBatches(int seed) throws IOException {
     Random random = new Random(seed);
     Style style = Style.values()[seed % Style.values().length];
