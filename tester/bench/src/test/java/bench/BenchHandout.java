@@ -1,5 +1,6 @@
 package bench;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,14 @@ record BenchHandout(Path folder) {
     handout.use(Path.of("src", "main", "java"));
     handout.run("sh lab record-caches");
     return handout;
+  }
+
+  /** Copies its plan as an instructor would write it, who must list the precompiled packages. */
+  Path exportPlan() throws IOException {
+    String text = Files.readString(folder.resolve("build/plan.json"));
+    JsonObject plan = JsonParser.parseString(text).getAsJsonObject();
+    plan.add("given", JsonParser.parseString("[\"kvsrv\"]"));
+    return Files.writeString(folder.resolveSibling("plan.json"), plan.toString());
   }
 
   /** Replaces each package that the solution has. */
@@ -73,7 +82,7 @@ record BenchHandout(Path folder) {
 
   List<Run> storedRuns() throws IOException {
     List<Run> runs = new ArrayList<>();
-    for (Path file : FileTree.files(folder.resolve("target"))) {
+    for (Path file : FileTree.files(graderFolder())) {
       if (file.toString().endsWith(".jsonl")) {
         for (String line : Files.readAllLines(file)) {
           var run = JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("run");

@@ -89,7 +89,7 @@ public final class GradeBenchmark implements Callable<Integer> {
     handouts.add(BenchHandout.build(Path.of(""), OUTPUT.resolve("current"), Optional.empty()));
     if (baseline != null) {
       handouts.add(BenchHandout.build(baseline, OUTPUT.resolve("baseline"), Optional.empty()));
-      Path plan = handouts.getLast().folder().resolve("build/plan.json");
+      Path plan = handouts.getLast().exportPlan();
       withBaselinesPlan =
           BenchHandout.build(Path.of(""), OUTPUT.resolve("earlier-plan"), Optional.of(plan));
     }
