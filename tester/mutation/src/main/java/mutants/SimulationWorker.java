@@ -261,7 +261,7 @@ final class SimulationWorker implements AutoCloseable {
     Duration before = running.cpuTime();
     cpuDeadline = Optional.of(before.plus(cpuLimit));
     Optional<TaskResult> result = running.run(task.under(rules));
-    if (cpuDeadline.isEmpty() && !worker().hasEnded()) {
+    if (cpuDeadline.isEmpty() && !running.hasEnded()) {
       // The run finished just as it was stopped. Don't let the next run receive that stop.
       restart(before);
     }

@@ -49,8 +49,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
 
   // For a rough estimate, from the default plans. It includes the margin that the scripts leave.
   private static final int SETUP_SECONDS = 30;
-  private static final double SECONDS_PER_COST = 0.3;
-  private static final double SECONDS_PER_SHARDED_COST = 0.75;
+  private static final double HOST_SLOWDOWN = 2.5;
 
   @Parameters(index = "0", paramLabel = "HOST", description = "One of ${COMPLETION-CANDIDATES}.")
   private AutograderPackager.Host host = AutograderPackager.Host.GRADESCOPE;
@@ -162,8 +161,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
   }
 
   private static double estimateSeconds(PlannedTest test, Lab lab) {
-    return RunCosts.of(test, lab)
-        * (lab.packages().contains("shardkv") ? SECONDS_PER_SHARDED_COST : SECONDS_PER_COST);
+    return HOST_SLOWDOWN * RunCosts.seconds(test, lab);
   }
 
   /** A new export keeps a PrairieLearn question, so it must follow that one's timeout. */

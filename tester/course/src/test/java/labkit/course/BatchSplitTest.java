@@ -1,6 +1,5 @@
 package labkit.course;
 
-import labkit.Sampled;
 import static labkit.grader.submissions.TestArchives.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import labkit.ProjectLayout;
+import labkit.Sampled;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.TestArchives;
 import org.junit.jupiter.api.BeforeAll;

@@ -22,6 +22,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.compilation.StoredCode;
@@ -78,6 +79,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   private RunStore store = new OwnJournal();
   private @Nullable JournalWriter journalWriter;
   private @Nullable IntakeFile unstoredIntake;
+  private boolean dividesWork; // between threads that explore and threads that run seeds
 
   // Guarded by this.
   private RunJournal journal = new RunJournal();
@@ -183,6 +185,9 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     if (intake.isRunnable()) {
       store = runs;
       queueMissingRuns();
+      double seconds =
+          wanted(waiting).mapToDouble(it -> RunCosts.seconds(it.test(), labOf(it))).sum();
+      dividesWork = RunCosts.isWorthDividing(seconds, expectedThreads);
     } else {
       updateRanks();
     }
@@ -288,11 +293,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
    * RunCosts}.
    */
   private boolean isForExplorers(SeedBatch batch) {
-    return order.isPresent() && expectedThreads > 1 && batch.isExploration() && rank(batch) >= 0;
+    return dividesWork && batch.isExploration() && rank(batch) >= 0;
   }
 
   private String testClass(SeedBatch batch) {
-    return settings.lab(batch.test().name()).testClassOf(batch.test().name());
+    return labOf(batch).testClassOf(batch.test().name());
   }
 
   /** Joins a batch that another thread is running, if it has enough seeds left. */
@@ -329,7 +334,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
       throws IOException, MachineException {
     String test = batch.test().name();
     int rank = rank(batch);
-    runner.tune(rank < 0 || isForExplorers(batch) ? Jit.QUICK : jitFor(batch), initializerOrders);
+    Jit jit = jitFor(batch);
+    runner.tune(
+        rank < 0 || isForExplorers(batch) ? Jit.QUICK : jit,
+        dividesWork ? Jit.QUICK : jit,
+        initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
@@ -394,10 +403,15 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   private long costOf(Collection<SeedBatch> batches) {
-    return batches.stream()
-        .filter(it -> rank(it) != UNWANTED)
-        .mapToLong(it -> RunCosts.of(it.test(), settings.lab(it.test().name())))
-        .sum();
+    return wanted(batches).mapToLong(it -> RunCosts.of(it.test(), labOf(it))).sum();
+  }
+
+  private Stream<SeedBatch> wanted(Collection<SeedBatch> batches) {
+    return batches.stream().filter(it -> rank(it) != UNWANTED);
+  }
+
+  private Lab labOf(SeedBatch batch) {
+    return settings.lab(batch.test().name());
   }
 
   private synchronized Claims claims(SeedBatch batch) {

@@ -22,4 +22,11 @@ class RunCostsTest {
     assertThat(RunCosts.hasEnoughExplorers(0, 2, 30, 3000)).isFalse();
     assertThat(RunCosts.hasEnoughExplorers(2, 2, 30, 0)).isFalse();
   }
+
+  @Test
+  void everyThreadOptimizesIfItHasWorkEnoughOrIsAlone() {
+    assertThat(RunCosts.isWorthDividing(80, 2)).isTrue();
+    assertThat(RunCosts.isWorthDividing(140, 2)).isFalse();
+    assertThat(RunCosts.isWorthDividing(10, 1)).isFalse();
+  }
 }

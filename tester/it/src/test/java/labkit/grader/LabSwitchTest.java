@@ -191,7 +191,7 @@ class LabSwitchTest {
     SubmissionRunner runner = runner();
     List<Program> programs =
         Stream.of(labs).map(lab -> new Program(classPath, "dice." + lab)).toList();
-    runner.tune(Jit.QUICK, new InitializerOrders(programs, 1));
+    runner.tune(Jit.QUICK, Jit.QUICK, new InitializerOrders(programs, 1));
     return runner;
   }
 

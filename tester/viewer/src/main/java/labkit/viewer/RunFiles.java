@@ -29,13 +29,11 @@ public final class RunFiles {
   private final RecordedRun recording;
   private final PageCode code;
   private final Timeline timeline;
-  private final PageServers servers;
 
   public RunFiles(RecordedRun recording) {
     this.recording = recording;
     code = new PageCode(recording);
     timeline = Timeline.of(recording);
-    servers = new PageServers(timeline);
   }
 
   /** There is no script if the run cannot be expressed as one. */
@@ -49,6 +47,7 @@ public final class RunFiles {
   }
 
   public void writePage(RunSummary summary, Path file) throws IOException {
+    PageServers servers = new PageServers(timeline);
     PageWriter.write(
         file,
         PageBuilder.build(timeline, code, servers, summary, Optional.empty(), Optional.empty()));
@@ -79,14 +78,19 @@ public final class RunFiles {
             generated.writableName(page.resolveSibling(baseName + ".log")),
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
-    PageData data = PageBuilder.build(timeline, code, servers, summary, similarRun, reproScript);
-    Background<String> html = new Background<>(Failable.asSupplier(() -> PageWriter.html(data)));
-
-    List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
-    try (Writer out = Files.newBufferedWriter(files.log())) {
-      TextLog.write(out, timeline, summary.plusLines(scriptLine), messageDetail);
+    PageServers servers;
+    Background<String> html;
+    try {
+      servers = new PageServers(timeline);
+      PageData data = PageBuilder.build(timeline, code, servers, summary, similarRun, reproScript);
+      html = new Background<>(Failable.asSupplier(() -> PageWriter.html(data)));
+    } finally { // the log matters all the more if there is no page
+      List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
+      try (Writer out = Files.newBufferedWriter(files.log())) {
+        TextLog.write(out, timeline, summary.plusLines(scriptLine), messageDetail);
+      }
+      generated.record(files.log());
     }
-    generated.record(files.log());
 
     if (reproScript.isPresent()) {
       Files.writeString(script, reproScript.get().text());
