@@ -38,7 +38,7 @@ final class GradeAccount {
     UNKNOWN("Workers: stacks that could not be read"),
     RACES("The race check"),
     AUDIT("The audit"),
-    IDLE("Idle cores");
+    IDLE("Cores that were idle, or busy outside the grade");
 
     final String label;
 
