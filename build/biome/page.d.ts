@@ -30,7 +30,7 @@ interface RunData {
   operations: Operation[];
   marks: Mark[];
   recorded: { fields: RecordedField[]; stoppedMicros?: number; notes: string[] };
-  code?: CodeTrace;
+  code?: StoredCodeTrace;
   messages: Messages;
   bands: { fromMicros: number; toMicros?: number; kind: string; text: string }[];
   checks: { atMicros: number; text: string; result: 'NONE' | 'OK' | 'FAILED'; more?: string }[];
@@ -271,4 +271,12 @@ declare var play: object;
 
 interface Uint8ArrayConstructor {
   fromBase64?(text: string): Uint8Array<ArrayBuffer>;
+}
+
+type AccessRow = [number, number, number, boolean, ...number[]];
+
+/** A CodeTrace as PageCode.java writes it. data/code.js names the columns of its rows. */
+interface StoredCodeTrace extends Omit<CodeTrace, 'steps' | 'values'> {
+  steps: [number, number, number, number, number][];
+  values: [number, string, string, string, string, number, number, string, AccessRow | undefined][];
 }
