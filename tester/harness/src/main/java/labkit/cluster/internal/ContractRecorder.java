@@ -42,21 +42,9 @@ final class ContractRecorder {
    */
   private record Call(long thread, ContractMethod method, int number, @Nullable Object argument) {}
 
-  private static final class Entry {
-    final int index;
-    private final Object command;
-    private @Nullable Predicate<@Nullable Object> isPart;
-
-    Entry(int index, Object command) {
-      this.index = index;
-      this.command = command;
-    }
-
+  private record Entry(int index, Object command) {
     boolean holds(@Nullable Object request) {
-      if (isPart == null) {
-        isPart = CommandReader.partsOf(command);
-      }
-      return isPart.test(request);
+      return CommandReader.partsOf(command).test(request);
     }
   }
 
