@@ -39,6 +39,7 @@ test-all:
 more-seeds:
 	@$(AGAIN) TEST_SEEDS=$(ALL_SEEDS) simulated
 	@$(AGAIN) TEST_SEEDS=1-1 RACE=1 simulated
+	@$(AGAIN) SEEDS=1-1 DESIGN_LABS=production designs
 
 # Each prefix is a Maven profile. TEST=VariablesTest runs one class, and MODULE=checker one module and what it needs.
 TEST :=

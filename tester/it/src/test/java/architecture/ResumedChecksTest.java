@@ -80,6 +80,7 @@ class ResumedChecksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tester/core/src/main/java/New.java", "jdk/release"})
+  @Tag("soak")
   void anyOtherChangeRepeatsEverything(String file) throws Exception {
     List<String> everything = callsOfPassingRun();
     write(file, "changed");

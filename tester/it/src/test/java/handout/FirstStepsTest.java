@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +52,7 @@ class FirstStepsTest {
 
   @ParameterizedTest
   @CsvSource({"4, TestBasic4A", "3 4, TestInitialElection3A", "2, TestReliablePut"})
+  @Sampled("TestBasic4A")
   void theFirstTestFailsAsDocumented(String parts, String test) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("first-steps-" + parts.replace(" ", ""));
     if (parts.contains("4")) {

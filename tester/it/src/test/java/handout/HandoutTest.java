@@ -13,6 +13,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
+import labkit.Sampled;
 import labkit.TesterSources;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
@@ -175,6 +176,7 @@ class HandoutTest {
   }
 
   @Test
+  @Tag("soak")
   void lab6ComesWithSkeletonsAndNoPartOfItsSolution() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("6");
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "production/Node.java")) {
@@ -359,6 +361,7 @@ class HandoutTest {
     "RAFT=docs, RAFT=docs",
     "PARTS=4 RAFT=none.jar, RAFT=none.jar",
   })
+  @Sampled("PARTS=9")
   void rejectsInvalidVariables(String variables, String message) {
     HandoutCopy.Output refusal = HandoutCopy.tryToBuild("refused", variables);
     assertThat(refusal.status()).isEqualTo(2);

@@ -129,6 +129,7 @@ class EarlierRulesTest {
   }
 
   @Test
+  @Tag("soak")
   void aScriptTestIsAttackedLikeItsScriptOnlyUnderTheNewerRules() {
     Optional<Path> classes = Optional.of(Catalog.mutant("committed-by-a-minority").compile());
     String test = "TestScriptShorterLog3B";
@@ -217,6 +218,7 @@ class EarlierRulesTest {
 
   /** A new leader has to backtrack over 120 entries. */
   @Test
+  @Tag("soak")
   void oneRejectionPerHeartbeatIsEnoughUntilPart3cUnderAllRules() {
     Patch byOne =
         new Patch(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Sampled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class MutantsTest {
 
   @ParameterizedTest
   @MethodSource("sampleMutants")
+  @Sampled("reply-by-index|local-get|role-without-lock")
   void catchesTheMutantAndNamesTheCause(PatchedSolution mutant) {
     MutantSearch search = MutantSearch.runFromKnownSeed(mutant);
     assertThat(search.detection()).isPresent();

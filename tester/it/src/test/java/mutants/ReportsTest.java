@@ -80,6 +80,7 @@ class ReportsTest {
   }
 
   @Test
+  @Tag("soak")
   void blamesASubmitThatDisownsAnExecutedOperation() throws IOException {
     Patch bug =
         new Patch("rsm/Rsm.java", "waiter.id == op.id()", "waiter.id == op.id() && index != 3");
@@ -91,6 +92,7 @@ class ReportsTest {
 
   /** In Lab 6, Node.submit() passes each request on to Rsm.submit(). */
   @Test
+  @Tag("soak")
   void recordsADelegatedSubmitOnceAndDoesNotClaimThatAnUnloggedReadHasAnEntry() throws IOException {
     PatchedSolution mutant = Catalog.mutant("read-never-signaled");
 

@@ -24,6 +24,7 @@ class PrivateFilesTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("soak")
   void excludesPrivateFilesFromTheHandoutAndItsJars() throws Exception {
     KitCopy kit = KitCopy.create(folder);
     // This lab lists its contract and tests explicitly, as the first releases required.

@@ -147,6 +147,7 @@ class TablesTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void refusesSettingsThatWouldCheckNothing() throws Exception {
     String race = Catalog.raceMutants().getFirst().title();
 

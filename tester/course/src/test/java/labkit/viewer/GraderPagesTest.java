@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import labkit.ProjectLayout;
+import labkit.Sampled;
 import labkit.course.reports.ClassReport;
 import labkit.grader.grades.SampleClass;
 import labkit.grader.grades.TestList;
@@ -61,6 +62,7 @@ class GraderPagesTest extends BrowserTest {
     "ada/feedback/index.html, light",
     "ada/feedback/index.html, dark"
   })
+  @Sampled("light")
   void hasNoSeriousAccessibilityFindings(String page, String scheme) {
     browser().open(out.resolve(page), 1280, 720);
     browser().prefer(scheme);

@@ -23,6 +23,7 @@ class AuditedGradingTest extends GradingTestBase {
       """;
 
   @Test
+  @Tag("soak")
   void serversThatNeedEachOthersMemoryNeedReview() throws Exception {
     // Failing at startup keeps the audit's attempts short, and under these rules there are few.
     Path raft = submitPackages("ada", "raft").resolve("raft");

@@ -41,6 +41,7 @@ class GivenRaftTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void theSuppliedRaftIsNeitherStoredNorQuoted() throws Exception {
     Path ada = submitPackages("ada", "rsm");
     edit(ada.resolve("rsm/Rsm.java"), "Codec.register(Op.class);", ""); // throws inside Raft

@@ -126,6 +126,7 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void aTruncatedJournalKeepsTheGradeAndIsRerun() throws Exception {
     startWithGraded("ada", this::submitRaft);
     Path journal = journals().getFirst();
@@ -274,6 +275,7 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void calibratingNeverLowersAFloor() throws Exception {
     String plan = writePlan(LAB_3.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
     assertThatTheSkeletonPassesNothing(Path.of(plan));

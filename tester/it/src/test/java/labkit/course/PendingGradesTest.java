@@ -58,6 +58,7 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void aRefusalIsRetriedOnceThePlanAllowsMore() throws Exception {
     writePlan(PLAN.replace("\"seeds\"", "\"allowed\": {\"ada\": [\"java.io.File\"]}, \"seeds\""));
 
@@ -65,6 +66,7 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void aJobThatWasKilledWhileCompilingCountsAsIncomplete() throws Exception {
     submit("ada/raft/Raft.java", "package raft; class Raft {}");
     queue("all");
@@ -76,6 +78,7 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void aSlowJobCannotBringBackAnOldUploadsResultForGood() throws Exception {
     IntakeFile old = IntakeFile.read(out.resolve("ada")).orElseThrow();
     submit("ada/raft/Raft.java", "package raft; class Raft {}");

@@ -123,6 +123,7 @@ class LabSwitchTest {
   }
 
   @Test
+  @Tag("soak")
   void anUpcomingLabsFailedInitializerDoesNotAffectTheCurrentLab() throws Exception {
     try (SubmissionRunner runner = runnerExpecting("FailsToInitialize")) {
       assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);

@@ -163,6 +163,7 @@ class SubmissionRunnerTest {
   }
 
   @Test
+  @Tag("soak")
   void aCrashThatDoesNotRecurCostsNothing() throws Exception {
     assertThat(run("haltsOnce", 1).kind()).isEqualTo("NOTHING_HAPPENED");
     assertThat(runChecked("haltsInItsSecondRun").kind()).isEqualTo("NOTHING_HAPPENED");

@@ -259,6 +259,7 @@ class MainTest {
   }
 
   @Test
+  @Tag("soak")
   void truncatesAnEndlessLine() {
     assertThat(HUGE_OUTPUT.get().outOf("TestPrintsOneEndlessLine"))
         .contains("--- PASS: ")

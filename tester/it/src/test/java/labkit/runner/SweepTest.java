@@ -58,6 +58,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void survivesSeedsThatEndTheProcessOrHangAndCountsWarnings() {
     String failsInSeed3 = " +6 seeds  5 passed  1 FAILED  # s\n    seed 3: panic: ";
 

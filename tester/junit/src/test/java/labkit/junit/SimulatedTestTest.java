@@ -203,6 +203,7 @@ class SimulatedTestTest {
   }
 
   @Test
+  @Tag("soak")
   void aTimeoutStopsTheSweepAndItsJvm() {
     List<ProcessHandle> before = simulators();
     assertThat(failureOf(Launch.of("Failing#endlessSweep"))).isInstanceOf(TimeoutException.class);
@@ -211,6 +212,7 @@ class SimulatedTestTest {
   }
 
   @Test
+  @Tag("soak")
   void theSimulatorExitsWhenJUnitIsKilled() throws Exception {
     Process junit =
         new ProcessBuilder(

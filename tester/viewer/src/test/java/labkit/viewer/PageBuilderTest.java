@@ -437,6 +437,7 @@ class PageBuilderTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void omitsHeartbeatsFirstWithinTheFocus() {
     run.start(2).call(0, "Put");
     for (int i = 0; i < 14_000; i++) {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import labkit.Lab;
+import labkit.Sampled;
 import labkit.course.intake.Roster.Batch;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.JsonFile;
@@ -93,6 +94,7 @@ class UploadAccountingTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled("^\\[1?\\d]")
   void gradesTheLastVersionsOrAsksForReview(int seed) throws IOException {
     Random random = new Random(seed);
     Style style = Style.values()[seed % Style.values().length];

@@ -72,6 +72,7 @@ class DeadlockWatchTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void aDeadlockEndsTheTestLongBeforeItsLimit() {
     long start = System.nanoTime();
     Outcome outcome =

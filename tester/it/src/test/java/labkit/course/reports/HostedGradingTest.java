@@ -178,6 +178,7 @@ class HostedGradingTest {
   }
 
   @Test
+  @Tag("soak")
   void fitsTheTimeLimitToTheHostAndWarnsOfAPlanThatExceedsIt() throws Exception {
     Path export = export("prairielearn", PLAN.replace("\"seeds\": 1", "\"seeds\": 9000"), 1200);
 
