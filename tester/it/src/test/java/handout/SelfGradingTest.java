@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
+import labkit.ProjectLayout;
+import labkit.TargetFolder;
 import labkit.course.GradeCommand;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
@@ -99,10 +101,9 @@ class SelfGradingTest {
         .anyMatch(
             row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=. .*Versions4B.* kvraft1"));
     assertThat(graded.err() + graded.out()).containsOnlyOnce("replay:");
-    String link =
-        rows(graded).stream().filter(row -> row.startsWith("timeline: ")).findFirst().orElseThrow();
-    assertThat(Path.of(URI.create(StringUtils.substringBetween(link, " ", "#view=code"))))
-        .isNotEmptyFile();
+    Path timeline = timelineIn(graded);
+    assertThat(timeline).isNotEmptyFile();
+    assertThat(new TargetFolder(new ProjectLayout(handout.folder())).work()).isEmpty();
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
     for (Path file : cached(handout, ".class")) {
       Files.write(file, new byte[0]); // as after a power loss
@@ -112,6 +113,10 @@ class SelfGradingTest {
         .as("unchanged code starts no new journal")
         .isEqualTo(journals);
 
+    Files.writeString(timeline, "my notes");
+    assertThat(timelineIn(handout.run("./lab J=1 grade"))).isNotEqualTo(timeline).isNotEmptyFile();
+    assertThat(timeline).hasContent("my notes");
+
     assertThat(handout.run("make lab4b").status()).isZero();
     Path upload = FileTree.withParents(folder.resolve("class/bob_1_2_lab4b-1.zip"));
     Files.copy(handout.folder().resolve("target/handin/lab4b.zip"), upload);
@@ -119,6 +124,12 @@ class SelfGradingTest {
     assertThat(points).isStrictlyBetween(0.0, 6.0);
     assertThat(rows(graded))
         .contains("4B FAIL " + PlainText.formatScore(points, 6) + " 1 test fails");
+  }
+
+  private static Path timelineIn(Output graded) {
+    String link =
+        rows(graded).stream().filter(row -> row.startsWith("timeline: ")).findFirst().orElseThrow();
+    return Path.of(URI.create(StringUtils.substringBetween(link, " ", "#view=code")));
   }
 
   private static List<Path> cached(HandoutCopy handout, String suffix) throws IOException {

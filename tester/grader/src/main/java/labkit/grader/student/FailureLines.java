@@ -3,7 +3,6 @@ package labkit.grader.student;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.GeneratedFolder;
 import labkit.events.Screen;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -64,10 +64,10 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
     Path cached = cache.timelineFile(failure);
     Path folder = replays.request().project().timelines();
     try {
-      Path page =
-          Files.createDirectories(folder)
-              .resolve(TestList.methodName(failure.key().test()) + ".html");
-      return Files.copy(cached, page, StandardCopyOption.REPLACE_EXISTING);
+      GeneratedFolder generated = GeneratedFolder.open(folder);
+      String name = TestList.methodName(failure.key().test()) + ".html";
+      Path page = generated.writableName(folder.resolve(name));
+      return generated.tryWrite(page, Files.readAllBytes(cached)) ? page : cached;
     } catch (IOException _) {
       return cached;
     }
