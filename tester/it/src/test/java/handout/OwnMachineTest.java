@@ -26,8 +26,7 @@ class OwnMachineTest {
 
   @Test
   @Tag("soak")
-  void gradesWithAnOddFolderAndLocaleButStoresNoFailureThatTheMachineMayHaveCaused()
-      throws IOException {
+  void gradesWithAnOddFolderAnOddLocaleAndAReducedHeap() throws IOException {
     HandoutCopy handout = handout("odd-folder").withJvmCaches().withQuickPlan(HEAP_MB);
 
     Output graded =
@@ -42,9 +41,31 @@ class OwnMachineTest {
         .as(graded.err())
         .anyMatch(line -> line.matches("4A +FAIL.*"))
         .anyMatch(line -> line.contains("expected 0 instead of 0"));
-    assertThat(FileTree.files(handout.folder().resolve("target/grader/own")))
-        .isNotEmpty()
-        .noneMatch(file -> file.toString().endsWith(".jsonl"));
+    assertThat(journals(handout)).as("a wrong result does not depend on the heap").isNotEmpty();
+  }
+
+  @Test
+  @Tag("soak")
+  void exhaustingAReducedHeapIsNeitherAFailureNorCached() throws IOException {
+    HandoutCopy handout = handout("reduced-heap").withJvmCaches().withQuickPlan(HEAP_MB);
+    String skeleton = Files.readString(handout.folder().resolve("src/main/java/rsm/Rsm.java"));
+    // The JVM refuses an array this long without using any memory.
+    handout.withSource(
+        "rsm/Rsm.java", skeleton.replace("\"not executed\"", "new long[Integer.MAX_VALUE]"));
+
+    Output graded = handout.run("make J=1 grade 2>&1");
+
+    assertThat(String.join("\n", graded.out()))
+        .containsIgnoringWhitespaces("ran out of memory on a machine that has room for only")
+        .doesNotContain("FAIL");
+    assertThat(graded.status()).isNotZero();
+    assertThat(journals(handout)).isEmpty();
+  }
+
+  private static List<Path> journals(HandoutCopy handout) throws IOException {
+    return FileTree.files(handout.folder().resolve("target/grader/own")).stream()
+        .filter(file -> file.toString().endsWith(".jsonl"))
+        .toList();
   }
 
   @Test
