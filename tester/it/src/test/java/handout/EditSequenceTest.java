@@ -222,9 +222,12 @@ class EditSequenceTest {
   private static List<String> gradeToTheEnd(HandoutCopy handout) {
     List<String> report = handout.run(GRADE).out();
     // A later part's failure may have been found first, but it is not printed again.
-    return report.stream().anyMatch(row -> row.endsWith("fails.") || row.endsWith("stopped early"))
-        ? handout.run(GRADE).out()
-        : report;
+    if (report.stream().anyMatch(row -> row.endsWith("fails.") || row.endsWith("stopped early"))) {
+      report = handout.run(GRADE).out();
+    }
+    // The link to a timeline is absolute, and each handout has its own folder.
+    String location = handout.folder().toUri().toString();
+    return report.stream().map(row -> row.replace(location, "")).toList();
   }
 
   private static String clerkLineIn(Output graded) {
