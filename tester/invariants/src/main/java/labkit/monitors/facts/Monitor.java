@@ -42,8 +42,8 @@ public abstract class Monitor {
   }
 
   /**
-   * Keeps this monitor's findings out of reports unless the kit can read these parts. They still
-   * aim faults, which do a correct solution no harm.
+   * Keeps this monitor's findings out of reports unless the kit can read these parts. The findings
+   * still trigger targeted fault injection, which a correct solution survives.
    */
   public final Monitor reading(MessagePart... parts) {
     partsRead.addAll(List.of(parts));
@@ -100,7 +100,7 @@ public abstract class Monitor {
 
   // ---- Reporting
 
-  /** Reports something that no correct run does. Add the details to the returned evidence. */
+  /** Reports a violation that no ordering of events could excuse. Add details to the result. */
   protected final Evidence reportViolation(Evidence evidence) {
     return facts.violationLog.add(Certainty.SURE, id(), evidence);
   }
