@@ -1,0 +1,41 @@
+package labkit;
+
+import static org.junit.jupiter.api.extension.ConditionEvaluationResult.disabled;
+import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
+
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+
+/** Skips the cases of a {@link Sampled} test that belong to another suite. */
+final class SamplingCondition implements ExecutionCondition {
+
+  /** The configuration parameter that says which cases run: "all", "sample" or "rest". */
+  static final String CASES = "labkit.cases";
+
+  /** The configuration parameter that chooses the sample. Make sets it to the commit's hash. */
+  static final String SEED = "labkit.sample";
+
+  @Override
+  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    ExtensionContext parent = context.getParent().orElseThrow();
+    boolean isCase = parent.getTestMethod().isPresent();
+    String cases = context.getConfigurationParameter(CASES).orElse("all");
+    if (!isCase || cases.equals("all")) {
+      return enabled("not sampling");
+    }
+    String seed = context.getConfigurationParameter(SEED).orElse("");
+    Sample sample =
+        parent
+            .getStore(Namespace.create(Sampled.class))
+            .getOrComputeIfAbsent(
+                context.getRequiredTestMethod().getAnnotation(Sampled.class),
+                sampled -> new Sample(sampled.value(), sampled.oneIn(), seed),
+                Sample.class);
+    boolean isInSample = sample.offer(context.getDisplayName());
+    return isInSample == cases.equals("sample")
+        ? enabled("in this suite")
+        : disabled(isInSample ? "left to CI" : "left to the weekly suite");
+  }
+}
