@@ -69,8 +69,11 @@ final class Freeze {
     freezePlans(lab6, "6");
     FrozenRuns runs =
         new FrozenRuns(arguments[0], Rules.LATEST, Runtime.version().feature(), runs());
+    Release mutants = new Release(Files.createDirectory(scratch.resolve("mutants")));
+    FrozenMutant.writeAll(mutants.folder());
     release.pack(archive);
-    runs.write();
+    runs.write(FrozenRuns.FOLDER.resolve(arguments[0] + FrozenRuns.EXTENSION));
+    mutants.pack(Release.mutantArchive(arguments[0]));
     lab6.pack(Release.lab6Archive(arguments[0]));
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();

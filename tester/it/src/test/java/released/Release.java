@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitVersion;
@@ -46,6 +47,12 @@ public record Release(Path folder) {
   /** Lab 6's separate solution (java) and its default plan (plans). */
   private static final Path LAB_6_ARCHIVES = ARCHIVES.resolveSibling("released-lab6");
 
+  /** A few wrong solutions, with their runs; see {@link FrozenMutant}. */
+  private static final Path MUTANT_ARCHIVES = ARCHIVES.resolveSibling("released-mutants");
+
+  private static final Path INDEX = ARCHIVES.resolveSibling("RELEASES.md");
+  private static final Pattern ROW_OF_INDEX = Pattern.compile("(?m)^\\| `(\\p{XDigit}{7})` \\|");
+
   private static final String ZIP = ".zip";
   private static final Path UNPACKED = Path.of("target", "released");
 
@@ -57,6 +64,17 @@ public record Release(Path folder) {
   static Stream<Release> allOfLab6() {
     return sortedEntries(LAB_6_ARCHIVES).stream()
         .map(zip -> unpacked(zip, UNPACKED.resolve("lab6")));
+  }
+
+  /** The mutants' files of the releases that have them. */
+  static Stream<Release> allOfMutants() {
+    return sortedEntries(MUTANT_ARCHIVES).stream()
+        .map(zip -> unpacked(zip, UNPACKED.resolve("mutants")));
+  }
+
+  /** The commits in the index of releases, oldest first. */
+  static List<String> commits() throws IOException {
+    return ROW_OF_INDEX.matcher(Files.readString(INDEX)).results().map(it -> it.group(1)).toList();
   }
 
   static Release named(String commit) {
@@ -92,6 +110,10 @@ public record Release(Path folder) {
 
   static Path lab6Archive(String commit) {
     return LAB_6_ARCHIVES.resolve(commit + ZIP);
+  }
+
+  static Path mutantArchive(String commit) {
+    return MUTANT_ARCHIVES.resolve(commit + ZIP);
   }
 
   static Path testArchive(String commit) {
