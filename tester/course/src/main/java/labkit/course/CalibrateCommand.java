@@ -53,7 +53,7 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     results.requireSupportedFormats(/* includingJournals= */ true);
     results.requireSupportedRuns(SKELETON);
     new EditGuard(results).checkRows(List.of(SKELETON));
-    GradingSettings settings = options.createSettings(project(), folder);
+    GradingSettings settings = options.createSettings(project(), folder, machine());
     List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
         Grading.run(

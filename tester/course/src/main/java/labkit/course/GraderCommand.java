@@ -11,6 +11,7 @@ import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.course.reports.Exports;
 import labkit.events.Plurals;
+import labkit.grader.Machine;
 import labkit.grader.ResultsFolder;
 import labkit.grader.Signals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
@@ -95,9 +96,11 @@ public final class GraderCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   private final ProjectLayout project;
+  private final Machine machine;
 
-  private GraderCommand(ProjectLayout project) {
+  private GraderCommand(ProjectLayout project, Machine machine) {
     this.project = project;
+    this.machine = machine;
   }
 
   /** The base of the subcommands that have their own classes. */
@@ -109,6 +112,10 @@ public final class GraderCommand {
 
     final ProjectLayout project() {
       return parent.project;
+    }
+
+    final Machine machine() {
+      return parent.machine;
     }
   }
 
@@ -124,8 +131,12 @@ public final class GraderCommand {
   }
 
   static int run(String... arguments) {
+    return run(Machine.LOCAL, arguments);
+  }
+
+  static int run(Machine machine, String... arguments) {
     CommandLine line =
-        new CommandLine(new GraderCommand(ProjectLayout.CURRENT))
+        new CommandLine(new GraderCommand(ProjectLayout.CURRENT, machine))
             .registerConverter(Path.class, MakeVariables::resolvePath)
             .setDefaultValueProvider(MakeVariables::valueFor)
             .setCaseInsensitiveEnumValuesAllowed(true)

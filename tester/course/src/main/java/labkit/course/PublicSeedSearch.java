@@ -42,7 +42,6 @@ import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.submissions.Submission;
-import labkit.runner.workers.AwakeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -272,13 +271,13 @@ final class PublicSeedSearch {
       unreproduced.values().forEach(it -> found.add(it.apply(Optional.of(1))));
       unreproduced.clear();
     }
-    Duration deadline = AwakeClock.SYSTEM.now().plus(MAX_TIME_PER_TEST);
+    Duration deadline = settings.machine().now().plus(MAX_TIME_PER_TEST);
     SearchBudget.Share share = budget.takeShare();
     for (int seed = 1;
         seed <= lastSeed
             && !unreproduced.isEmpty()
             && share.allowsAnotherRun()
-            && !AwakeClock.SYSTEM.hasReached(deadline);
+            && settings.machine().now().compareTo(deadline) < 0;
         seed++) {
       // The run is not stored, so the key's Raft is a placeholder. The class path selects the Raft.
       RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);

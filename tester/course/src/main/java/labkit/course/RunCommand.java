@@ -108,7 +108,8 @@ final class RunCommand extends GraderCommand.Subcommand {
       throw new UsageException("--replay-budget must be at least 1, not " + replayBudgetSeconds);
     }
     Optional<TimeLimit> limit =
-        Optional.ofNullable(timeLimitSeconds).map(Duration::ofSeconds).map(TimeLimit::new);
+        Optional.ofNullable(timeLimitSeconds)
+            .map(seconds -> new TimeLimit(Duration.ofSeconds(seconds), machine()));
     ResultsFolder results = new ResultsFolder(out);
     Batch batch = submissions.assignRows(project(), results);
     List<String> allIds = batch.rows();
@@ -159,7 +160,7 @@ final class RunCommand extends GraderCommand.Subcommand {
 
   /** Reads the grading plan and the secret seed key, and stores the plan and the key's hash. */
   private GradingSettings initialize(Batch batch, List<String> ids) throws Exception {
-    GradingSettings requested = options.createSettings(project(), out);
+    GradingSettings requested = options.createSettings(project(), out, machine());
     EarlierGrading earlier =
         only.isEmpty()
             ? EarlierGrading.forAll(requested.resultsFolder(), batch, submissions.folder)

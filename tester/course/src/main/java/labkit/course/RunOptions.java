@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
 import labkit.grader.GradingSettings;
+import labkit.grader.Machine;
 import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SeedKey;
@@ -115,12 +116,12 @@ final class RunOptions {
   }
 
   /** Reads the plan, the key and the kit's classes. Fails early if the sandbox does not work. */
-  GradingSettings createSettings(ProjectLayout project, Path out)
+  GradingSettings createSettings(ProjectLayout project, Path out, Machine machine)
       throws IOException, MachineException {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);
     }
-    GradingSettings settings = readSettings(project, out);
+    GradingSettings settings = readSettings(project, out, machine);
     // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
     RewrittenClassCache.ensureCached();
     Sandbox.open(settings.isolation()).close();
@@ -128,14 +129,16 @@ final class RunOptions {
   }
 
   /** Like {@link #createSettings}, for a machine that will not run any submission itself. */
-  GradingSettings readSettings(ProjectLayout project, Path out) throws IOException {
+  GradingSettings readSettings(ProjectLayout project, Path out, Machine machine)
+      throws IOException {
     TestList testList = TestList.read(project);
     Plan plan = readOrCreatePlan(testList);
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
-    KitClasses kit = KitClasses.open(project).forPlan(plan, testList);
+    KitClasses kit = machine.openKit(project).forPlan(plan, testList);
     new EarlierTests(project, plan.rules()).notes().forEach(System.err::println);
-    return new GradingSettings(plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out));
+    return new GradingSettings(
+        plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out), machine);
   }
 
   GradingSettings withPlan(Plan plan, GradingSettings settings) {
@@ -145,6 +148,7 @@ final class RunOptions {
         settings.kit(),
         settings.seedKey(),
         isolation(plan),
-        settings.resultsFolder());
+        settings.resultsFolder(),
+        settings.machine());
   }
 }

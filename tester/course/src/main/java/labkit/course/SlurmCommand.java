@@ -103,7 +103,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     Batch batch = submissions.assignRows(project(), results);
     results.requireSupportedFormats(/* includingJournals= */ true);
     // This creates the key and stores the plan, because a job for one submission does neither.
-    GradingSettings requested = options.readSettings(project(), out);
+    GradingSettings requested = options.readSettings(project(), out, machine());
     new EditGuard(results).checkReportsAnd(batch.rows());
     Plan plan =
         EarlierGrading.forAll(results, batch, submissions.folder)

@@ -33,13 +33,13 @@ record AuditAttempts(
     Finding run(int number) throws IOException, MachineException;
   }
 
-  AuditAttempts(Attempt submission, Optional<Attempt> control) {
+  AuditAttempts(Attempt submission, Optional<Attempt> control, Machine machine) {
     this(
         submission,
         control,
         () -> {
-          MachineWatch machine = new MachineWatch();
-          return () -> machine.findProblem(Duration.ZERO);
+          MachineWatch watch = new MachineWatch(machine);
+          return () -> watch.findProblem(Duration.ZERO);
         });
   }
 

@@ -15,7 +15,6 @@ import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
@@ -57,6 +56,7 @@ final class CachedWorker implements AutoCloseable {
     DIED
   }
 
+  private final Machine machine;
   private final RunLimits limits;
   private final Isolation isolation;
   private final String referenceClassPath;
@@ -74,7 +74,8 @@ final class CachedWorker implements AutoCloseable {
   private Ending ending = Ending.REPORTED; // of the latest run
   private Optional<TaskResult> lastResult = Optional.empty();
 
-  CachedWorker(RunLimits limits, Isolation isolation, String referenceClassPath) {
+  CachedWorker(Machine machine, RunLimits limits, Isolation isolation, String referenceClassPath) {
+    this.machine = machine;
     this.limits = limits;
     this.isolation = isolation;
     this.referenceClassPath = referenceClassPath;
@@ -130,7 +131,7 @@ final class CachedWorker implements AutoCloseable {
       }
       Duration cpuBefore = current.cpuTime();
       runs++;
-      AwakeClock.Alarm limit = AwakeClock.SYSTEM.schedule(request.maxTime(), current::close);
+      Machine.Alarm limit = machine.schedule(request.maxTime(), current::close);
       Optional<TaskResult> result = current.run(request.task());
       boolean hasTimedOut = !limit.cancel();
       Duration cpu = current.cpuTime().minus(cpuBefore);
@@ -317,7 +318,7 @@ final class CachedWorker implements AutoCloseable {
       Process process =
           booted.isPresent()
               ? booted.get()
-              : SandboxedWorker.boot(opened, program.classPath(), limits, races, jit.options());
+              : machine.startWorker(opened, program.classPath(), limits, races, jit.options());
       SandboxedWorker started = SandboxedWorker.connect(opened, process, setup, limits);
       loaded = program;
       jitInUse = jit;

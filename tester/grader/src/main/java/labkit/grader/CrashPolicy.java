@@ -15,7 +15,7 @@ import labkit.grader.sandbox.MachineException;
  * @param controlClassPath the reference solution; empty in a handout
  */
 @InvalidatesStoredRunsIfChanged
-record CrashPolicy(MemoryBudget memory, Optional<String> controlClassPath) {
+record CrashPolicy(Machine machine, MemoryBudget memory, Optional<String> controlClassPath) {
 
   /** Returns a run that counts, or throws an {@link InconclusiveException}. */
   CompletedRun run(CachedWorker worker, RunRequest request) throws MachineException {
@@ -23,7 +23,7 @@ record CrashPolicy(MemoryBudget memory, Optional<String> controlClassPath) {
     if (first.outcome() != Outcome.CRASHED || worker.ending() == CachedWorker.Ending.TOO_LONG) {
       return first; // a second attempt at an endless run would take as long
     }
-    MachineWatch machine = new MachineWatch();
+    MachineWatch watch = new MachineWatch(machine);
     CompletedRun last = rerun(worker, request);
     if (last.outcome() == Outcome.CRASHED && !last.agreesWith(first)) {
       last = rerun(worker, request);
@@ -34,7 +34,7 @@ record CrashPolicy(MemoryBudget memory, Optional<String> controlClassPath) {
           case OUT_OF_MEMORY -> describeReducedHeap();
           case DIED -> runControl(worker, request);
           case UNRESPONSIVE -> {
-            Optional<String> problem = machine.findProblem(Duration.ZERO);
+            Optional<String> problem = watch.findProblem(Duration.ZERO);
             yield problem.isPresent() ? problem : runControl(worker, request);
           }
         };

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Optional;
 import labkit.grader.grades.PlainText;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
-import labkit.runner.workers.AwakeClock;
 
 /**
  * Tells whether this machine has kept up with real time since the watch was created. It measures
@@ -20,23 +19,29 @@ final class MachineWatch {
   /** Low enough for the smallest container of a hosted autograder. */
   private static final double MIN_SHARE_OF_CORE = 0.15;
 
-  private final Duration stalledBefore = AwakeClock.SYSTEM.stalledTime();
+  private final Machine machine;
+  private final Duration stalledBefore;
+
+  MachineWatch(Machine machine) {
+    this.machine = machine;
+    stalledBefore = machine.stalledTime();
+  }
 
   /** What is wrong with the machine, if anything. Stalls may add up to the given tolerance. */
   Optional<String> findProblem(Duration tolerance) {
-    Duration stalled = AwakeClock.SYSTEM.stalledTime().minus(stalledBefore);
+    Duration stalled = machine.stalledTime().minus(stalledBefore);
     if (stalled.compareTo(tolerance) > 0) {
       return Optional.of(
           "the machine stalled for %s s"
               .formatted(PlainText.formatNumber(stalled.toMillis() / 1e3, 1)));
     }
-    return measureShareOfCore() < MIN_SHARE_OF_CORE
+    return machine.measureShareOfCore() < MIN_SHARE_OF_CORE
         ? Optional.of("the machine is overloaded")
         : Optional.empty();
   }
 
   /** A thread that mostly sleeps is woken on time even under load, so this one has to spin. */
-  private static double measureShareOfCore() {
+  static double measureShareOfCore() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long cpuBefore = threads.getCurrentThreadCpuTime();
     long start = System.nanoTime();

@@ -114,7 +114,9 @@ public final class SubmissionAudit {
         if (passedControls.contains(test)) {
           Finding finding =
               new AuditAttempts(
-                      attempt(runner, test, classPaths(test)), machineControl(runner, test))
+                      attempt(runner, test, classPaths(test)),
+                      machineControl(runner, test),
+                      settings.machine())
                   .run(maxFailures(runner, test));
           record(file -> file.withFinding(finding));
         } else {

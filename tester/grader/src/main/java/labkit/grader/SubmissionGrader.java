@@ -28,7 +28,6 @@ import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.AwakeClock;
 import labkit.runner.workers.Search;
 import labkit.runner.workers.TaskResult;
 import org.jspecify.annotations.Nullable;
@@ -212,11 +211,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
   private void runSeed(SeedBatch batch, int seedNumber, SubmissionRunner runner)
       throws IOException, MachineException {
     RunKey key = new RunKey(batch.test().name(), batch.raft(), seedNumber);
-    Duration start = AwakeClock.SYSTEM.now();
+    Duration start = settings.machine().now();
     Optional<CompletedRun> run = store.runAndAdd(request(key, runner), key, runner);
     synchronized (this) {
       if (run.filter(CompletedRun::hasFailed).isPresent()) {
-        failedRunNanos += AwakeClock.SYSTEM.now().minus(start).toNanos();
+        failedRunNanos += settings.machine().now().minus(start).toNanos();
       }
       scheduler.finishRun(batch, seedNumber, run);
     }

@@ -1,11 +1,8 @@
 package labkit.grader;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.RunLimits;
 import org.apache.commons.lang3.ObjectUtils;
@@ -23,10 +20,13 @@ public final class TimeLimit {
   private static final int STALL_TOLERANCE_DIVISOR = 20;
 
   private final Duration total;
-  private final MachineWatch machine = new MachineWatch();
+  private final Machine machine;
+  private final MachineWatch watch;
 
-  public TimeLimit(Duration total) {
+  public TimeLimit(Duration total, Machine machine) {
     this.total = total;
+    this.machine = machine;
+    watch = new MachineWatch(machine);
   }
 
   /**
@@ -39,7 +39,7 @@ public final class TimeLimit {
         parts.stream().allMatch(part -> part.isFinished() || part.hasSlowFailures())
             || (parts.stream().anyMatch(PartProgress::hasSlowFailures)
                 && failedRunTime.compareTo(total.dividedBy(2)) >= 0);
-    return machine
+    return watch
         .findProblem(total.dividedBy(STALL_TOLERANCE_DIVISOR))
         .or(() ->
             hasUsedUpTime
@@ -57,16 +57,11 @@ public final class TimeLimit {
 
   /** Schedules an action for when the search for replay commands is due. */
   public void beforeSearch(Runnable action) {
-    schedule((long) (SHARE_FOR_RUNS * total.toMillis()), action);
+    machine.scheduleAtUptime(Duration.ofMillis((long) (SHARE_FOR_RUNS * total.toMillis())), action);
   }
 
   /** Schedules an action for when the time is up. */
   public void atEnd(Runnable action) {
-    schedule(total.toMillis(), action);
-  }
-
-  private static void schedule(long uptimeMs, Runnable action) {
-    long delayMs = uptimeMs - ManagementFactory.getRuntimeMXBean().getUptime();
-    CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS).execute(action);
+    machine.scheduleAtUptime(total, action);
   }
 }

@@ -28,7 +28,7 @@ class WorkQueueTest {
   private SubmissionRunner newRunner() {
     threads.add(Thread.currentThread());
     return new SubmissionRunner(
-        MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, Rules.LATEST, "");
+        Machine.LOCAL, MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, Rules.LATEST, "");
   }
 
   /** A submission with one test: one job starts it, and a second one joins in and finishes it. */

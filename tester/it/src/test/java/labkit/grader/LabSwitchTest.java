@@ -185,7 +185,7 @@ class LabSwitchTest {
 
   private static SubmissionRunner runner() {
     return new SubmissionRunner(
-        new MemoryBudget(16_384, LIMITS), Isolation.NONE, Rules.LATEST, classPath);
+        Machine.LOCAL, new MemoryBudget(16_384, LIMITS), Isolation.NONE, Rules.LATEST, classPath);
   }
 
   private static SubmissionRunner runnerExpecting(String... labs) {

@@ -144,7 +144,7 @@ class SubmissionRunnerTest {
   private static SubmissionRunner runner(long totalMb) {
     RunLimits limits = new RunLimits(20, 256, 50);
     return new SubmissionRunner(
-        new MemoryBudget(totalMb, limits), Isolation.NONE, Rules.LATEST, classPath);
+        Machine.LOCAL, new MemoryBudget(totalMb, limits), Isolation.NONE, Rules.LATEST, classPath);
   }
 
   @AfterEach
@@ -275,7 +275,7 @@ class SubmissionRunnerTest {
   @Test
   void auditsByThePlansRules() throws Exception {
     MemoryBudget memory = new MemoryBudget(16_384, RunLimits.DEFAULT);
-    try (var earlier = new SubmissionRunner(memory, Isolation.NONE, Rules.V1_2_0, classPath)) {
+    try (var earlier = new SubmissionRunner(Machine.LOCAL, memory, Isolation.NONE, Rules.V1_2_0, classPath)) {
       assertThat(earlier.auditor().audit(lab(), "tellsItsRules", List.of(classPath), 1).failure())
           .isEqualTo("has 1.3.0: false");
     }

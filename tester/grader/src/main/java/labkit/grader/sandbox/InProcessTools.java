@@ -22,12 +22,12 @@ import labkit.solution.VerifierCommand;
  *
  * @param onCompileErrors gets the compiler's output whenever it rejects the submission
  */
-record InProcessTools(Consumer<String> onCompileErrors) {
+record InProcessTools(Consumer<String> onCompileErrors) implements Tools {
 
   private static final int EXIT_COMPILE_ERROR = 1;
 
-  /** Takes a main class and its arguments, and a prefix to remove from paths in its output. */
-  Result run(List<String> command, Path strippedPath) throws IOException {
+  @Override
+  public Result run(List<String> command, Path strippedPath) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int status = exitStatusOf(command, bytes);
     String output =

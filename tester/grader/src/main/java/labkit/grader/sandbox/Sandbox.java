@@ -77,15 +77,15 @@ public abstract sealed class Sandbox implements AutoCloseable
   /** No isolation: runs commands directly. */
   static final class None extends Sandbox {
 
-    private final Optional<InProcessTools> tools;
+    private final Optional<Tools> tools;
 
-    None(Optional<InProcessTools> tools) throws IOException {
+    None(Optional<Tools> tools) throws IOException {
       super(Isolation.NONE, newHome(), Optional.empty());
       this.tools = tools;
     }
 
     @Override
-    Optional<InProcessTools> inProcessTools() {
+    Optional<Tools> inProcessTools() {
       return tools;
     }
 
@@ -118,7 +118,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     return new None(Optional.of(new InProcessTools(onCompileErrors)));
   }
 
-  Optional<InProcessTools> inProcessTools() {
+  Optional<Tools> inProcessTools() {
     return Optional.empty();
   }
 

@@ -83,7 +83,7 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
   /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
   public Result run(List<String> arguments, List<Path> readOnly, Path strippedPath)
       throws IOException {
-    Optional<InProcessTools> tools = sandbox.inProcessTools();
+    Optional<Tools> tools = sandbox.inProcessTools();
     if (tools.isPresent()) {
       return tools.get().run(arguments, strippedPath);
     }

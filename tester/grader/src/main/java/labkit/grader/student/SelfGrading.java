@@ -16,6 +16,7 @@ import labkit.SourceText;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
+import labkit.grader.Machine;
 import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SeedKey;
@@ -112,7 +113,13 @@ final class SelfGrading {
     ResultsFolder results = new ResultsFolder(folder.results());
     settings =
         new GradingSettings(
-            plan, course.testList(), folder.kit(), SeedKey.PUBLIC, Isolation.NONE, results);
+            plan,
+            course.testList(),
+            folder.kit(),
+            SeedKey.PUBLIC,
+            Isolation.NONE,
+            results,
+            Machine.LOCAL);
     List<LabPart> parts =
         plan.parts().stream().filter(it -> selection.included().contains(it.name())).toList();
     history = GradingHistory.read(folder.history());

@@ -10,6 +10,7 @@ import java.util.List;
 import labkit.ProjectLayout;
 import labkit.Rules;
 import labkit.grader.Auditor;
+import labkit.grader.Machine;
 import labkit.grader.compilation.SandboxedCompiler;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Isolation;
@@ -75,7 +76,7 @@ class AuditorTest {
 
   private Finding audit(Isolation isolation) throws Exception {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
-      return new Auditor(sandbox, KIT_CLASS_PATH, Rules.LATEST)
+      return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH, Rules.LATEST)
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(TEST),
               TEST,
