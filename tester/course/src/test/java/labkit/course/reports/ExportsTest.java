@@ -158,7 +158,7 @@ class ExportsTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("long")
   void prairieLearnFileStaysWithinTheSizeLimit() throws IOException {
     List<TestResult> tests = new ArrayList<>();
     for (int i = 0; i < 200; i++) {

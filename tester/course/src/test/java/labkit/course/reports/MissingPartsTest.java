@@ -55,11 +55,12 @@ class MissingPartsTest {
       throws IOException {
     Files.writeString(
         out.resolve(PlanFile.NAME),
-        """
-        {"name": "lab4", "raft": "%s", "parts": [
-          {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
-        """
-            .formatted(raft));
+        Samples.underLatestRules(
+            """
+            {"name": "lab4", "raft": "%s", "parts": [
+              {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
+            """
+                .formatted(raft)));
     submit(Path.of("src", "skeleton", "java"), "raft");
     submit(SOLUTION, "rsm");
 
@@ -70,10 +71,11 @@ class MissingPartsTest {
   void doesNotMissAPackageThatThePlanIgnores() throws IOException {
     Files.writeString(
         out.resolve(PlanFile.NAME),
-        """
-        {"name": "lab4", "parts": [
-          {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
-        """);
+        Samples.underLatestRules(
+            """
+            {"name": "lab4", "parts": [
+              {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
+            """));
     submit(SOLUTION, "raft");
     submit(SOLUTION, "rsm");
     TestResult snapshots =

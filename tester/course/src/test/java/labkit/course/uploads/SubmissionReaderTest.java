@@ -253,7 +253,6 @@ class SubmissionReaderTest {
 
   @Test
   @Tag("long")
-  @Tag("soak")
   void refusesTooManyOrTooLargeFiles() throws IOException {
     assertRefusal(numbered(201, 10)).contains(" 200 ");
     assertRefusal(numbered(9, 512 << 10)).contains(" 4 MB");

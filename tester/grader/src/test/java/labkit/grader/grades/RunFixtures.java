@@ -54,7 +54,7 @@ public final class RunFixtures {
     return run(identity, run.key(), run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
-  static CompletedRun onRaft(RaftImplementation raft, CompletedRun run) {
+  public static CompletedRun onRaft(RaftImplementation raft, CompletedRun run) {
     RunKey key = new RunKey(run.key().test(), raft, run.key().seedNumber());
     return run(run.identity(), key, run.outcome(), run.kind(), run.reason(), run.hash());
   }

@@ -53,13 +53,14 @@ public final class RunOutcomes {
   /** A plan that stops a test if its first three runs fail. */
   public static Plan plan(RaftSetting raft, LabPart... parts) {
     return new Plan(
-        "plan",
-        raft,
-        Isolation.BOX,
-        AuditMode.NONE,
-        RunLimits.DEFAULT,
-        new StopRules(3, 3),
-        List.of(parts));
+            "plan",
+            raft,
+            Isolation.BOX,
+            AuditMode.NONE,
+            RunLimits.DEFAULT,
+            new StopRules(3, 3),
+            List.of(parts))
+        .withLatestRules();
   }
 
   public SubmissionResult score(LabPart... parts) throws IOException {

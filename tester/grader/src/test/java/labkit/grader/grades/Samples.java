@@ -3,6 +3,7 @@ package labkit.grader.grades;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import labkit.Rules;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.PlanId;
 import labkit.grader.grades.TestResult.FailureGroup;
@@ -11,6 +12,15 @@ import labkit.grader.grades.TestResult.FailureGroup;
 public final class Samples {
 
   private Samples() {}
+
+  /** Adds the latest rules to a plan's text. A plan that names no rules gets the earliest. */
+  public static String underLatestRules(String plan) {
+    return plan.replaceFirst("\\{", "{\"rules\": \"" + Rules.LATEST + "\", ");
+  }
+
+  public static Plan underLatestRules(Plan plan) {
+    return plan.withLatestRules();
+  }
 
   static FailureGroup failure(int count, int run) {
     return new FailureGroup("check", "expected 7, found 8", "S1 votes twice", count, run, "ab12");

@@ -287,7 +287,8 @@ class ScorerTest {
 
   private static Plan plan(RaftSetting rafts, StopRules stops, LabPart... parts) {
     return new Plan(
-        "plan", rafts, Isolation.BOX, AuditMode.NONE, RunLimits.DEFAULT, stops, List.of(parts));
+            "plan", rafts, Isolation.BOX, AuditMode.NONE, RunLimits.DEFAULT, stops, List.of(parts))
+        .withLatestRules();
   }
 
   // ---- Runs and results

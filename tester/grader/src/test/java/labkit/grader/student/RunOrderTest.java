@@ -36,6 +36,7 @@ import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.TestList;
 import labkit.grader.student.GradingHistory.Failed;
@@ -44,16 +45,17 @@ import org.junit.jupiter.api.Test;
 class RunOrderTest {
 
   private static final Plan PLAN =
-      new Plan(
-          "plan",
-          RaftSetting.OWN,
-          Isolation.NONE,
-          AuditMode.NONE,
-          RunLimits.DEFAULT,
-          StopRules.DEFAULT,
-          List.of(
-              part("4A", "TestBasic4A", "TestExploreCalls4A", "TestConcurrent4A"),
-              part("4B", "TestBasic4B", "TestTorturePuts4B")));
+      Samples.underLatestRules(
+          new Plan(
+              "plan",
+              RaftSetting.OWN,
+              Isolation.NONE,
+              AuditMode.NONE,
+              RunLimits.DEFAULT,
+              StopRules.DEFAULT,
+              List.of(
+                  part("4A", "TestBasic4A", "TestExploreCalls4A", "TestConcurrent4A"),
+                  part("4B", "TestBasic4B", "TestTorturePuts4B"))));
 
   private static final PartSelection ALL = PartSelection.of(PLAN, Pattern.compile(""));
   private static final RunKey PUTS = new RunKey("TestTorturePuts4B", RaftImplementation.OWN, 2);

@@ -1,0 +1,41 @@
+package labkit.grader;
+
+import java.time.Duration;
+import labkit.runner.execution.Failure;
+
+/** What a {@link ScriptedMachine}'s worker does with a request. */
+public sealed interface Reply {
+
+  Reply PASS = new Passes("same");
+
+  /** As if the kernel had sent SIGKILL. */
+  Reply KILLED = new Exits(137);
+
+  Reply OUT_OF_MEMORY = new Exits(3);
+
+  /** As if the submission had halted the JVM. */
+  Reply CRASH = new Exits(7);
+
+  /** Computes until it is killed. */
+  Reply SPIN = new Computes(Duration.ofDays(1), PASS);
+
+  /** Waits until it is killed, without using the CPU. */
+  Reply HANG = new Hangs();
+
+  static Reply failure(String reason) {
+    return new Fails(Failure.of(Failure.Kind.FATAL, reason));
+  }
+
+  /** Two runs agree if they have the same hash. */
+  record Passes(String hash) implements Reply {}
+
+  record Fails(Failure failure) implements Reply {}
+
+  /** Exits without a result. */
+  record Exits(int status) implements Reply {}
+
+  /** Keeps a core busy for a whole number of seconds first. */
+  record Computes(Duration time, Reply then) implements Reply {}
+
+  record Hangs() implements Reply {}
+}

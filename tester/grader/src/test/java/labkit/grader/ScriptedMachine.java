@@ -1,0 +1,174 @@
+package labkit.grader;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import labkit.ProjectLayout;
+import labkit.grader.compilation.KitClasses;
+import labkit.grader.grades.Isolation;
+import labkit.grader.grades.Plan.RunLimits;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.sandbox.Sandboxes;
+import labkit.runner.workers.Task;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
+import org.apache.commons.lang3.function.FailableSupplier;
+
+/**
+ * A machine that starts no process. Its workers do what a script says, and its clock moves only
+ * while they do. Unless a test says otherwise, everything compiles and every run passes.
+ */
+public final class ScriptedMachine implements Machine {
+
+  /** The name that {@link Run#submission} has for the reference solution. */
+  public static final String REFERENCE = "reference";
+
+  // Hashing the kit would take longer than all the rest of a command. Guarded by itself.
+  private static final Map<ProjectLayout, KitClasses> KITS = new HashMap<>();
+
+  /**
+   * A request that a worker has received.
+   *
+   * @param classes the submission's classes for one Raft
+   * @param worker the worker's number, counting from 1 in the order of their starts
+   * @param number how many requests that worker has received, including this one
+   */
+  public record Run(
+      String submission, Path classes, Task task, boolean isAudit, int worker, int number) {}
+
+  private final ManualClock clock = new ManualClock();
+  private final List<Run> runs = new CopyOnWriteArrayList<>();
+  private final List<Process> workers = new CopyOnWriteArrayList<>();
+  private volatile Function<Run, Reply> script = _ -> Reply.PASS;
+  private volatile Predicate<String> canStart = _ -> true;
+  private volatile FailableSupplier<Sandbox, IOException> tools = Sandboxes::acceptingEverything;
+  private volatile double shareOfCore = 1;
+
+  /** The script runs on the grader's threads. */
+  public void replyWith(Function<Run, Reply> newScript) {
+    script = newScript;
+  }
+
+  /** Gives these replies in turn, whatever the requests, and then keeps repeating the last. */
+  public void replyInTurn(Reply... replies) {
+    Queue<Reply> left = new ArrayDeque<>(List.of(replies));
+    replyWith(_ -> left.size() > 1 ? left.remove() : left.element());
+  }
+
+  /** A worker is killed during its startup unless its submission's name passes this test. */
+  public void startOnlyIf(Predicate<String> test) {
+    canStart = test;
+  }
+
+  public void useTools(FailableSupplier<Sandbox, IOException> newTools) {
+    tools = newTools;
+  }
+
+  public void overload() {
+    shareOfCore = 0.01;
+  }
+
+  /** Suspends the whole machine for a while. */
+  public void stall(Duration time) {
+    clock.stall(time);
+  }
+
+  /** Every request so far. */
+  public List<Run> runs() {
+    return List.copyOf(runs);
+  }
+
+  public long runningWorkers() {
+    return workers.stream().filter(Process::isAlive).count();
+  }
+
+  @Override
+  public Process startWorker(
+      Sandbox sandbox,
+      String classPath,
+      RunLimits limits,
+      RaceDetection races,
+      List<String> options) {
+    return start(classPath, /* isAudit= */ false);
+  }
+
+  @Override
+  public Process startAudit(
+      Sandbox sandbox, String classPath, String kitClassPath, Path commandFile) {
+    return start(classPath, /* isAudit= */ true);
+  }
+
+  private synchronized Process start(String classPath, boolean isAudit) {
+    Optional<Path> compiled =
+        Stream.of(classPath.split(File.pathSeparator))
+            .map(Path::of)
+            .filter(entry -> entry.endsWith("classes/own") || entry.endsWith("classes/given"))
+            .findFirst();
+    String submission =
+        compiled.map(it -> it.getName(it.getNameCount() - 3).toString()).orElse(REFERENCE);
+    Path classes = compiled.orElse(Path.of(REFERENCE));
+    int worker = workers.size() + 1;
+    Process process =
+        new ScriptedProcess(
+            clock,
+            (task, number) -> {
+              Run run = new Run(submission, classes, task, isAudit, worker, number);
+              runs.add(run);
+              return script.apply(run);
+            });
+    workers.add(process);
+    if (!canStart.test(submission)) {
+      process.destroy();
+    }
+    return process;
+  }
+
+  @Override
+  public KitClasses openKit(ProjectLayout project) throws IOException {
+    synchronized (KITS) {
+      KitClasses kit = KITS.containsKey(project) ? KITS.get(project) : KitClasses.open(project);
+      KITS.put(project, kit);
+      return kit;
+    }
+  }
+
+  @Override
+  public Sandbox openToolSandbox(Isolation isolation) throws IOException {
+    return tools.get();
+  }
+
+  @Override
+  public Duration now() {
+    return clock.now();
+  }
+
+  @Override
+  public Duration stalledTime() {
+    return clock.stalledTime();
+  }
+
+  @Override
+  public double measureShareOfCore() {
+    return shareOfCore;
+  }
+
+  @Override
+  public Alarm schedule(Duration delay, Runnable action) {
+    return clock.schedule(delay, action);
+  }
+
+  @Override
+  public void scheduleAtUptime(Duration uptime, Runnable action) {
+    clock.scheduleAtUptime(uptime, action);
+  }
+}

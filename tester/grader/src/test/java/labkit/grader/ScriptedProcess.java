@@ -1,0 +1,184 @@
+package labkit.grader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import labkit.events.WorkDone;
+import labkit.runner.execution.Failure;
+import labkit.runner.workers.Task;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.TaskResult.Details;
+import labkit.runner.workers.TaskResult.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands in for a worker's JVM, and speaks its protocol. It has no thread: it handles a request
+ * when the grader waits for the answer.
+ */
+final class ScriptedProcess extends Process {
+
+  private static final Gson GSON = new Gson();
+  private static final int SIGKILL_STATUS = 137;
+
+  private final ManualClock clock;
+  private final BiFunction<Task, Integer, Reply> script;
+  private final ByteArrayOutputStream requests = new ByteArrayOutputStream();
+  private final CompletableFuture<Integer> exitStatus = new CompletableFuture<>();
+
+  private String token = "";
+  private int taskCount;
+  private long cpuMs;
+
+  /** The script gets each task and its number, counting from 1. */
+  ScriptedProcess(ManualClock clock, BiFunction<Task, Integer, Reply> script) {
+    this.clock = clock;
+    this.script = script;
+  }
+
+  private final class Answers extends InputStream {
+    private ByteArrayInputStream unread = new ByteArrayInputStream(new byte[0]);
+
+    @Override
+    public int read() {
+      return refilled().read();
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) {
+      return refilled().read(into, offset, length);
+    }
+
+    private ByteArrayInputStream refilled() {
+      if (unread.available() == 0 && isAlive()) {
+        Map<String, ?> message = answer();
+        unread = new ByteArrayInputStream((token + GSON.toJson(message) + "\n").getBytes(UTF_8));
+      }
+      return unread;
+    }
+  }
+
+  private Map<String, ?> answer() {
+    List<String> lines = requests.toString(UTF_8).lines().toList();
+    requests.reset();
+    boolean isStarting = token.isEmpty();
+    if (isStarting) {
+      token = lines.getFirst();
+    }
+    JsonObject request = JsonParser.parseString(lines.getLast()).getAsJsonObject();
+    if (isStarting || request.has("switchTo")) {
+      return Map.of("tests", List.of());
+    }
+    JsonElement json = request.get("task");
+    if (json == null) {
+      return Map.of("initializerOrder", List.of("Scripted"));
+    }
+    Task task = GSON.fromJson(json, Task.class);
+    taskCount++;
+    TaskResult result = perform(script.apply(task, taskCount), task);
+    return result != null && isAlive()
+        ? Map.of("result", result, "cpuMs", cpuMs)
+        : Map.of("cpuMs", cpuMs);
+  }
+
+  /** Null if the process has ended instead. */
+  private @Nullable TaskResult perform(Reply reply, Task task) {
+    return switch (reply) {
+      case Reply.Passes(String hash) -> result(task, Kind.PASSED, null, hash);
+      case Reply.Fails(Failure failure) -> result(task, Kind.FAILED, failure, "failed");
+      case Reply.Exits(int status) -> {
+        exitStatus.complete(status);
+        yield null;
+      }
+      case Reply.Computes computes -> {
+        for (long i = 0; i < computes.time().toSeconds() && isAlive(); i++) {
+          cpuMs += 1000;
+          clock.tick();
+        }
+        yield perform(computes.then(), task);
+      }
+      case Reply.Hangs _ -> {
+        while (isAlive()) {
+          clock.tick();
+        }
+        yield null;
+      }
+    };
+  }
+
+  private static TaskResult result(Task task, Kind kind, @Nullable Failure failure, String hash) {
+    Details none = new Details(List.of(), null, List.of(), List.of(), /* wasCpuBound= */ false);
+    return new TaskResult(
+        task.number(), kind, null, failure, 0, hash, List.of(), WorkDone.ONE_RPC, none);
+  }
+
+  @Override
+  public OutputStream getOutputStream() {
+    return requests;
+  }
+
+  @Override
+  public InputStream getInputStream() {
+    return new Answers();
+  }
+
+  @Override
+  public InputStream getErrorStream() {
+    return InputStream.nullInputStream();
+  }
+
+  @Override
+  public boolean isAlive() {
+    return !exitStatus.isDone();
+  }
+
+  @Override
+  public int waitFor() {
+    return exitStatus.join();
+  }
+
+  @Override
+  public int exitValue() {
+    if (isAlive()) {
+      throw new IllegalThreadStateException("it is still running");
+    }
+    return waitFor();
+  }
+
+  @Override
+  public void destroy() {
+    exitStatus.complete(SIGKILL_STATUS);
+  }
+
+  @Override
+  public Stream<ProcessHandle> descendants() {
+    return Stream.empty();
+  }
+
+  /** A handle that can only kill this process. */
+  @Override
+  public ProcessHandle toHandle() {
+    return (ProcessHandle)
+        Proxy.newProxyInstance(
+            ScriptedProcess.class.getClassLoader(),
+            new Class<?>[] {ProcessHandle.class},
+            (_, method, _) -> {
+              if (!method.getName().equals("destroyForcibly")) {
+                throw new UnsupportedOperationException(method.getName());
+              }
+              return exitStatus.complete(SIGKILL_STATUS);
+            });
+  }
+}
