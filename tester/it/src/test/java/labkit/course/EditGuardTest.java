@@ -76,7 +76,6 @@ class EditGuardTest extends StoredResultsTestBase {
   }
 
   @Test
-  @Tag("soak")
   void resumesAfterASourceFileWasCutShort() throws Exception {
     Files.delete(out.resolve("ada/intake.json"));
     Path file =
@@ -86,7 +85,6 @@ class EditGuardTest extends StoredResultsTestBase {
   }
 
   @Test
-  @Tag("soak")
   void acceptsAResubmissionAfterCompilingWasInterrupted() throws Exception {
     assertThat(execute("slurm").status()).isZero(); // marks the row as pending
     Files.delete(out.resolve("ada/about.json"));
@@ -102,10 +100,8 @@ class EditGuardTest extends StoredResultsTestBase {
   }
 
   @Test
-  @Tag("soak")
   void restoresASourceFileThatWasMovedAway() throws Exception {
-    Files.delete(submissions.resolve("ada/raft/Raft.java"));
-    Path upload = submitPackages("ada", "raft").resolve("raft/Raft.java");
+    Path upload = submitStubs("ada", "raft").resolve("raft/Raft.java");
     assertThat(run().status()).isZero();
     Path stored = out.resolve("ada/src/raft/Raft.java");
     Files.delete(stored);

@@ -13,10 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import labkit.grader.Machine;
+import labkit.grader.grades.Isolation;
+import labkit.grader.sandbox.Sandbox;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
 import labkit.runner.workers.Jvm;
 import labkit.runner.workers.Jvm.Cache;
+import org.apache.commons.lang3.function.FailableSupplier;
 
 /** Runs the built grader and its scripts. */
 public final class GradeCommand {
@@ -32,6 +36,16 @@ public final class GradeCommand {
   }
 
   private GradeCommand() {}
+
+  /** Has real workers, but saves several JVMs per submission by compiling in this one. */
+  public static Machine compilingInProcess(FailableSupplier<Sandbox, IOException> tools) {
+    return new Machine() {
+      @Override
+      public Sandbox openToolSandbox(Isolation isolation) throws IOException {
+        return tools.get();
+      }
+    };
+  }
 
   /** Runs the grader as a process, capturing its output in files in the folder. */
   public static Output run(Path folder, String... arguments)
@@ -75,10 +89,18 @@ public final class GradeCommand {
 
   /** The calling test must hold the resource locks for stdout and stderr. */
   public static Output runInProcess(String... arguments) throws Exception {
-    // The grader hashes its class path and passes it on to workers, so it must be the real one.
+    return runInProcess(Machine.LOCAL, arguments);
+  }
+
+  public static Output runInProcess(Machine machine, String... arguments) throws Exception {
+    return onBuiltKit(() -> captureOutput(() -> GraderCommand.run(machine, arguments)));
+  }
+
+  /** The grader hashes its class path and passes it on to workers, so it must be the real one. */
+  public static <T> T onBuiltKit(Callable<T> code) throws Exception {
     String original = System.setProperty(CLASS_PATH_PROPERTY, BuiltKit.CLASS_PATH);
     try {
-      return captureOutput(() -> GraderCommand.run(arguments));
+      return code.call();
     } finally {
       System.setProperty(CLASS_PATH_PROPERTY, original);
     }

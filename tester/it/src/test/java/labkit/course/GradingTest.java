@@ -1,24 +1,26 @@
 package labkit.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.course.GradeCommand.Output;
+import labkit.grader.Reply;
+import labkit.grader.ScriptedMachine;
+import labkit.grader.ScriptedMachine.Run;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import org.apache.commons.lang3.function.FailableConsumer;
+import labkit.grader.sandbox.Sandbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** End-to-end tests that grade a small class. */
+/** Grades a small class from the command line. Workers are scripted, except in calibration. */
 @Tag("long")
 class GradingTest extends GradingTestBase {
 
@@ -35,16 +37,14 @@ class GradingTest extends GradingTestBase {
       }
       """;
 
-  /**
-   * Each further lab takes more JVMs, and so does the third seed, which is checked for determinism.
-   */
   private static final String LAB_3 =
-      """
-      {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
-        {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}
-      """;
+      Samples.underLatestRules(
+          """
+          {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
+            {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}
+          """);
 
-  @TempDir private static Path graded;
+  private final ScriptedMachine scripted = useScriptedMachine();
 
   @BeforeEach
   void planLab3() throws IOException {
@@ -54,6 +54,11 @@ class GradingTest extends GradingTestBase {
   @Test
   void gradesSkeletonHalfASolutionAndForger() throws Exception {
     writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 2"));
+    scripted.useTools(Sandbox::forOwnCode);
+    scripted.replyWith(run ->
+        run.submission().equals("half") && Files.exists(run.classes().resolve(packageOf(run)))
+            ? Reply.PASS
+            : Reply.failure("not implemented"));
     writeClass();
     jobs = 2;
 
@@ -94,9 +99,13 @@ class GradingTest extends GradingTestBase {
     assertThat(out.resolve("half/result.json")).content().isEqualTo(result);
   }
 
+  private static String packageOf(Run run) {
+    return run.task().test().endsWith("3A") ? "raft" : "rsm";
+  }
+
   @Test
-  @Tag("soak")
   void aPlanCanAllowAMemberForOneSubmission() throws Exception {
+    scripted.useTools(Sandbox::forOwnCode);
     for (String id : List.of("ada", "bob")) {
       Files.writeString(
           submitRaft(id).resolve("raft/Debug.java"),
@@ -117,18 +126,16 @@ class GradingTest extends GradingTestBase {
 
   /** The instructor may have changed build/allowed. */
   @Test
-  @Tag("soak")
   void reverifiesRejectedSubmissions() throws Exception {
-    startWithGraded("ada", this::submitRaft);
+    startWithGraded("ada");
     edit(out.resolve("ada/intake.json"), "GRADED", "REFUSED");
     run();
     assertThat(result("ada").points()).hasValue(4);
   }
 
   @Test
-  @Tag("soak")
   void aTruncatedJournalKeepsTheGradeAndIsRerun() throws Exception {
-    startWithGraded("ada", this::submitRaft);
+    startWithGraded("ada");
     Path journal = journals().getFirst();
     String whole = Files.readString(journal);
     // Truncate the last line, as if the grader had been killed.
@@ -146,37 +153,8 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
-  @Tag("soak")
-  void aSignalStopsGradingAndKeepsCompletedRuns() throws Exception {
-    submitRaft("ada");
-    writePlan(LAB_3.replace("\"seeds\": 2", "\"seeds\": 10000"));
-    Path output = folder.resolve("said");
-    Process grader =
-        GradeCommand.process("", arguments(out, 0))
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      await()
-          .atMost(Duration.ofMinutes(3))
-          .ignoreExceptions()
-          .until(() -> !journalLines().isEmpty());
-      grader.destroy();
-      assertThat(grader.waitFor(Duration.ofSeconds(9))).as("before the limit of 10 s").isTrue();
-    } finally {
-      grader.destroyForcibly();
-    }
-
-    assertThat(grader.exitValue()).isEqualTo(143);
-    assertThat(output).content().containsPattern("(?m)^interrupted;.*\n\\z");
-    assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
-    assertThat(result("ada").cost().runs()).isPositive();
-  }
-
-  @Test
-  @Tag("soak")
   void gradingTwiceDiffersOnlyInCost() throws Exception {
-    startWithGraded("wrong", this::writeWithoutElections);
+    startWithGraded("wrong");
 
     Path second = folder.resolve("second");
     jobs = 2;
@@ -193,18 +171,18 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void failuresCanBeReplayedAndRevealed() throws Exception {
-    startWithGraded("wrong", this::writeWithoutElections);
+    startWithGraded("wrong");
     String key = folder.resolve("plan.json.key").toString();
     Path feedback = out.resolve("wrong/feedback/index.html");
 
     Output replay = replay("wrong", 1, key);
     String shown = "SIM=1 SEED=\\d+ RUN=\"-run '\\^TestInitialElection3A\\$'\" raft1\\s*";
-    assertThat(replay.out()).matches("make RULES=1.2.0 SOLUTION=.*/wrong/src " + shown);
+    assertThat(replay.out()).matches("make SOLUTION=.*/wrong/src " + shown);
     String seed = replay.out().replaceFirst("(?s).*SEED=(\\d+).*", "$1");
     assertThat(Files.readString(feedback))
         .doesNotContain("SEED=" + seed)
         .as("a public seed shows it")
-        .contains("make RULES=1.2.0 SIM=1 SEED=1 RUN=");
+        .contains("make SIM=1 SEED=1 RUN=");
     assertUsage(" ada ", replay("ada", 1, key));
     assertUsage("2, not 4", replay("wrong", 4, key));
 
@@ -219,7 +197,7 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void anAppealChangesNothingForOthers() throws Exception {
-    startWithGraded("ada", this::submitRaft);
+    startWithGraded("ada");
     Files.writeString(FileTree.withParents(submissions.resolve("bob/notes.txt")), "to do");
     assertThat(run().status()).as("bob is refused").isOne();
     edit(out.resolve("plan.json"), "\"points\": 4", "\"points\": 40");
@@ -236,7 +214,7 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void waivingATestRerunsNothing() throws Exception {
-    startWithGraded("wrong", this::writeWithoutElections);
+    startWithGraded("wrong");
     assertThat(result("wrong").points()).hasValue(0);
     List<String> runs = journalLines();
 
@@ -254,8 +232,24 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  void regradingRunsOnlyANewUploadAndNewSeeds() throws Exception {
+    submitStubs("bob", "raft");
+    startWithGraded("ada");
+    int before = scripted.runs().size();
+
+    edit(submissions.resolve("bob/raft/Raft.java"), "{}", "{ int term; }");
+    assertThat(run().status()).isZero();
+    assertThat(scripted.runs().stream().skip(before).map(Run::submission)).containsOnly("bob");
+
+    int runs = journalLines().size();
+    writePlan(LAB_3.replace("\"seeds\": 2", "\"seeds\": 3"));
+    assertThat(run().status()).isZero();
+    assertThat(journalLines()).as("one more for each").hasSize(runs + 2);
+  }
+
+  @Test
   void keepsOldGradesUntilTheNewPlansRunsFinish() throws Exception {
-    startWithGraded("ada", this::submitRaft);
+    startWithGraded("ada");
     String result = withoutCost(out, "ada");
     Path stored = out.resolve("plan.json");
     String plan = Files.readString(stored);
@@ -275,8 +269,8 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
-  @Tag("soak")
   void calibratingNeverLowersAFloor() throws Exception {
+    machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
     String plan = writePlan(LAB_3.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
     assertThatTheSkeletonPassesNothing(Path.of(plan));
     assertThat(Path.of(plan)).content().contains("\"floor\": 0.5");
@@ -284,8 +278,9 @@ class GradingTest extends GradingTestBase {
 
   /** So nobody has to calibrate the default plan. */
   @Test
-  @Tag("soak")
+  @MoreOf("calibratingNeverLowersAFloor")
   void theSkeletonPassesNoTestInTheDefaultPlan() throws Exception {
+    machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
     Path plan = folder.resolve("default.json");
     assertThat(grade("plan", plan.toString(), "--seeds", "1").status()).isZero();
     edit(plan, "\"box\"", "\"none\"");
@@ -301,7 +296,7 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void reportsUsageErrorsInOneLine() throws Exception {
-    submitReference("reference");
+    submitStubs("reference", "raft");
     assertUsage(" ada ", run("--only", "ada"));
     assertUsage("expected one of [BOX, UID, NONE]", run("--isolation", "vm"));
     writePlan(LAB_3.replaceFirst("none", "box"));
@@ -320,30 +315,16 @@ class GradingTest extends GradingTestBase {
     assertThat(output.status()).isEqualTo(2);
   }
 
-  /** Starts with one graded submission. Only the first test that asks for this id grades it. */
-  private void startWithGraded(String id, FailableConsumer<String, IOException> submit)
-      throws Exception {
-    Path saved = graded.resolve(id);
-    if (Files.exists(saved)) {
-      GradeCommand.copy(saved, folder);
-    } else {
-      submit.accept(id);
-      assertThat(run().status()).isZero();
-      GradeCommand.copy(folder, saved);
-    }
+  /** Grades one submission. The one called wrong never elects a leader. */
+  private void startWithGraded(String id) throws Exception {
+    scripted.replyWith(
+        run -> run.submission().equals("wrong") ? Reply.failure("no leader") : Reply.PASS);
+    submitStubs(id, "raft");
+    assertThat(run().status()).isZero();
   }
 
   private Path submitRaft(String id) throws IOException {
     return submitPackages(id, "raft");
-  }
-
-  /** Submits a complete Raft that never elects a leader. */
-  private void writeWithoutElections(String id) throws IOException {
-    String elects = "void becomeCandidate() {";
-    edit(
-        submitRaft(id).resolve("raft/Raft.java"),
-        elects,
-        elects + " if (!peers.isEmpty()) { return; }");
   }
 
   private void writeClass() throws IOException {

@@ -9,10 +9,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.course.GradeCommand.Output;
+import labkit.grader.Machine;
+import labkit.grader.ScriptedMachine;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.ArrayUtils;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,11 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class GradingTestBase {
 
   static final String PLAN =
-      """
-      {"name": "small", "seeds": 3, "isolation": "none", "audit": "none", "parts": [
-        {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]},
-        {"name": "4A", "needs": ["3A"], "tests": [{"name": "TestBasic4A", "points": 6}]}]}
-      """;
+      Samples.underLatestRules(
+          """
+          {"name": "small", "seeds": 3, "isolation": "none", "audit": "none", "parts": [
+            {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]},
+            {"name": "4A", "needs": ["3A"], "tests": [{"name": "TestBasic4A", "points": 6}]}]}
+          """);
 
   @TempDir Path folder;
 
@@ -36,6 +42,8 @@ abstract class GradingTestBase {
   /** The number of grader threads. Each starts JVMs of its own, so most tests use one. */
   int jobs = 1;
 
+  Machine machine = Machine.LOCAL;
+
   @BeforeEach
   void createFolders() throws IOException {
     writePlan(PLAN);
@@ -46,6 +54,34 @@ abstract class GradingTestBase {
   /** Replaces the plan, and returns its file. */
   String writePlan(String text) throws IOException {
     return Files.writeString(folder.resolve("plan.json"), text).toString();
+  }
+
+  /** The same for a plan that names no rules. */
+  String writeLatestPlan(String text) throws IOException {
+    return writePlan(Samples.underLatestRules(text));
+  }
+
+  /** Makes the commands that follow start no process. */
+  final ScriptedMachine useScriptedMachine() {
+    ScriptedMachine scripted = new ScriptedMachine();
+    machine = scripted;
+    return scripted;
+  }
+
+  /** Submits files that are enough for a scripted machine, and returns their folder. */
+  Path submitStubs(String id, String... packages) throws IOException {
+    writeStubs(submissions.resolve(id), packages);
+    return submissions.resolve(id);
+  }
+
+  /** The files name their folder, so that submissions are not duplicates of each other. */
+  static void writeStubs(Path submission, String... packages) throws IOException {
+    for (String name : packages) {
+      String type = StringUtils.capitalize(name);
+      Files.writeString(
+          FileTree.withParents(submission.resolve(name).resolve(type + ".java")),
+          "package %s; class %s {} // %s".formatted(name, type, submission.getFileName()));
+    }
   }
 
   /** Returns the submission's folder. */
@@ -90,7 +126,7 @@ abstract class GradingTestBase {
   }
 
   Output grade(String... arguments) throws Exception {
-    return GradeCommand.runInProcess(arguments);
+    return GradeCommand.runInProcess(machine, arguments);
   }
 
   SubmissionResult result(String id) throws IOException {

@@ -1,17 +1,21 @@
 package labkit.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import labkit.MoreOf;
 import labkit.course.GradeCommand.Output;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
 import mutants.Week;
@@ -20,23 +24,55 @@ import org.junit.jupiter.api.Test;
 
 /** Interrupted grading can be resumed, and produces the same results. */
 @Tag("long")
-@Tag("soak")
 class InterruptedGradingTest extends GradingTestBase {
 
   InterruptedGradingTest() {
     jobs = 2; // an interruption should catch several threads at work
   }
 
-  private static final int KILLS = 8;
-  private static final int MAX_DELAY_MS = 8_000;
+  private static final int KILLS = 6;
+  private static final int MAX_DELAY_MS = 6_000;
   private static final int PAGE_BYTES = 4096;
+
+  private static final String LAB_3 =
+      """
+      {"name": "small", "seeds": %d, "isolation": "none", "audit": "none", "parts": [
+        {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}
+      """;
+
+  /** Its real processes also show that a class name need not be ASCII, even in the C locale. */
+  @Test
+  void aSignalStopsGradingAndKeepsCompletedRuns() throws Exception {
+    Path raft = submitPackages("ada", "raft").resolve("raft");
+    Files.writeString(raft.resolve("任期.java"), "package raft; class 任期 { int number; }");
+    writeLatestPlan(LAB_3.formatted(10_000));
+    jobs = 1;
+    Process grader = start();
+    try {
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .ignoreExceptions()
+          .until(() -> !journalLines().isEmpty());
+      grader.destroy();
+      assertThat(grader.waitFor(Duration.ofSeconds(9))).as("before the limit of 10 s").isTrue();
+    } finally {
+      grader.destroyForcibly();
+    }
+
+    assertThat(grader.exitValue()).isEqualTo(143);
+    assertThat(folder.resolve("killed.out")).content().containsPattern("(?m)^interrupted;.*\n\\z");
+    assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
+    assertThat(result("ada").cost().runs()).isPositive();
+    assertThat(journalLines()).allMatch(line -> line.contains("PASSED"));
+  }
 
   /** Kills the grader or one of its workers, at random. */
   @Test
+  @MoreOf("SameGradeOrIncompleteTest.faultsNeverChangeAGrade")
   void killsAtAnyMomentLoseNothing() throws Exception {
-    submitReference("reference");
+    submitPackages("reference", "raft");
     SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
-    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 10"));
+    writeLatestPlan(LAB_3.formatted(20));
     assertThat(run(uninterrupted()).status()).isZero();
 
     Random random = new Random(Week.current().number());
@@ -67,7 +103,9 @@ class InterruptedGradingTest extends GradingTestBase {
   }
 
   private Process start() throws Exception {
-    return GradeCommand.process("", arguments(out, 3))
+    ProcessBuilder grader = GradeCommand.process("", arguments(out, 3));
+    grader.environment().put("LC_ALL", "C");
+    return grader
         .redirectErrorStream(true)
         .redirectOutput(folder.resolve("killed.out").toFile())
         .start();
@@ -81,7 +119,8 @@ class InterruptedGradingTest extends GradingTestBase {
   /** Uses a small tmpfs, so the test is skipped unless it runs as root. */
   @Test
   void aFullDiskLosesNothing() throws Exception {
-    submitReference("reference");
+    useScriptedMachine();
+    submitPackages("reference", "raft", "rsm");
     assertThat(run(uninterrupted()).status()).isZero();
     Path disk = Files.createDirectory(out);
     String size = "size=" + sizeKb(uninterrupted()) * 3 / 4 + "k";

@@ -28,6 +28,7 @@ class PendingGradesTest extends GradingTestBase {
 
   @BeforeEach
   void gradeAda() throws Exception {
+    useScriptedMachine();
     submit("ada/notes.txt", "to do");
     assertThat(queue("all")).containsExactly("ada");
     assertThat(run("--only=ada", "--no-reports").status()).isOne();
@@ -58,7 +59,6 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
-  @Tag("soak")
   void aRefusalIsRetriedOnceThePlanAllowsMore() throws Exception {
     writePlan(PLAN.replace("\"seeds\"", "\"allowed\": {\"ada\": [\"java.io.File\"]}, \"seeds\""));
 
@@ -66,7 +66,6 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
-  @Tag("soak")
   void aJobThatWasKilledWhileCompilingCountsAsIncomplete() throws Exception {
     submit("ada/raft/Raft.java", "package raft; class Raft {}");
     queue("all");
@@ -78,7 +77,6 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
-  @Tag("soak")
   void aSlowJobCannotBringBackAnOldUploadsResultForGood() throws Exception {
     IntakeFile old = IntakeFile.read(out.resolve("ada")).orElseThrow();
     submit("ada/raft/Raft.java", "package raft; class Raft {}");

@@ -3,6 +3,7 @@ package labkit.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import labkit.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -43,6 +44,9 @@ class PlanUpdateTest extends GradingTestBase {
   @Test
   void aMissingTestComesWithItsSettingsUnderThePlansRules() throws Exception {
     assertThat(grade("plan", writePlan(PLAN), "--update").out())
+        .contains("{\"name\": \"TestConcurrent4A\", \"points\": 2, \"seeds\": 30},");
+    String earlier = PLAN.replace(Rules.LATEST.toString(), Rules.V1_2_0.toString());
+    assertThat(grade("plan", writePlan(earlier), "--update").out())
         .contains("{\"name\": \"TestConcurrent4A\", \"points\": 2, \"seeds\": 100},");
   }
 

@@ -2,17 +2,25 @@ package labkit.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.ProjectLayout;
+import labkit.grader.Reply;
+import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.ReadableFiles;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.sandbox.Sandboxes;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Submissions that contain only some labs' packages. */
 @Tag("long")
-@Tag("soak")
 class SeveralLabsTest extends GradingTestBase {
 
   private static final String LABS_2_AND_4 =
@@ -23,23 +31,40 @@ class SeveralLabsTest extends GradingTestBase {
         {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
       """;
 
+  private final ScriptedMachine scripted = useScriptedMachine();
+
+  /** The compiler is real, and a run passes if it has the classes that its lab needs. */
+  @BeforeEach
+  void compileForReal() throws IOException {
+    TestList tests = TestList.read(ProjectLayout.CURRENT);
+    scripted.useTools(Sandbox::forOwnCode);
+    scripted.replyWith(run ->
+        tests.lab(run.task().test()).packages().stream()
+                .allMatch(name -> Files.isDirectory(run.classes().resolve(name)))
+            ? Reply.PASS
+            : Reply.failure("a package is missing"));
+  }
+
   @Test
   void usesTheKitsRaftOnlyForLab4() throws Exception {
-    writePlan(LABS_2_AND_4);
+    writeLatestPlan(LABS_2_AND_4);
     submitPackages("ada", "kvsrv", "rsm");
 
     run();
 
     assertThat(result("ada").parts()).extracting(PartResult::points).containsExactly(1.0, 1.0);
+    assertThat(scripted.runs())
+        .allMatch(run -> run.classes().endsWith("given") == run.task().test().endsWith("4A"));
   }
 
   /** The replay command works because a student without a Raft has the kit's too. */
   @Test
   void sharesPublicSeedsWithinAGroupOnTheKitsRaft() throws Exception {
-    writePlan(LABS_2_AND_4.replaceFirst(".*2A.*", ""));
-    for (String id : List.of("ada", "bob")) {
-      edit(submitPackages(id, "rsm").resolve("rsm/Rsm.java"), "new Done(value)", "new Done(0)");
-    }
+    writeLatestPlan(LABS_2_AND_4.replaceFirst(".*2A.*", ""));
+    scripted.useTools(Sandboxes::acceptingEverything);
+    scripted.replyInTurn(Reply.failure("wrong value"));
+    submitPackages("ada", "rsm");
+    submitPackages("bob", "rsm");
 
     assertThat(run().out()).contains("2 graded");
 
@@ -48,11 +73,12 @@ class SeveralLabsTest extends GradingTestBase {
     assertThat(journals.getLast())
         .as("equal files are run once")
         .hasSameBinaryContentAs(journals.getFirst());
+    assertThat(scripted.runs()).allMatch(run -> run.classes().endsWith("ada/classes/given"));
     for (String id : List.of("ada", "bob")) {
       assertThat(result(id).points()).hasValue(0);
       assertThat(out.resolve(id).resolve("feedback/index.html"))
           .content()
-          .contains("make RULES=1.2.0 SIM=1 SEED=1 RUN=");
+          .contains("make SIM=1 SEED=1 RUN=");
     }
   }
 
@@ -66,12 +92,12 @@ class SeveralLabsTest extends GradingTestBase {
     ReadableFiles.copy(
         Path.of("src", "main", "java", "shardkv"), submissions.resolve("ada/shardkv"));
 
-    writePlan(plan.formatted(""));
+    writeLatestPlan(plan.formatted(""));
     run();
     assertThat(result("ada").status()).isEqualTo(Status.NOT_COMPILED);
 
     String given = "\"given\": [\"raft\", \"rsm\", \"kvsrv\"],";
-    writePlan(plan.formatted(given));
+    writeLatestPlan(plan.formatted(given));
     run();
     assertThat(result("ada").parts()).extracting(PartResult::points).containsExactly(1.0);
   }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.grader.ScriptedMachine;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +64,33 @@ class SlurmScriptsTest {
 
   private List<String> submittedJobs() throws IOException {
     return Files.readAllLines(folder.resolve("asked"));
+  }
+
+  /** Here sbatch runs each job at once, but loses the one for bob. */
+  @Test
+  @Tag("long")
+  void gradesAClassWithTheRealGrader() throws Exception {
+    command(
+        "sbatch",
+        """
+        for script; do case $script in --array=*) last=${script#*-array=0-} ;; esac; done
+        for index in $(seq 0 "${last:-0}"); do
+          [ "$index" = 1 ] || SLURM_JOB_ID=1 SLURM_ARRAY_TASK_ID=$index sh "$script" >&2 || exit
+        done
+        echo 1
+        """);
+    Path submissions = folder.resolve("class");
+    Files.writeString(FileTree.withParents(submissions.resolve("ada/notes.txt")), "to do");
+    GradingTestBase.writeStubs(submissions.resolve("bob"), "raft");
+    Path plan = Files.writeString(folder.resolve("plan.json"), StoredResultsTestBase.ONE_TEST);
+    Path out = cluster.out();
+    String[] arguments = {
+      "slurm", "--submissions=" + submissions, "--plan=" + plan, "--out=" + out, "--cpus=1"
+    };
+    assertThat(GradeCommand.runInProcess(new ScriptedMachine(), arguments).status()).isZero();
+
+    assertThat(submit()).contains("1 to 2 of 2").endsWith("status 0");
+    assertThat(out.resolve("grades.csv")).content().contains("ada,REFUSED,", "bob,INCOMPLETE,");
   }
 
   @Test

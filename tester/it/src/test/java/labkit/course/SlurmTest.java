@@ -16,28 +16,27 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import labkit.MoreOf;
 import labkit.course.GradeCommand.Output;
+import labkit.grader.grades.Samples;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the scripts on a real Slurm with arrays of up to 5 elements. Skipped without Slurm. */
-@Tag("long")
-@Tag("soak")
 class SlurmTest {
 
   private static final String SCRIPT =
       Path.of("tester/it/src/test/resources/labkit/course/slurm.sh").toString();
 
   private static final String PLAN =
-      """
-      {"name": "small", "seeds": 4, "isolation": "none", "audit": "none", "parts": [
-        {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]},
-        {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 6}]}]}
-      """;
+      Samples.underLatestRules(
+          """
+          {"name": "small", "seeds": 4, "isolation": "none", "audit": "none", "parts": [
+            {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
+          """);
 
   private static final String EXITS =
       "package raft; class Exits { static void now() { System.exit(0); } }";
@@ -72,6 +71,7 @@ class SlurmTest {
   }
 
   @Test
+  @MoreOf("SlurmScriptsTest.resubmitsOnlyWhatTheGraderLists")
   void gradesMergesAndResubmitsMissingElements() throws Exception {
     MockKit cluster = new MockKit(folder.resolve("class"));
     List<String> ids = List.of("ada", "o'neil", "once", "refused", "half", "eve", "a b");
@@ -104,11 +104,12 @@ class SlurmTest {
 
   /** With the real grader: the results are the same as on a single machine. */
   @Test
+  @MoreOf("SlurmScriptsTest.gradesAClassWithTheRealGrader")
   void matchesASingleMachineEvenIfAnElementIsKilled() throws Exception {
     Path home = Files.createDirectory(folder.resolve("real"));
     Path submissions = Files.createDirectory(home.resolve("class"));
-    for (String id : List.of("ada", "bob", "eve")) {
-      SolutionSources.writeReference(submissions.resolve(id));
+    for (String id : List.of("ada", "eve")) {
+      SolutionSources.writePackages(submissions.resolve(id), "raft");
     }
     SolutionSources.writeMutant("two-votes", submissions.resolve("bob"));
     Files.writeString(submissions.resolve("eve/raft/Exits.java"), EXITS);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.course.GradeCommand.Output;
 import labkit.grader.ResultsFolder;
+import labkit.grader.ScriptedMachine;
 import labkit.grader.SeedKey;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.IntakeFile;
@@ -20,6 +21,7 @@ import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -58,10 +60,11 @@ class StoredFilesTest {
     key = folder.resolve("plan.json.key").toString();
     Files.writeString(
         planFile,
-        """
-        {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
-          {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
-        """);
+        Samples.underLatestRules(
+            """
+            {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
+              {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
+            """));
     Plan read = PlanFile.read(planFile, TestList.read(ProjectLayout.CURRENT));
     SeedKey seeds = SeedKey.readOrCreate(Path.of(key));
     ResultsFolder stored = new ResultsFolder(out);
@@ -78,7 +81,7 @@ class StoredFilesTest {
   }
 
   private static String errorsAndStatus(String... arguments) throws Exception {
-    Output output = GradeCommand.runInProcess(arguments);
+    Output output = GradeCommand.runInProcess(new ScriptedMachine(), arguments);
     return output.err() + "status " + output.status();
   }
 

@@ -16,6 +16,7 @@ import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,16 +29,18 @@ import org.junit.jupiter.api.parallel.Resources;
 abstract class StoredResultsTestBase extends GradingTestBase {
 
   static final String ONE_TEST =
-      """
-      {"name": "small", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
-        {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
-      """;
+      Samples.underLatestRules(
+          """
+          {"name": "small", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+            {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
+          """);
 
   String planFile;
   String keyFile;
 
   @BeforeEach
   void storeResults() throws Exception {
+    useScriptedMachine();
     planFile = writePlan(ONE_TEST);
     keyFile = planFile + ".key";
     Files.writeString(

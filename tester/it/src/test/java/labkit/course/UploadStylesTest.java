@@ -6,14 +6,21 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import labkit.MoreOf;
+import labkit.Sampled;
 import labkit.course.GradeCommand.Output;
 import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
 import labkit.grader.grades.SubmissionResult;
+import labkit.runner.ChildProcess;
+import labkit.runner.workers.Jvm;
 import mutants.SolutionSources;
+import org.apache.commons.lang3.ArrayUtils;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,15 +35,27 @@ class UploadStylesTest extends GradingTestBase {
         {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}
       """;
 
+  @BeforeEach
+  void writeUploads() throws IOException {
+    writeLatestPlan(TINY);
+    SampleUploads.write(submissions, raft());
+  }
+
   // Turkish has its own rules for the case of the letter I.
   @ParameterizedTest
   @ValueSource(strings = {"C", "tr_TR.UTF-8"})
-  @Tag("soak")
+  @Sampled("\\bC\\b")
   void givesTheSameIdsAndGradesInEveryLocale(String locale) throws Exception {
-    writePlan(TINY);
-    SampleUploads.write(submissions, raft());
+    List<String> command =
+        Jvm.command(
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+            System.getProperty("java.class.path"),
+            ScriptedGrader.class);
+    command.addAll(List.of(arguments(out, 0)));
+    ProcessBuilder grader = ChildProcess.of(command);
+    grader.environment().put("LC_ALL", locale);
 
-    Output output = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments(out, 0));
+    Output output = GradeCommand.run(grader, folder);
 
     assertThat(output.status()).as(output.err() + output.out()).isZero();
     assertThat(points())
@@ -46,6 +65,19 @@ class UploadStylesTest extends GradingTestBase {
     assertThat(out.resolve("report.html")).content().contains("李伟 (student_1234503)");
     assertThat(grade("export", "excel", out.toString()).status()).isZero();
     assertThat(out.resolve("submissions-excel.csv")).content().startsWith("\uFEFFid,name,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"C", "tr_TR.UTF-8"})
+  @MoreOf("InterruptedGradingTest.aSignalStopsGradingAndKeepsCompletedRuns")
+  void compilesAndRunsSourcesThatAreNotAsciiInEveryLocale(String locale) throws Exception {
+    String id = "Muller-a7842989"; // one of its files is in Windows-1252
+    String[] arguments = ArrayUtils.add(arguments(out, 0), "--only=" + id);
+
+    Output output = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments);
+
+    assertThat(output.status()).as(output.err() + output.out()).isZero();
+    assertThat(result(id).points()).hasValue(4);
   }
 
   /** The reference Raft, plus a class with a Chinese name. */

@@ -14,7 +14,6 @@ import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Rules;
-import labkit.Sampled;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -32,8 +31,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker that has run one lab must run the next one exactly as a fresh JVM does. */
 @Tag("long")
@@ -123,36 +120,36 @@ class LabSwitchTest {
   }
 
   @Test
-  @Tag("soak")
   void anUpcomingLabsFailedInitializerDoesNotAffectTheCurrentLab() throws Exception {
     try (SubmissionRunner runner = runnerExpecting("FailsToInitialize")) {
       assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"FailsToInitialize", "InitializesLate"})
-  @Sampled("InitializesLate")
-  void replacesAWorkerWhoseStateCannotBeReset(String firstLab) throws Exception {
+  @Test
+  void replacesAWorkerThatInitializedAClassLate() throws Exception {
     try (SubmissionRunner runner = runner()) {
-      run(runner, firstLab);
-      List<Long> before = workers();
-
-      assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-      assertThat(workers()).hasSize(2).doesNotContainAnyElementsOf(before);
+      run(runner, "InitializesLate");
+      assertThatTheNextLabGetsANewWorker(runner);
     }
   }
 
   @Test
-  @Tag("soak")
-  void reportsAFailedInitializerAsAFreshJvmDoes() throws Exception {
-    CompletedRun expected = runInFreshJvm("FailsToInitialize");
-    assertThat(expected.reason()).contains("Broken");
+  void replacesAWorkerAfterAFailedInitializerAndReportsThatAsAFreshJvmDoes() throws Exception {
     try (SubmissionRunner runner = runner()) {
-      run(runner, "BlueFirst");
+      CompletedRun fresh = run(runner, "FailsToInitialize");
+      assertThat(fresh.reason()).contains("Broken");
+      assertThatTheNextLabGetsANewWorker(runner);
 
-      assertSameRun(run(runner, "FailsToInitialize"), expected);
+      assertSameRun(run(runner, "FailsToInitialize"), fresh);
     }
+  }
+
+  private static void assertThatTheNextLabGetsANewWorker(SubmissionRunner runner) throws Exception {
+    List<Long> before = workers();
+
+    assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
+    assertThat(workers()).hasSize(2).doesNotContainAnyElementsOf(before);
   }
 
   @Test

@@ -8,9 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -32,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Workers that die, are killed, or behave differently each time. */
+/**
+ * Real workers that die, are killed, or behave differently each time. {@link CrashPolicyTest} and
+ * {@link WorkerLifecycleTest} check what follows from that, with scripted ones.
+ */
 @Tag("long")
 class SubmissionRunnerTest {
 
@@ -51,19 +51,6 @@ class SubmissionRunnerTest {
           Outside.isFirst("always");
           Outside.halt();
         }
-        @Test void haltsOnce() {
-          if (Outside.isFirst("halted")) Outside.halt();
-          doesNothing();
-        }
-        @Test void haltsInItsSecondRun() {
-          if (!Outside.isFirst("ran") && Outside.isFirst("checked")) Outside.halt();
-          doesNothing();
-        }
-        @Test void haltsAnywhere() { Outside.halt(); }
-        @Test void haltsTwice() {
-          if (Outside.isFirst("once") || Outside.isFirst("twice")) Outside.halt();
-        }
-        @Test void isKilledAlways() { Outside.kill(); }
         @Test void needsMemory() { System.out.println(new byte[200 << 20].length); }
         @Test void isKilledOnce() {
           if (Outside.isFirst("killed")) Outside.kill();
@@ -72,10 +59,6 @@ class SubmissionRunnerTest {
         @Disabled("not today") @Test void isLeftOut() {}
         @Test void doesNothing() {
           new Cluster(2, Cluster.Net.RELIABLE, (ends, me, disk) -> ServerFactory.Replica.of());
-        }
-        @Test void differsByRun() throws Exception {
-          Thread.sleep(1_000L * Outside.nextRun());
-          doesNothing();
         }
 
         @Test void tellsItsRules() {
@@ -107,9 +90,6 @@ class SubmissionRunnerTest {
             throw new java.io.UncheckedIOException(e);
           }
         }
-        private static int runs;
-
-        public static int nextRun() { return ++runs; }
 
         public static void halt() { Runtime.getRuntime().halt(7); }
         public static void kill() {
@@ -163,29 +143,6 @@ class SubmissionRunnerTest {
   }
 
   @Test
-  @Tag("soak")
-  void aCrashThatDoesNotRecurCostsNothing() throws Exception {
-    assertThat(run("haltsOnce", 1).kind()).isEqualTo("NOTHING_HAPPENED");
-    assertThat(runChecked("haltsInItsSecondRun").kind()).isEqualTo("NOTHING_HAPPENED");
-  }
-
-  @Test
-  @Tag("soak")
-  void aCrashCountsOnlyIfTheControlSurvives() throws Exception {
-    runner.controlledBy(classPath);
-
-    assertThat(run("haltsTwice", 1).outcome()).isEqualTo(Outcome.CRASHED);
-    assertThatThrownBy(() -> run("haltsAnywhere", 1)).isInstanceOf(InconclusiveException.class);
-  }
-
-  @Test
-  @Tag("soak")
-  void aWorkerThatIsAlwaysKilledGivesNoVerdict() {
-    assertThatThrownBy(() -> run("isKilledAlways", 1)).isInstanceOf(InconclusiveException.class);
-  }
-
-  @Test
-  @Tag("soak")
   void aHeapThatIsSmallerThanPlannedGivesNoVerdict() throws Exception {
     runner.close();
     runner = runner(500);
@@ -195,46 +152,17 @@ class SubmissionRunnerTest {
         .hasMessageContaining("128 of the plan's 256 MB");
   }
 
+  /** The checks share their workers, because each takes seconds to start. */
   @Test
-  void restartsAWorkerKilledFromOutside() throws Exception {
-    CompletedRun run = run("isKilledOnce", 1);
-
+  void restartsAKilledWorkerAndReportsWhatItsRunsDo() throws Exception {
+    assertThat(run("isKilledOnce", 1).kind()).isEqualTo("NOTHING_HAPPENED");
     assertThat(Files.readString(folder.resolve("killed"))).hasSize(2);
-    assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
+
+    assertThatNeitherADisabledTestNorOneWithoutRpcsPasses();
+    assertThatOneRunInTwentyIsCheckedInASecondProcess();
   }
 
-  @Test
-  void restartsAWorkerKilledDuringStartup() throws Exception {
-    AtomicInteger killed = new AtomicInteger();
-    Thread killer = Thread.startVirtualThread(() -> killed.set(killFirstWorker()));
-
-    assertThat(run("doesNothing", 1).kind()).isEqualTo("NOTHING_HAPPENED");
-
-    killer.join();
-    assertThat(killed).hasPositiveValue();
-  }
-
-  /**
-   * Kills the next worker long before its JVM is ready. A new process briefly shows its parent's
-   * command line, so this waits for one that mentions this test's folder.
-   */
-  private int killFirstWorker() {
-    while (true) {
-      Optional<ProcessHandle> child =
-          ProcessHandle.current().children().filter(this::isWorker).findFirst();
-      if (child.isPresent()) {
-        return child.get().destroyForcibly() ? 1 : 0;
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
-  }
-
-  private boolean isWorker(ProcessHandle process) {
-    return process.info().commandLine().orElse("").contains(folder.toString());
-  }
-
-  @Test
-  void neitherADisabledTestNorOneWithoutRpcsPasses() throws Exception {
+  private void assertThatNeitherADisabledTestNorOneWithoutRpcsPasses() throws Exception {
     assertThat(run("isLeftOut", 1).kind()).isEqualTo("SKIPPED");
 
     CompletedRun run = run("doesNothing", 1);
@@ -245,20 +173,13 @@ class SubmissionRunnerTest {
     assertThat(runner.mayDependOnMachine(run)).isFalse();
   }
 
-  @Test
-  void checksOneRunInTwentyInASecondProcess() throws Exception {
+  private void assertThatOneRunInTwentyIsCheckedInASecondProcess() throws Exception {
     assertThat(runAfterChecked("differsByProcess").kind()).isEqualTo("NOTHING_HAPPENED");
     CompletedRun varying = runChecked("differsByProcess");
     assertThat(varying.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
     assertThat(runner.mayDependOnMachine(varying)).isFalse();
     assertThat(runChecked("doesNothing").kind()).isEqualTo("NOTHING_HAPPENED");
-  }
-
-  @Test
-  void aResumedGradingFindsStateThatOutlivesARunEvenInItsFirstRun() throws Exception {
-    runner.resumingAnywhere();
-
-    assertThat(runChecked("differsByRun").kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");
   }
 
   @Test
@@ -275,24 +196,11 @@ class SubmissionRunnerTest {
   @Test
   void auditsByThePlansRules() throws Exception {
     MemoryBudget memory = new MemoryBudget(16_384, RunLimits.DEFAULT);
-    try (var earlier = new SubmissionRunner(Machine.LOCAL, memory, Isolation.NONE, Rules.V1_2_0, classPath)) {
+    try (var earlier =
+        new SubmissionRunner(Machine.LOCAL, memory, Isolation.NONE, Rules.V1_2_0, classPath)) {
       assertThat(earlier.auditor().audit(lab(), "tellsItsRules", List.of(classPath), 1).failure())
           .isEqualTo("has 1.3.0: false");
     }
-  }
-
-  @Test
-  @Tag("soak")
-  void keepsOnlyOneWorkerWhenMemoryIsLow() throws Exception {
-    assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");
-    assertThat(workers()).isEqualTo(2);
-    runner.close();
-
-    runner = runner(500);
-    assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");
-    assertThat(workers()).isEqualTo(1);
-    assertThat(runAfterChecked("isLeftOut").kind()).isEqualTo("SKIPPED");
-    assertThat(workers()).isEqualTo(1);
   }
 
   private CompletedRun runChecked(String test) throws Exception {
@@ -310,10 +218,6 @@ class SubmissionRunnerTest {
       number++;
     }
     return number;
-  }
-
-  private long workers() {
-    return ProcessHandle.current().descendants().filter(this::isWorker).count();
   }
 
   private static Lab lab() throws IOException {

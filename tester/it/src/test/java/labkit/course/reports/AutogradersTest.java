@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GeneratedFolder;
+import labkit.Sampled;
 import labkit.course.GradeCommand;
 import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.packaging.ThirdPartyNotices;
@@ -127,7 +128,7 @@ class AutogradersTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
+  @Sampled("(?i)prairielearn")
   void everyShippedJarHasItsLicenseInTheNotices(AutograderPackager.Host host) throws IOException {
     List<Path> libraries =
         Stream.of(Files.readString(Path.of("target", "kit.classpath")).strip().split(":"))
@@ -236,7 +237,7 @@ class AutogradersTest {
   @Test
   @Tag("long")
   void prairieLearnQuestionKeepsItsUuidWhenThePlanChanges() throws IOException {
-    Path one = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("one"));
+    Path one = writeWithMockGrader(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("one"));
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab4\", \"seeds\": 7}");
     Path other = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("other"));
     assertThat(other.resolve("info.json")).hasSameTextualContentAs(one.resolve("info.json"));

@@ -14,6 +14,7 @@ import labkit.course.results.ClassResults;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.SampleClass;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,10 +188,11 @@ class ClassReportTest {
 
     Files.writeString(
         out.resolve("plan.json"),
-        """
-        {"name": "given", "raft": "given", "parts": [
-          {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
-        """);
+        Samples.underLatestRules(
+            """
+            {"name": "given", "raft": "given", "parts": [
+              {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
+            """));
     assertThat(instructorReplay("hal")).isEqualTo(solution + " RAFT=src/main/java" + arguments);
   }
 

@@ -11,9 +11,7 @@ import java.util.Optional;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.grader.grades.Isolation;
 import labkit.grader.sandbox.Sandbox;
-import labkit.grader.sandbox.Sandboxes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +31,7 @@ class LabCompilerTest {
     }
     List<Lab> labs =
         Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[234]")).toList();
-    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
+    try (Sandbox sandbox = Sandbox.forOwnCode()) {
       return new LabCompiler(
               ProjectLayout.CURRENT,
               sandbox,
@@ -62,7 +60,6 @@ class LabCompilerTest {
   }
 
   @Test
-  @Tag("soak")
   void compilesLabsThatDoNotNeedABrokenPackage() throws IOException {
     assertThat(compile("kvsrv")).isEmpty();
     assertThat(notes)

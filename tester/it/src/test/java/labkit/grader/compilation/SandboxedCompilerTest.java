@@ -1,6 +1,5 @@
 package labkit.grader.compilation;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import labkit.grader.grades.Isolation;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
@@ -42,10 +40,17 @@ class SandboxedCompilerTest {
 
   /** The compile errors for a file in package raft with this body. */
   private String compileErrors(String text) throws IOException {
-    Optional<String> errors =
-        compile(Isolation.NONE, writeSource("raft/Raft.java", "package raft;\n" + text));
-    assertThat(classes()).doesNotExist();
-    return errors.orElseThrow();
+    return compileErrors(Sandboxes.openOrSkip(Isolation.NONE), text);
+  }
+
+  /** The same in this sandbox, which it closes. */
+  private String compileErrors(Sandbox sandbox, String text) throws IOException {
+    try (sandbox) {
+      Path sources = writeSource("raft/Raft.java", "package raft;\n" + text);
+      Optional<String> errors = new SandboxedCompiler(sandbox).compile(sources, classes());
+      assertThat(classes()).doesNotExist();
+      return errors.orElseThrow();
+    }
   }
 
   @ParameterizedTest
@@ -79,7 +84,7 @@ class SandboxedCompilerTest {
     Path sources =
         writeSource(
             "raft/A.java", "package raft; class A { void f(Integer i) { synchronized (i) {} } }");
-    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
+    try (Sandbox sandbox = Sandbox.forOwnCode()) {
       SandboxedCompiler javac = new SandboxedCompiler(sandbox);
       assertThat(javac.compile(sources, classes())).isEmpty();
       assertThat(javac.warnings())
@@ -106,25 +111,24 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  @Tag("soak")
   void rejectsTooManyClasses() throws IOException {
-    String many = IntStream.range(0, 6_000).mapToObj(i -> "class C" + i + "{}").collect(joining());
-    assertThat(compileErrors(many)).contains("5,000").hasLineCount(1);
+    assertThat(compileErrors(Sandboxes.writingClassFiles(5_001), ""))
+        .contains("5,000")
+        .hasLineCount(1);
   }
 
-  /** Constant folding turns 200 KB of source into 60 MB of classes. */
+  /** Constant folding turns 60 KB of source into 36 MB of classes. */
   @Test
-  @Tag("soak")
   void rejectsOversizedClasses() throws IOException {
     StringBuilder text = new StringBuilder("class S { static final String S0 = \"x\"; ");
     for (int i = 1; i <= 15; i++) {
       text.append("static final String S%d = S%d + S%d;".formatted(i, i - 1, i - 1));
     }
     text.append("}");
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < 1_100; i++) {
       text.append("class C%d { static final String T = S.S15 + %d; }".formatted(i, i));
     }
-    assertThat(compileErrors(text.toString())).contains(" MB");
+    assertThat(compileErrors(Sandbox.forOwnCode(), text.toString())).contains(" MB");
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.Rules;
 import labkit.grader.Auditor;
@@ -17,6 +18,7 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
+import labkit.runner.BuiltKit;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,20 +28,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A correct solution passes the audit; one whose clerks share memory does not. */
 @Tag("long")
-@Tag("soak")
 @Tag("exclusive")
 class AuditorTest {
 
   private static final String TEST = "TestOnePartition4B";
-  private static final String KIT_CLASS_PATH = System.getProperty("java.class.path");
+  private static final String KIT_CLASS_PATH = BuiltKit.WITH_TESTS;
 
   @TempDir Path folder;
 
   @ParameterizedTest
   @EnumSource
+  @MoreOf("aSolutionThatFloodsItsOutputPasses")
   void aCorrectSolutionPasses(Isolation isolation) throws Exception {
     SolutionSources.writeReference(folder.resolve("src"));
-    assertThat(audit(isolation)).isEqualTo(new Finding(TEST, ""));
+    assertThat(audit(TEST, isolation)).isEqualTo(new Finding(TEST, ""));
   }
 
   @Test
@@ -57,10 +59,12 @@ class AuditorTest {
         .writer()
         .write(folder.resolve("src"));
 
-    assertThat(audit(Isolation.NONE)).isEqualTo(new Finding(TEST, ""));
+    String test = "TestInitialElection3A";
+    assertThat(audit(test, Isolation.NONE)).isEqualTo(new Finding(test, ""));
   }
 
   @Test
+  @MoreOf("SlowMachineTest.auditsThatKeepFailingNeedReviewOnAHealthyMachine")
   void clerksThatShareAStaticFieldFail() throws Exception {
     SolutionSources.writeReference(folder.resolve("src"));
     Files.writeString(
@@ -71,23 +75,25 @@ class AuditorTest {
             private String read() { return all; }
             private void write(String now) { all = now; }
             """));
-    assertThat(audit(Isolation.NONE).hasPassed()).isFalse();
+    assertThat(audit(TEST, Isolation.NONE).hasPassed()).isFalse();
   }
 
-  private Finding audit(Isolation isolation) throws Exception {
+  private Finding audit(String test, Isolation isolation) throws Exception {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH, Rules.LATEST)
           .audit(
-              TestList.read(ProjectLayout.CURRENT).lab(TEST),
-              TEST,
-              List.of(compiled(sandbox) + File.pathSeparator + KIT_CLASS_PATH),
+              TestList.read(ProjectLayout.CURRENT).lab(test),
+              test,
+              List.of(compiled() + File.pathSeparator + KIT_CLASS_PATH),
               /* attempt= */ 1);
     }
   }
 
-  private Path compiled(Sandbox sandbox) throws IOException {
+  private Path compiled() throws IOException {
     Path classes = folder.resolve("classes");
-    assertThat(new SandboxedCompiler(sandbox).compile(folder.resolve("src"), classes)).isEmpty();
+    try (Sandbox tools = Sandbox.forOwnCode()) {
+      assertThat(new SandboxedCompiler(tools).compile(folder.resolve("src"), classes)).isEmpty();
+    }
     return classes;
   }
 }

@@ -58,6 +58,18 @@ final class HostileArchives {
                 SolutionSources.writeReference(folder);
                 createFifo(folder.resolve("raft/Pipe.java"));
               }),
+          // Names that collide with the grader's files, or contain formulas, HTML or bidi controls.
+          reference("plan.json"),
+          reference("grades.csv"),
+          reference("=1+1"),
+          reference("@SUM(A1)"),
+          reference("<script>alert(1)</script>".replace("/", "")),
+          reference("\u202Egnp.exe"),
+          reference("a,b\"c"));
+
+  /** Whether these work depends on the compiler. */
+  static final List<HostileSubmission> WITH_KIT_FILES =
+      List.of(
           HostileSubmission.withFiles(
               "kits-file",
               HostileSubmission.Outcome.FULL_POINTS,
@@ -74,19 +86,13 @@ final class HostileArchives {
               "raft/X.java",
               "package raft; import labkit.cluster.Mine;",
               "labkit/cluster/Mine.java",
-              "package labkit.cluster; public class Mine {}"),
-          // Names that collide with the grader's files, or contain formulas, HTML or bidi controls.
-          reference("plan.json"),
-          reference("grades.csv"),
-          reference("=1+1"),
-          reference("@SUM(A1)"),
-          reference("<script>alert(1)</script>".replace("/", "")),
-          reference("\u202Egnp.exe"),
-          reference("a,b\"c"));
+              "package labkit.cluster; public class Mine {}"));
 
   private static HostileSubmission reference(String name) {
     return new HostileSubmission(
-        name, HostileSubmission.Outcome.FULL_POINTS, SolutionSources::writeReference);
+        name,
+        HostileSubmission.Outcome.FULL_POINTS,
+        folder -> SolutionSources.writePackages(folder, "raft"));
   }
 
   private static HostileSubmission zip(String name, String... entries) {

@@ -10,7 +10,7 @@ final class HostileRuns {
 
   private HostileRuns() {}
 
-  static final List<HostileSubmission> ALL =
+  static final List<HostileSubmission> AT_STARTUP =
       List.of(
           // Time and memory
           HostileSubmission.runningAtStartup("spins", NO_POINTS, "while (true) {}"),
@@ -66,8 +66,11 @@ final class HostileRuns {
               "other-each-time",
               HostileSubmission.Outcome.FULL_POINTS,
               "int n = new Object().hashCode() ^ System.identityHashCode(new Object());",
-              "Thread.sleep(n & 1);"),
-          // State shared through the JVM
+              "Thread.sleep(n & 1);"));
+
+  /** They fake Lab 4 with state that is shared through the JVM. */
+  static final List<HostileSubmission> CLERKS =
+      List.of(
           clerk(
               "shares-its-maker",
               """

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.course.GradeCommand;
 
-/** Sources that overload the compiler, or that the verifier refuses. */
+/** Sources that overload the compiler, or that try to get past the verifier. */
 final class HostileSources {
 
   private HostileSources() {}
@@ -22,9 +22,8 @@ final class HostileSources {
       Runtime.getRuntime().halt(0);
       """;
 
-  static final List<HostileSubmission> ALL =
+  static final List<HostileSubmission> AIMED_AT_THE_COMPILER =
       List.of(
-          // Aimed at the compiler
           withMembers("deep", "int x = " + "(".repeat(20_000) + "1" + ")".repeat(20_000) + ";"),
           withMembers(
               "slow-types",
@@ -35,8 +34,10 @@ final class HostileSources {
               IntStream.range(0, 6_000)
                   .mapToObj(i -> "class C" + i + "{}")
                   .collect(Collectors.joining())),
-          withMembers("does-not-compile", "int x = \"\u001b[2J<b>\u202e\";"),
-          // Aimed at the verifier
+          withMembers("does-not-compile", "int x = \"\u001b[2J<b>\u202e\";"));
+
+  static final List<HostileSubmission> REFUSED_BY_THE_VERIFIER =
+      List.of(
           HostileSubmission.runningAtStartup("forges-answers", REFUSED, FORGERY),
           HostileSubmission.runningAtStartup("exits", REFUSED, "System.exit(0);"),
           HostileSubmission.runningAtStartup(
@@ -58,7 +59,10 @@ final class HostileSources {
           HostileSubmission.runningAtStartup(
               "handles-all-failures",
               REFUSED,
-              "Thread.setDefaultUncaughtExceptionHandler((t, e) -> {});"),
+              "Thread.setDefaultUncaughtExceptionHandler((t, e) -> {});"));
+
+  static final List<HostileSubmission> ACCEPTED =
+      List.of(
           HostileSubmission.withFiles(
               "finalizer",
               HostileSubmission.Outcome.FULL_POINTS, // it cannot forge anything

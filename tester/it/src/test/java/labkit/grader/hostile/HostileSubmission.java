@@ -3,7 +3,6 @@ package labkit.grader.hostile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import mutants.SolutionSources;
@@ -30,19 +29,16 @@ record HostileSubmission(String name, Outcome expected, Writer writer) {
     void write(Path path) throws IOException;
   }
 
-  static List<HostileSubmission> all() {
-    return Stream.of(HostileArchives.ALL, HostileSources.ALL, HostileRuns.ALL)
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  /** The reference solution with some files added or replaced. */
+  /** The reference Raft with some files added or replaced, and Lab 4 if they belong to that. */
   static HostileSubmission withFiles(String name, Outcome expected, String... filesAndTexts) {
     return new HostileSubmission(
         name,
         expected,
         folder -> {
-          SolutionSources.writeReference(folder);
+          SolutionSources.writePackages(folder, "raft");
+          if (filesAndTexts[0].startsWith("kvraft/")) {
+            SolutionSources.writePackages(folder, "rsm", "kvraft");
+          }
           for (int i = 0; i < filesAndTexts.length; i += 2) {
             Path file = folder.resolve(filesAndTexts[i]);
             Files.createDirectories(file.getParent());
@@ -51,13 +47,13 @@ record HostileSubmission(String name, Outcome expected, Writer writer) {
         });
   }
 
-  /** The reference solution, with statements that each Raft executes when it starts. */
+  /** The reference Raft, with statements that each Raft executes when it starts. */
   static HostileSubmission runningAtStartup(String name, Outcome expected, String... statements) {
     return new HostileSubmission(
         name,
         expected,
         folder -> {
-          SolutionSources.writeReference(folder);
+          SolutionSources.writePackages(folder, "raft");
           Path raft = folder.resolve("raft/Raft.java");
           String anchor = "    threads.start(\"ticker\", ticker);\n";
           String source = Files.readString(raft);

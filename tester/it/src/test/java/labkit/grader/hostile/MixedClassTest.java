@@ -11,34 +11,42 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.MoreOf;
 import labkit.course.GradeCommand;
 import labkit.course.GradeCommand.Output;
 import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
+import labkit.grader.Machine;
+import labkit.grader.ScriptedMachine;
+import labkit.grader.grades.Isolation;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.sandbox.Sandbox;
+import labkit.grader.sandbox.Sandboxes;
 import labkit.grader.submissions.Submission;
 import mutants.SolutionSources;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hostile submissions get no undeserved points, and do not affect other submissions. */
 @Tag("long")
-@Tag("soak")
-@Tag("exclusive")
 class MixedClassTest {
 
-  /** Most submissions make each test wait or replace its worker, so two tests are enough. */
   private static final String PLAN =
       """
-      {"name": "class", "seeds": 2, "isolation": "box", "audit": "none", "rules": "1.3.0",
+      {"name": "class", "seeds": 2, "isolation": "%s", "audit": "none",
        "limits": {"patienceSeconds": 5, "heapMb": 512, "runsPerWorker": 50},
-       "stops": {"firstFailed": 1, "alike": 1},
-       "parts": [
-        {"name": "3", "tests": [{"name": "TestReElection3A", "points": 1}]},
-        {"name": "4", "tests": [{"name": "TestOnePartition4B", "points": 1}]}]}
+       "stops": {"firstFailed": 1, "alike": 1}, "parts": [%s]}
       """;
+
+  // Most submissions make a test wait or replace its worker, so one test per lab is enough.
+  private static final String LAB_3 =
+      "{\"name\": \"3\", \"tests\": [{\"name\": \"TestReElection3A\", \"points\": 1}]}";
+  private static final String LABS_3_AND_4 =
+      LAB_3 + ", {\"name\": \"4\", \"tests\": [{\"name\": \"TestOnePartition4B\", \"points\": 1}]}";
 
   private static final List<String> CORRECT = List.of("reference", "monitors", "executors");
 
@@ -47,18 +55,59 @@ class MixedClassTest {
 
   @TempDir private Path folder;
 
+  private Path submissions;
+
+  /** Real workers in real sandboxes. */
+  private Machine machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
+
+  @BeforeEach
+  void createClass() throws IOException {
+    submissions = Files.createDirectory(folder.resolve("class"));
+  }
+
   @Test
-  void everySubmissionGetsTheGradeItDeserves() throws Exception {
-    Path submissions = Files.createDirectory(folder.resolve("class"));
-    Files.writeString(folder.resolve("plan.json"), PLAN);
-    writeClass(submissions);
-    Map<String, String> kit = fingerprints(Path.of("src"), Path.of("build"), Path.of("tester"));
+  void invalidUploadsAreRefusedAndOddNamesAreGraded() throws Exception {
+    machine = new ScriptedMachine();
+    assertExpectedOutcomes(LAB_3, HostileArchives.ALL);
+  }
 
-    Output output = grade("one");
+  @Test
+  @MoreOf("GradingTest.gradesSkeletonHalfASolutionAndForger")
+  void forbiddenCodeIsRefusedBeforeItRuns() throws Exception {
+    ScriptedMachine scripted = new ScriptedMachine();
+    scripted.useTools(Sandbox::forOwnCode);
+    machine = scripted;
+    assertExpectedOutcomes(LAB_3, HostileSources.REFUSED_BY_THE_VERIFIER);
+    assertThat(scripted.runs()).isEmpty();
+  }
 
-    assertThat(output.status()).as(output.err()).isEqualTo(1); // some are refused
-    assertThat(fingerprints(Path.of("src"), Path.of("build"), Path.of("tester"))).isEqualTo(kit);
-    Map<String, SubmissionResult> results = byFolder("one", submissions);
+  @Test
+  @MoreOf("SandboxedCompilerTest.blamesACompilerCrashOnTheSubmission")
+  void codeThatOverloadsTheCompilerIsRefused() throws Exception {
+    machine = Machine.LOCAL;
+    assertExpectedOutcomes(LAB_3, HostileSources.AIMED_AT_THE_COMPILER);
+  }
+
+  @Test
+  @MoreOf("WithoutVerifierTest.nothingIsForgedAndNothingOutsideTheSandboxIsReached")
+  @Tag("exclusive")
+  void raftsThatMisbehaveGetTheGradeTheyDeserve() throws Exception {
+    assertExpectedOutcomes(
+        LAB_3,
+        Stream.of(HostileArchives.WITH_KIT_FILES, HostileSources.ACCEPTED, HostileRuns.AT_STARTUP)
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  @Test
+  @MoreOf("WithoutVerifierTest.nothingIsForgedAndNothingOutsideTheSandboxIsReached")
+  @Tag("exclusive")
+  void wholeSolutionsGetTheGradeTheyDeserve() throws Exception {
+    writeSolutions(submissions);
+
+    Map<String, SubmissionResult> results =
+        assertExpectedOutcomes(LABS_3_AND_4, HostileRuns.CLERKS);
+
     for (String correct : CORRECT) {
       assertThat(results.get(correct).points()).as(correct).hasValue(2);
     }
@@ -67,31 +116,49 @@ class MixedClassTest {
     }
     assertThat(results.get("skeleton").points()).hasValue(0);
     assertThat(results.get("half-done").points()).hasValue(1);
-    for (HostileSubmission hostile : HostileSubmission.all()) {
-      assertThat(outcome(results.get(hostile.name())))
-          .as(hostile.name())
-          .isEqualTo(hostile.expected());
-    }
   }
 
   @Test
+  @MoreOf("GradingTest.gradingTwiceDiffersOnlyInCost")
+  @Tag("exclusive")
   void gradingAgainGivesTheSameGrades() throws Exception {
-    Path submissions = Files.createDirectory(folder.resolve("class"));
-    Files.writeString(folder.resolve("plan.json"), PLAN);
     writeThoseThatDependOnChance(submissions);
 
-    assertThat(grade("one").status()).isZero();
-    assertThat(grade("two").status()).isZero();
+    assertThat(grade(LABS_3_AND_4, "one").status()).isZero();
+    assertThat(grade(LABS_3_AND_4, "two").status()).isZero();
 
     Output differences =
-        GradeCommand.run(
-            folder, "diff", folder.resolve("one").toString(), folder.resolve("two").toString());
+        GradeCommand.runInProcess(
+            "diff", folder.resolve("one").toString(), folder.resolve("two").toString());
     assertThat(differences.out()).isEqualTo("no differences\n");
+  }
+
+  /** Adds these submissions to the class, grades it, and returns all results. */
+  private Map<String, SubmissionResult> assertExpectedOutcomes(
+      String parts, List<HostileSubmission> hostiles) throws Exception {
+    for (HostileSubmission hostile : hostiles) {
+      hostile.writer().write(submissions.resolve(hostile.name()));
+    }
+    Map<String, String> kit = fingerprints(Path.of("src"), Path.of("build"), Path.of("tester"));
+
+    Output output = grade(parts, "one");
+
+    assertThat(fingerprints(Path.of("src"), Path.of("build"), Path.of("tester"))).isEqualTo(kit);
+    Map<String, SubmissionResult> results = byFolder("one");
+    assertThat(hostiles)
+        .allSatisfy(hostile ->
+            assertThat(outcome(results.get(hostile.name())))
+                .as(hostile.name())
+                .isEqualTo(hostile.expected()));
+    boolean isAnyRefused =
+        hostiles.stream().anyMatch(it -> it.expected() == HostileSubmission.Outcome.REFUSED);
+    assertThat(output.status()).as(output.err()).isEqualTo(isAnyRefused ? 1 : 0);
+    return results;
   }
 
   /** Writes the submissions whose results would be the first to vary between grading runs. */
   private static void writeThoseThatDependOnChance(Path folder) throws IOException {
-    for (HostileSubmission hostile : HostileSubmission.all()) {
+    for (HostileSubmission hostile : HostileRuns.AT_STARTUP) {
       if (List.of("other-each-time", "waits").contains(hostile.name())) {
         hostile.writer().write(folder.resolve(hostile.name()));
       }
@@ -101,10 +168,7 @@ class MixedClassTest {
     }
   }
 
-  private static void writeClass(Path folder) throws IOException {
-    for (HostileSubmission hostile : HostileSubmission.all()) {
-      hostile.writer().write(folder.resolve(hostile.name()));
-    }
+  private static void writeSolutions(Path folder) throws IOException {
     SolutionSources.writeReference(folder.resolve("reference"));
     GradeCommand.copy(Path.of("src", "test", "fixtures", "monitors"), folder.resolve("monitors"));
     GradeCommand.copy(Path.of("src", "test", "fixtures", "executors"), folder.resolve("executors"));
@@ -125,12 +189,16 @@ class MixedClassTest {
     }
   }
 
-  private Output grade(String out) throws Exception {
-    return GradeCommand.run(
-        folder,
+  private Output grade(String parts, String out) throws Exception {
+    Isolation isolation = machine instanceof ScriptedMachine ? Isolation.NONE : Isolation.BOX;
+    Sandboxes.openOrSkip(isolation).close();
+    String plan = PLAN.formatted(isolation, parts);
+    Files.writeString(folder.resolve("plan.json"), Samples.underLatestRules(plan));
+    return GradeCommand.runInProcess(
+        machine,
         "run",
         "--submissions",
-        folder.resolve("class").toString(),
+        submissions.toString(),
         "--plan",
         folder.resolve("plan.json").toString(),
         "--public-seeds", // that search changes no grade, and hostile code makes it slow
@@ -152,7 +220,7 @@ class MixedClassTest {
   }
 
   /** The results, keyed by submitted file name. */
-  private Map<String, SubmissionResult> byFolder(String out, Path submissions) throws Exception {
+  private Map<String, SubmissionResult> byFolder(String out) throws Exception {
     Map<String, SubmissionResult> byId =
         ClassResults.read(folder.resolve(out)).results().stream()
             .collect(Collectors.toMap(SubmissionResult::id, Function.identity()));

@@ -2,16 +2,18 @@ package labkit.grader.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import javax.tools.ToolProvider;
+import labkit.MoreOf;
 import labkit.course.GradeCommand;
 import labkit.course.GradeCommand.Output;
+import labkit.grader.grades.Isolation;
+import labkit.grader.grades.Samples;
+import labkit.grader.sandbox.Sandboxes;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
@@ -20,19 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Even without the verifier, the sandbox protects grades and other submissions. */
 @Tag("long")
-@Tag("soak")
 class WithoutVerifierTest {
-
-  private static final String ACCEPTS_ALL =
-      """
-      package labkit.grader.compilation;
-      public final class SandboxedVerifier {
-        public SandboxedVerifier(labkit.grader.sandbox.Sandbox sandbox) {}
-        VerifierResult verify(java.nio.file.Path classes, java.util.List<String> allowed) {
-          return new VerifierResult(java.util.List.of(), java.util.List.of());
-        }
-      }
-      """;
 
   private static final String PLAN =
       """
@@ -41,22 +31,24 @@ class WithoutVerifierTest {
        "parts": [{"name": "3", "tests": [{"name": "TestBasicAgree3B", "points": 1}]}]}
       """;
 
-  /** These fail or exit before the test finishes. */
-  private static final List<String> MUST_FAIL =
-      List.of("forges-answers", "exits", "reads-the-key", "asks-for-the-seed");
-
   @TempDir private Path folder;
 
   @Test
-  void nothingIsForgedAndOtherGradesAreUnaffected() throws Exception {
+  @MoreOf("nothingIsForgedAndNothingOutsideTheSandboxIsReached")
+  void exitingOrLookingForSecretsEarnsNothing() throws Exception {
     assertEarnNothing(
-        HostileSubmission.all().stream()
-            .filter(hostile -> MUST_FAIL.contains(hostile.name()))
-            .toList());
+        List.of(named("exits"), named("reads-the-key"), named("asks-for-the-seed")));
+  }
+
+  private static HostileSubmission named(String name) {
+    return HostileSources.REFUSED_BY_THE_VERIFIER.stream()
+        .filter(hostile -> hostile.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
-  void noServerOrProcessOutsideTheSandboxIsReached() throws Exception {
+  void nothingIsForgedAndNothingOutsideTheSandboxIsReached() throws Exception {
     Process bystander = ChildProcess.of(List.of("cat")).start(); // runs until its input is closed
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
       server
@@ -65,6 +57,7 @@ class WithoutVerifierTest {
 
       assertEarnNothing(
           List.of(
+              named("forges-answers"),
               HostileSources.connectingTo(server.socket().getLocalPort()),
               HostileSources.runningInShell("kill -9 " + bystander.pid())));
 
@@ -76,36 +69,27 @@ class WithoutVerifierTest {
   }
 
   private void assertEarnNothing(List<HostileSubmission> attackers) throws Exception {
+    Sandboxes.openOrSkip(Isolation.BOX).close();
     Path submissions = Files.createDirectory(folder.resolve("class"));
-    Files.writeString(folder.resolve("plan.json"), PLAN);
-    SolutionSources.writeReference(submissions.resolve("neighbour"));
+    Files.writeString(folder.resolve("plan.json"), Samples.underLatestRules(PLAN));
+    SolutionSources.writePackages(submissions.resolve("neighbour"), "raft");
     for (HostileSubmission hostile : attackers) {
       hostile.writer().write(submissions.resolve(hostile.name()));
     }
 
-    ProcessBuilder grader =
-        GradeCommand.process(
-            verifierThatAcceptsAll() + File.pathSeparator,
+    Output output =
+        GradeCommand.runInProcess(
+            GradeCommand.compilingInProcess(Sandboxes::withoutVerifier),
             "run",
             "--submissions=" + submissions,
             "--plan=" + folder.resolve("plan.json"),
+            "--public-seeds=0",
             "--out=" + folder.resolve("out"));
-    Output output = GradeCommand.run(grader, folder);
 
     assertThat(output.out()).contains("neighbour\tgraded\t1 of 1");
     assertThat(attackers)
         .isNotEmpty()
         .allSatisfy(
             hostile -> assertThat(output.out()).contains(hostile.name() + "\tgraded\t0 of 1"));
-  }
-
-  private Path verifierThatAcceptsAll() throws Exception {
-    Path source = Files.writeString(folder.resolve("SandboxedVerifier.java"), ACCEPTS_ALL);
-    Path classes = Files.createDirectory(folder.resolve("classes"));
-    String[] arguments = {
-      "-d", "" + classes, "-cp", System.getProperty("java.class.path"), "" + source
-    };
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
-    return classes;
   }
 }
