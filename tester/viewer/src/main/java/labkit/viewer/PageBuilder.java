@@ -39,13 +39,18 @@ final class PageBuilder {
   private PageBuilder() {}
 
   static PageData build(Timeline timeline, RunSummary summary) {
+    return build(timeline, summary, PageThinning.MAX_EVENTS);
+  }
+
+  static PageData build(Timeline timeline, RunSummary summary, int maxEvents) {
     return build(
         timeline,
         new PageCode(timeline.recording()),
         new PageServers(timeline),
         summary,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        maxEvents);
   }
 
   /** Also includes a similar passing run for comparison, and the script that reproduces the run. */
@@ -56,7 +61,17 @@ final class PageBuilder {
       RunSummary summary,
       Optional<SimilarRun> similar,
       Optional<ReproScript> script) {
+    return build(timeline, code, servers, summary, similar, script, PageThinning.MAX_EVENTS);
+  }
 
+  private static PageData build(
+      Timeline timeline,
+      PageCode code,
+      PageServers servers,
+      RunSummary summary,
+      Optional<SimilarRun> similar,
+      Optional<ReproScript> script,
+      int maxEvents) {
     ServiceHistory service = ServiceHistory.of(timeline);
     Cause cause = Cause.of(timeline);
     Optional<ClientCall> guilty = new GuiltyOperation(timeline, service.findings()).find(cause);
@@ -67,7 +82,7 @@ final class PageBuilder {
     List<Check> testSteps = testSteps(timeline);
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning = // limits the page's size by omitting the least important items
-        new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
+        new PageThinning(timeline, focus, marks, maxEvents - operations.size() - testSteps.size());
     List<ShardOwners.Shard> shards =
         List.copyOf(ShardOwners.of(timeline, ShardConfig.SHARDS).values());
     List<RecordedRpc> rpcs = thinning.withoutOmitted(timeline.rpcs().all());

@@ -22,7 +22,7 @@ import labkit.viewer.PageData.Mark;
 final class PageThinning {
 
   /** A larger page is slow to open. */
-  private static final int MAX_EVENTS = 100_000;
+  static final int MAX_EVENTS = 100_000;
 
   /** Roughly how many of a server's states are kept outside the focus. */
   private static final int MAX_STATES = 4000;
@@ -60,8 +60,8 @@ final class PageThinning {
   private final Set<IdentityKey> omitted = new HashSet<>();
   private final List<String> notes = new ArrayList<>();
 
-  /** Chooses what to omit. {@code fixedCount} counts the operations and test steps, which stay. */
-  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedCount) {
+  /** Chooses what to omit, so that the RPCs and marks have at most {@code room} events in all. */
+  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int room) {
     this.focus = focus;
     this.endMicros = timeline.endMicros();
     notes.addAll(DroppedEvents.notes(timeline.recording().log()));
@@ -79,7 +79,7 @@ final class PageThinning {
         items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
       }
     }
-    omit(items, eventCount - Math.max(0, MAX_EVENTS - fixedCount));
+    omit(items, eventCount - Math.max(0, room));
   }
 
   <T> List<T> withoutOmitted(Collection<T> all) {

@@ -436,33 +436,30 @@ class PageBuilderTest {
   }
 
   @Test
-  @Tag("long")
-  @Tag("soak")
   void omitsHeartbeatsFirstWithinTheFocus() {
     run.start(2).call(0, "Put");
-    for (int i = 0; i < 14_000; i++) {
+    for (int i = 0; i < 1_400; i++) {
       run.appendEntries(0, 1, 3, i / 2, i % 2, i / 2).accept(1, 3).arrive();
       run.add(new Event.Applied(0, i, "x")).add(new Event.Applied(1, i, "x"));
       run.add(new Event.Saved(1, i, 0, false)).add(new Event.Saved(1, i, 0, false));
     }
     run.done("OK").add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
-    PageData page = failed("wrong");
+    PageData page = PageBuilder.build(run.timeline(), SyntheticRun.failed("wrong"), 10_000);
     assertThat(page.notes())
         .anySatisfy(note -> assertThat(note).matches("[0-9,]+ heartbeats between .*"))
         .noneSatisfy(note -> assertThat(note).matches("[0-9,]+ messages .*"));
-    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
+    assertThat(drawnPoints(page)).isBetween(9_900L, 10_000L);
   }
 
-  @Tag("long")
   @Test
   void omitsOtherMessagesTooButNeverHighlightedOnes() {
     run.start(2).call(0, "Get").request(0, "x").answer(0, "{'err':'OK'}").arrive().done("OK");
     run.add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
-    for (int i = 0; i < 30_000; i++) {
+    for (int i = 0; i < 3_000; i++) {
       run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive();
     }
-    PageData page = failed("wrong");
-    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
+    PageData page = PageBuilder.build(run.timeline(), SyntheticRun.failed("wrong"), 10_000);
+    assertThat(drawnPoints(page)).isBetween(9_900L, 10_000L);
     assertThat(page.focus().messages()).containsExactly(0);
     assertThat(page.notes()).anyMatch(note -> note.contains(" messages after "));
     assertThat(page.messages().what()[0]).startsWith("get");

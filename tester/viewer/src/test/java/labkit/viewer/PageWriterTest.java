@@ -7,13 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.Sampled;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.timeline.SyntheticRun;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import shardkv.ShardConfig;
 
 /** The HTML timeline, in a browser. */
@@ -246,13 +247,14 @@ class PageWriterTest extends BrowserTest {
     assertThat(text("page.drawn.labels.join()")).doesNotContain("\n");
   }
 
-  @Test
-  @Tag("soak")
-  void opensAHundredThousandEvents() throws IOException {
-    open(SampleRuns.large(100_000));
+  @ParameterizedTest
+  @ValueSource(ints = {10_000, 100_000})
+  @Sampled("10000$")
+  void opensALargeRun(int events) throws IOException {
+    open(SampleRuns.large(events));
     press("w");
-    assertThat(number("page.drawn.messages")).isGreaterThan(15_000);
-    assertThat(number("page.drawn.lost")).isGreaterThan(1_000);
+    assertThat(number("page.drawn.messages")).isGreaterThan(0.15 * events);
+    assertThat(number("page.drawn.lost")).isGreaterThan(0.01 * events);
     assertThat(textOf("thinned")).contains("gray bars");
     toggle("all arrows");
     assertThat(textOf("thinned")).contains("arrows is drawn");
