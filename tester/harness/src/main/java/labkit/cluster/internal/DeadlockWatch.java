@@ -28,10 +28,16 @@ final class DeadlockWatch implements AutoCloseable {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
   private final RunParts run;
+  private final Duration period;
   private final Thread thread;
 
   DeadlockWatch(RunParts run) {
+    this(run, PERIOD);
+  }
+
+  DeadlockWatch(RunParts run, Duration period) {
     this.run = run;
+    this.period = period;
     thread = Thread.ofPlatform().daemon().name("deadlock-watch").start(this::watch);
   }
 
@@ -47,7 +53,7 @@ final class DeadlockWatch implements AutoCloseable {
     List<RealTimeDeadlock> previouslyFound = List.of();
     try {
       while (!run.verdict().isDecided()) {
-        Thread.sleep(PERIOD);
+        Thread.sleep(period);
         quietPeriods = run.events().progressCount() == progress ? quietPeriods + 1 : 0;
         progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
@@ -79,11 +85,11 @@ final class DeadlockWatch implements AutoCloseable {
     return true;
   }
 
-  private static String message(RealTimeDeadlock deadlock) {
+  private String message(RealTimeDeadlock deadlock) {
     return deadlock.kind() == Kind.CYCLE
         ? deadlock.summary()
         : "no progress for %d s; %s"
-            .formatted(PERIOD.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.summary());
+            .formatted(period.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.summary());
   }
 
   static List<RealTimeDeadlock> find(RunParts run) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import labkit.cluster.Cluster;
 import labkit.cluster.Outcome;
+import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.RealTimeDeadlock;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class DeadlockWatchTest {
 
   private static final Duration SETTLE_TIME = Duration.ofMillis(300);
+  private static final Duration SHORT_PERIOD = Duration.ofMillis(50);
 
   @Test
   void detectsALockCycleOfVirtualThreads() {
@@ -72,7 +74,6 @@ class DeadlockWatchTest {
 
   @Tag("long")
   @Test
-  @Tag("soak")
   void aDeadlockEndsTheTestLongBeforeItsLimit() {
     long start = System.nanoTime();
     Outcome outcome =
@@ -92,14 +93,26 @@ class DeadlockWatchTest {
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(60));
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
   void aTestThatOnlyWaitsIsNotEnded() {
     Outcome.passes(() -> {
       startOne(StandingStill::waitWithoutLocks);
-      Thread.sleep(Duration.ofSeconds(14));
+      try (DeadlockWatch _ = new DeadlockWatch(TestRun.current().parts(), SHORT_PERIOD)) {
+        Thread.sleep(SHORT_PERIOD.multipliedBy(10));
+      }
     });
+  }
+
+  @Test
+  void aChainEndsATestThatMakesNoProgress() {
+    Outcome outcome =
+        Outcome.of(() -> {
+          startOne(StandingStill::blockBehindWaitingHolder);
+          try (DeadlockWatch _ = new DeadlockWatch(TestRun.current().parts(), SHORT_PERIOD)) {
+            Thread.sleep(RunSettings.LIMIT);
+          }
+        });
+    assertThat(outcome.message()).startsWith("no progress for ").contains("holder of server-0-0");
   }
 
   private static Optional<RealTimeDeadlock> find(Runnable server) {

@@ -14,8 +14,14 @@ final class FakeProcess extends Process {
 
   private final InputStream output;
   private final OutputStream input;
+  private final InputStream errors;
 
   FakeProcess(InputStream output, OutputStream input) {
+    this(output, input, InputStream.nullInputStream());
+  }
+
+  FakeProcess(InputStream output, OutputStream input, InputStream errors) {
+    this.errors = errors;
     this.output = output;
     this.input = input;
   }
@@ -37,7 +43,7 @@ final class FakeProcess extends Process {
 
   @Override
   public InputStream getErrorStream() {
-    return InputStream.nullInputStream();
+    return errors;
   }
 
   @Override

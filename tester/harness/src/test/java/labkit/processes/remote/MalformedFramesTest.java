@@ -13,12 +13,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import labkit.MoreOf;
 import labkit.RemoteThrowable;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.processes.NodeProcess;
 import labrpc.NetworkClosedException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.ApplyChannel;
 import raft.Persister;
@@ -35,9 +35,8 @@ class MalformedFramesTest {
     fuzz(3_000);
   }
 
-  @Tag("long")
-  @Tag("soak")
   @Test
+  @MoreOf("blamesTheNodeForAnyGarbage")
   void blamesTheNodeForAnyGarbageInALongRun() throws Throwable {
     fuzz(100_000);
   }

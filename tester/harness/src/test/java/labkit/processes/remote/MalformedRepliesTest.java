@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import labkit.MoreOf;
 import labkit.RemoteThrowable;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
@@ -15,7 +16,6 @@ import labkit.processes.Node;
 import labkit.processes.NodeProcess;
 import labrpc.NetworkClosedException;
 import labrpc.RemoteService;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.ApplyChannel;
 import raft.Persister;
@@ -35,9 +35,8 @@ class MalformedRepliesTest {
     fuzz(1_000);
   }
 
-  @Tag("long")
-  @Tag("soak")
   @Test
+  @MoreOf("callersNeverHang")
   void callersNeverHangInALongRun() throws Throwable {
     fuzz(30_000);
   }

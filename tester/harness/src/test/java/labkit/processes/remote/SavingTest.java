@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import labkit.MoreOf;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.processes.NodePool;
@@ -21,24 +22,30 @@ import raft.RaftPeer;
 /** A save that has returned survives SIGKILL intact. One still in progress is all or nothing. */
 class SavingTest {
 
-  /** Each kill costs a JVM, and falls at another moment in every run. */
-  private static final int KILLS = 60;
-
   private static final int MAX_LIFETIME_MS = 30;
 
   private final Random random = new Random(1);
 
   @Tag("long")
-  @Tag("soak")
   @Test
   void completedSavesSurviveAKill() throws Throwable {
+    killRepeatedly(2);
+  }
+
+  @Test
+  @MoreOf("completedSavesSurviveAKill")
+  void completedSavesSurviveManyKills() throws Throwable {
+    killRepeatedly(30);
+  }
+
+  /** Each kill costs a JVM, and falls at another moment in every run. */
+  private void killRepeatedly(int kills) throws Throwable {
     TestRun.execute(
         Saving.class.getName(),
         "kills",
         RunSettings.withSeed(1),
         () -> {
-          NodePool.shared().resize(3);
-          for (int kill = 0; kill < KILLS; kill++) {
+          for (int kill = 0; kill < kills; kill++) {
             saveAndKill();
           }
         });
