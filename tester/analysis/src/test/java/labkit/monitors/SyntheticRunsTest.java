@@ -29,6 +29,8 @@ import labkit.timeline.SyntheticRunParser;
 import labkit.timeline.Timeline;
 import labkit.timeline.UnrecognizedMessages;
 import labkit.timeline.service.RequestReader;
+import org.apache.commons.lang3.concurrent.ConcurrentException;
+import org.apache.commons.lang3.concurrent.LazyInitializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SyntheticRunsTest {
 
   private static final Path FOLDER = Path.of("tester/analysis/src/test/resources/runs");
+
+  private static final LazyInitializer<List<Violation>> VIOLATIONS =
+      LazyInitializer.<List<Violation>>builder()
+          .setInitializer(() -> violationsOfAllRuns().toList())
+          .get();
 
   record Run(Path file, String text) {
 
@@ -119,8 +126,8 @@ class SyntheticRunsTest {
   @Tag("long")
   void waivingAnAssumptionExcusesOnlyWhatDependsOnIt(
       Assumption assumption, ViolationKind excused, ViolationKind stillReported)
-      throws IOException {
-    assertThat(violationsOfAllRuns().map(Violation::kind)).contains(excused);
+      throws IOException, ConcurrentException {
+    assertThat(VIOLATIONS.get()).extracting(Violation::kind).contains(excused);
     assertThat(violationsOfAllRuns(assumption).map(Violation::kind))
         .contains(stillReported)
         .doesNotContain(excused);

@@ -3,7 +3,7 @@ package labkit.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import org.junit.jupiter.api.Tag;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +19,7 @@ class DifferentialTest {
   }
 
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("kvCheckerAgreesWithTheGeneralSearch")
   void theyAgreeOnEveryKindOfViolation() {
     assertThat(compare(1, 9, 12, 10_000).labels)
         .containsAll(
@@ -28,8 +27,7 @@ class DifferentialTest {
   }
 
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("kvCheckerAgreesWithTheGeneralSearch")
   void theyAgreeOnManyLongHistories() {
     compare(3, 100, 3, 300);
   }

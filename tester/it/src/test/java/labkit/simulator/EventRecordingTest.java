@@ -3,7 +3,9 @@ package labkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import labkit.Sampled;
 import labkit.advice.Pace;
 import labkit.cluster.RunSettings;
@@ -14,32 +16,34 @@ import labkit.events.TraceLevel;
 import labkit.runner.execution.RunMonitors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Recording events must not change a run, or a sweep's failures could not be replayed. */
 @Tag("simulated")
 @Tag("long")
 class EventRecordingTest {
 
-  private static final int SEEDS = 3;
-
   @ParameterizedTest
-  @CsvSource({
-    "raft.RaftTest, TestPersist13C",
-    "raft.RaftTest, TestSnapshotInstallUnreliable3D",
-    "rsm.RsmTest, TestRestartSubmit4A",
-    "kvraft.KvRaftTest, TestSnapshotUnreliableRecover4C",
-  })
-  @Sampled("Persist1|Recover4C")
-  void recordingDoesNotChangeARun(String testClass, String test) {
+  @MethodSource("runs")
+  @Sampled("(Persist1|Recover4C).*seed=5")
+  void recordingDoesNotChangeARun(String testClass, String test, int seed) {
     Simulation.prepare(testClass, SimulatedTest.class.getName());
     EventHooks.setListenerFactory(
         (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
 
-    for (int seed = 5; seed < 5 + SEEDS; seed++) {
-      assertRecordingChangesNothing(testClass, test, seed, Set.of());
-      assertRecordingChangesNothing(testClass, test, seed, EnumSet.allOf(Fault.class));
-    }
+    assertRecordingChangesNothing(testClass, test, seed, Set.of());
+    assertRecordingChangesNothing(testClass, test, seed, EnumSet.allOf(Fault.class));
+  }
+
+  static Stream<Arguments> runs() {
+    return Stream.of(
+            List.of("raft.RaftTest", "TestPersist13C"),
+            List.of("raft.RaftTest", "TestSnapshotInstallUnreliable3D"),
+            List.of("rsm.RsmTest", "TestRestartSubmit4A"),
+            List.of("kvraft.KvRaftTest", "TestSnapshotUnreliableRecover4C"))
+        .flatMap(test ->
+            Stream.of(5, 6, 7).map(seed -> Arguments.of(test.getFirst(), test.getLast(), seed)));
   }
 
   private static void assertRecordingChangesNothing(

@@ -203,7 +203,6 @@ class SimulatedTestTest {
   }
 
   @Test
-  @Tag("soak")
   void aTimeoutStopsTheSweepAndItsJvm() {
     List<ProcessHandle> before = simulators();
     assertThat(failureOf(Launch.of("Failing#endlessSweep"))).isInstanceOf(TimeoutException.class);
@@ -212,7 +211,6 @@ class SimulatedTestTest {
   }
 
   @Test
-  @Tag("soak")
   void theSimulatorExitsWhenJUnitIsKilled() throws Exception {
     Process junit =
         new ProcessBuilder(

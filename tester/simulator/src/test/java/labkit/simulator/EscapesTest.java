@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +18,6 @@ import simulated.Escapes;
 @Tag("simulated")
 class EscapesTest {
 
-  private static final int SEEDS = 50;
-
   static {
     Simulation.prepare("simulated.Escapes");
   }
@@ -26,7 +25,18 @@ class EscapesTest {
   @ParameterizedTest
   @MethodSource("simulated.Escapes#names")
   void repeatsWithTheSameSeed(String name) {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    runSeeds(name, 0, 12);
+  }
+
+  @ParameterizedTest
+  @MethodSource("simulated.Escapes#names")
+  @MoreOf("repeatsWithTheSameSeed")
+  void repeatsWithMoreSeeds(String name) {
+    runSeeds(name, 12, 50);
+  }
+
+  private static void runSeeds(String name, int from, int to) {
+    for (int seed = from; seed < to; seed++) {
       Samples.runTwice(seed, () -> Escapes.run(name));
     }
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.LoopSamples;
@@ -20,9 +21,8 @@ class SpinningTest {
     Simulation.prepare("simulated.LoopSamples");
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
+  @MoreOf("PollingDetectorTest.aPausedComputationIsNotABusyLoop")
   void aPausedComputationIsNotABusyLoop() {
     assertThat(result(LoopSamples::computePeriodically)).isEmpty();
   }
@@ -63,9 +63,21 @@ class SpinningTest {
     }
   }
 
+  /** The loop takes a hundred million iterations to be reported, so this test runs it only once. */
   @Test
   @Tag("long")
   void reportsSpinningOnAPlainField() {
+    List<String> findings = new ArrayList<>();
+    Simulation.Outcome outcome =
+        Simulation.run(
+            1, SimulationOptions.DEFAULT, () -> findings.addAll(LoopSamples.spinOnPlainField()));
+    assertThat(outcome.failure()).isNull();
+    assertIsBusyLoop(findings);
+  }
+
+  @Test
+  @MoreOf("reportsSpinningOnAPlainField")
+  void reportsSpinningOnAPlainFieldAgainInASecondRun() {
     assertIsBusyLoop(result(LoopSamples::spinOnPlainField));
   }
 

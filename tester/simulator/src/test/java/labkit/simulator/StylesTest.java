@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -9,8 +10,6 @@ import simulated.Styles;
 @Tag("simulated")
 class StylesTest {
 
-  private static final int SEEDS = 20;
-
   static {
     Simulation.prepare("simulated.Styles");
   }
@@ -18,7 +17,18 @@ class StylesTest {
   @ParameterizedTest
   @MethodSource("simulated.Styles#names")
   void givesTheExpectedResultForEverySeed(String style) {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    runSeeds(style, 0, 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("simulated.Styles#names")
+  @MoreOf("givesTheExpectedResultForEverySeed")
+  void givesTheExpectedResultForMoreSeeds(String style) {
+    runSeeds(style, 4, 20);
+  }
+
+  private static void runSeeds(String style, int from, int to) {
+    for (int seed = from; seed < to; seed++) {
       Samples.runTwice(seed, () -> Styles.run(style));
     }
   }

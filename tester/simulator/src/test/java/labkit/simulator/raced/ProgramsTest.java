@@ -3,6 +3,7 @@ package labkit.simulator.raced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import labkit.MoreOf;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import labkit.simulator.raced.Programs.Program;
@@ -16,13 +17,25 @@ import simulated.Styles;
 @Tag("raced")
 class ProgramsTest {
 
-  private static final int SEEDS = 20;
+  private static final int SEEDS = 4;
+  private static final int WEEKLY_SEEDS = 20;
   private static final int SEEDS_PER_STYLE = 5;
 
   @ParameterizedTest
   @MethodSource
   void racy(Program program) {
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    assertAlwaysRaces(program, SEEDS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("racy")
+  @MoreOf("racy")
+  void racyWithMoreSeeds(Program program) {
+    assertAlwaysRaces(program, WEEKLY_SEEDS);
+  }
+
+  private static void assertAlwaysRaces(Program program, int seeds) {
+    for (int seed = 1; seed <= seeds; seed++) {
       assertThat(program.run(seed).races()).as("%s, seed %d", program, seed).isNotEmpty();
     }
   }
@@ -34,7 +47,18 @@ class ProgramsTest {
   @ParameterizedTest
   @MethodSource
   void ordered(Program program) {
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    assertNeverRaces(program, SEEDS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("ordered")
+  @MoreOf("ordered")
+  void orderedWithMoreSeeds(Program program) {
+    assertNeverRaces(program, WEEKLY_SEEDS);
+  }
+
+  private static void assertNeverRaces(Program program, int seeds) {
+    for (int seed = 1; seed <= seeds; seed++) {
       assertThat(program.run(seed).races()).as("%s, seed %d", program, seed).isEmpty();
     }
   }
