@@ -12,16 +12,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import labkit.MoreOf;
+import labkit.Sampled;
 import labkit.checker.CheckResult;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients use the reference while its processes are killed, paused and restarted at random. */
 @Tag("long")
 @Tag("exclusive")
-@Tag("soak")
 class ChaosTest {
 
   private static final int PUTS_BETWEEN_FAULTS = 100;
@@ -40,24 +43,34 @@ class ChaosTest {
     layout = FreePorts.layout(3, data);
   }
 
-  @Test
-  void historyIsLinearizable() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"the leader", "all"})
+  @Sampled("the leader")
+  void staysLinearizableAndBounded(String victims) throws Exception {
     try (ReplicaProcesses replicas = new ReplicaProcesses(layout);
         RecordingClients clients = new RecordingClients(layout)) {
       recover(replicas, clients);
       for (Fault fault : Fault.values()) {
-        for (List<Integer> victims : List.of(List.of(leader(replicas)), replicas.all())) {
-          inject(fault, victims, replicas);
-          recover(replicas, clients);
-        }
+        inject(fault, victims.equals("all") ? replicas.all() : List.of(leader(replicas)), replicas);
+        recover(replicas, clients);
       }
       assertThat(clients.check()).isInstanceOf(CheckResult.Legal.class);
       assertThat(replicas.output()).doesNotContain("Replica");
+      assertStateFilesAreBounded(replicas);
+      replicas.assertPeakMemoryIsBounded();
+    }
+  }
+
+  private void assertStateFilesAreBounded(ReplicaProcesses replicas) {
+    for (int replica : replicas.all()) {
+      long fileBytes = layout.folder(replica).resolve("state").toFile().length();
+      assertThat(fileBytes).isLessThan(3L * Replica.MAX_RAFT_STATE);
     }
   }
 
   /** A restart would hide a leak, so replica 0 is only ever paused after the first third. */
   @Test
+  @MoreOf("staysLinearizableAndBounded")
   void staysLinearizableAndBoundedUnderRandomFaults() throws Exception {
     Instant lastKill = Instant.now().plus(Duration.ofSeconds(50));
     Instant end = lastKill.plus(Duration.ofSeconds(100));
@@ -75,10 +88,7 @@ class ChaosTest {
         inject(fault, victims, replicas);
         recover(replicas, clients);
         Thread.sleep(random.nextInt(MAX_CALM_MS));
-        for (int replica : replicas.all()) {
-          long fileBytes = layout.folder(replica).resolve("state").toFile().length();
-          assertThat(fileBytes).isLessThan(3L * Replica.MAX_RAFT_STATE);
-        }
+        assertStateFilesAreBounded(replicas);
         if (sparesReplica0) {
           String kib = ShellCommand.run("ps -o rss= -p " + replicas.pid(0)).text();
           residentKib.add(Long.parseLong(kib.strip()));

@@ -1,26 +1,22 @@
 package labkit.serve;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
 @Tag("exclusive")
-@Tag("soak")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class ReplicaMemoryTest {
 
-  private static final long MAX_RESIDENT_BYTES = 400_000_000;
   private static final String VALUE = "v".repeat(60_000);
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
@@ -32,6 +28,7 @@ class ReplicaMemoryTest {
   }
 
   @Test
+  @MoreOf("ChaosTest.staysLinearizableAndBounded")
   void staysBoundedWithALargeStoreAndAPausedFollower() throws Exception {
     try (ReplicaProcesses replicas = new ReplicaProcesses(layout)) {
       replicas.startMissing();
@@ -43,9 +40,7 @@ class ReplicaMemoryTest {
       replicas.signal("STOP", List.of(1));
       addKeys(1); // commits only once replica 2 has caught up
 
-      for (int replica : replicas.all()) {
-        assertThat(peakResidentBytes(replicas.pid(replica))).isLessThan(MAX_RESIDENT_BYTES);
-      }
+      replicas.assertPeakMemoryIsBounded();
     }
   }
 
@@ -66,13 +61,5 @@ class ReplicaMemoryTest {
       return http.put(key, VALUE, 0).status() == HttpStatus.OK.code
           || http.get(key).status() == HttpStatus.OK.code;
     }
-  }
-
-  private static long peakResidentBytes(long pid) throws IOException {
-    return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
-        .filter(line -> line.startsWith("VmHWM:"))
-        .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
-        .findFirst()
-        .orElseThrow();
   }
 }

@@ -1,5 +1,7 @@
 package labkit.serve;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,9 +10,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import labkit.runner.ChildProcess;
+import org.junit.jupiter.api.condition.OS;
 
 /** The processes of a service, started as the launcher starts them, from this JVM's class path. */
 final class ReplicaProcesses implements AutoCloseable {
+
+  private static final long MAX_RESIDENT_BYTES = 400_000_000;
 
   private final Layout layout;
   private final Path log;
@@ -72,6 +77,23 @@ final class ReplicaProcesses implements AutoCloseable {
   /** What the replicas have printed. */
   String output() throws IOException {
     return Files.readString(log);
+  }
+
+  /** Checks nothing outside Linux, because it reads /proc. */
+  void assertPeakMemoryIsBounded() throws IOException {
+    if (OS.LINUX.isCurrentOs()) {
+      for (int replica : all()) {
+        assertThat(peakResidentBytes(pid(replica))).isLessThan(MAX_RESIDENT_BYTES);
+      }
+    }
+  }
+
+  private static long peakResidentBytes(long pid) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override

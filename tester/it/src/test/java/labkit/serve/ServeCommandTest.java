@@ -98,6 +98,7 @@ class ServeCommandTest {
     // On an overloaded machine, an election can make the outcome unknown.
     assertThat(put(0, "hello", 0).status()).isIn(200, 504);
     await().atMost(Duration.ofMinutes(1)).until(() -> get(1).equals("hello"));
+    assertFolderStaysLockedAfterGarbageCollection(terminal.expect("0: pid (\\d+),").group(1));
 
     MatchResult leader = terminal.expect(LEADER);
     int killed = Integer.parseInt(leader.group(1));
@@ -111,24 +112,19 @@ class ServeCommandTest {
     assertThat(put(killed, "stale", 0).status()).isEqualTo(412);
   }
 
-  @Test
-  @Tag("soak")
-  void folderStaysLockedAfterGarbageCollection() throws Exception {
-    String pid = start(serve + "REPLICA=0").expect("pid (\\d+),").group(1);
+  private void assertFolderStaysLockedAfterGarbageCollection(String pid) throws Exception {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     assertThat(ChildProcess.of(List.of(jcmd.toString(), pid, "GC.run")).start().waitFor()).isZero();
     assertThat(firstLine(serve)).contains("is in use by process " + pid);
   }
 
   @Test
-  @Tag("soak")
   void skeletonPointsToTheTests() throws Exception {
-    start(serve + "SOLUTION=" + skeleton()).expect("curl");
+    start(serve + "SERVERS=1 SOLUTION=" + skeleton()).expect("curl");
     assertThat(get(0)).contains("kvraft1");
   }
 
   @Test
-  @Tag("soak")
   void crashNamesTheLineAndLeavesNothingRunning() throws Exception {
     Path server = skeleton().resolve("kvraft/KvServer.java");
     Files.writeString(
@@ -142,27 +138,12 @@ class ServeCommandTest {
   }
 
   @Test
-  @Tag("soak")
-  void renamedFieldPointsToTheData() throws Exception {
-    Path solution = reference();
-    String command = serve + "SERVERS=1 SOLUTION=" + solution;
-    start(command).expect(LEADER);
-    for (int version = 0; version < 10; version++) { // enough for a snapshot
-      assertThat(put(0, "x".repeat(Request.MAX_VALUE_BYTES), version).status()).isEqualTo(200);
-    }
-    terminationStopsEveryReplica();
-    Path server = solution.resolve("kvraft/KvServer.java");
-    Files.writeString(server, Files.readString(server).replaceAll("\\bvalues\\b", "renamed"));
-    assertThat(ShellCommand.run(command).text()).contains(layout.data() + " holds data");
-  }
-
-  @Test
-  @Tag("soak")
-  void survivesTheLossOfItsClassesButNotOfItsData() throws Exception {
+  void survivesTheLossOfItsClassesButNotOfItsDataOrARenamedField() throws Exception {
     Path solution = reference();
     // Identifies the class folder of this solution among those that other tests use.
     Files.writeString(solution.resolve("kvraft/Marker.java"), "package kvraft; class Marker {}");
-    Terminal terminal = start(serve + "SERVERS=1 SOLUTION=" + solution);
+    String command = serve + "SERVERS=1 SOLUTION=" + solution;
+    Terminal terminal = start(command);
     terminal.expect(LEADER);
     try (Stream<Path> cached = Files.list(Path.of("target/kvraft1"))) {
       FileTree.delete(
@@ -171,10 +152,19 @@ class ServeCommandTest {
               .findAny()
               .orElseThrow());
     }
-    assertThat(put(0, "hello", 0).status()).isEqualTo(200);
-    FileTree.delete(layout.data());
+    for (int version = 0; version < 10; version++) { // enough for a snapshot
+      assertThat(put(0, "x".repeat(Request.MAX_VALUE_BYTES), version).status()).isEqualTo(200);
+    }
+
+    Path moved = Files.move(layout.data(), folder.resolve("moved"));
     terminal.expect("(?s)deleted or moved.*has exited");
     assertThat(terminal.output()).content().doesNotContain("kvraft1");
+
+    terminationStopsEveryReplica();
+    Files.move(moved, layout.data());
+    Path server = solution.resolve("kvraft/KvServer.java");
+    Files.writeString(server, Files.readString(server).replaceAll("\\bvalues\\b", "renamed"));
+    assertThat(ShellCommand.run(command).text()).contains(layout.data() + " holds data");
   }
 
   private Path reference() throws IOException {

@@ -212,7 +212,6 @@ class CodeViewTest extends BrowserTest {
   }
 
   @Test
-  @Tag("soak")
   void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
     replay(
         "index-stored-as-text",

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,13 +39,13 @@ class PlayPageTest extends BrowserTest {
     }
   }
 
-  static void awaitRun() {
+  private static void awaitRun() {
     browser().await("!play.isRunning");
     browser().frame();
   }
 
   /** Clicks a server or a message, and then an action in its menu. */
-  static void choose(String selector, String action) {
+  private static void choose(String selector, String action) {
     browser().clickOn(selector);
     int position = texts("#menu button").indexOf(action);
     assertThat(position).as(action + " in " + textOf("menu")).isNotNegative();
@@ -182,7 +184,6 @@ class PlayPageTest extends BrowserTest {
   }
 
   @Test
-  @Tag("soak")
   void anEditedSolutionRunsTheSameScript() throws IOException {
     runScript("elect S0\nsubmit S0 x");
     Path raft = solution.resolve("raft/Raft.java");
@@ -270,5 +271,121 @@ class PlayPageTest extends BrowserTest {
     browser().await("play.unsent.size === 0");
     browser().open(play.address(), 1600, 900); // clears the errors from the browser's console
     browser().await("play.shown.version > 0");
+  }
+
+  /** A lecturer builds Figure 8 of the Raft paper with the mouse, and presents it by keyboard. */
+  @Nested
+  class FigureEight {
+
+    private static final int MAX_ACTIONS = 25;
+
+    private int actions;
+
+    @AfterEach
+    void restoreTheWindow() {
+      browser().resize(1600, 900);
+      runScript("");
+    }
+
+    private void countAction() {
+      actions++;
+      awaitRun();
+      assertThat(textOf("result")).as(textOf("sentence")).isIn("passed", "nothing run yet");
+    }
+
+    private void act(int server, String action) {
+      choose("[data-server='" + server + "']", action);
+      countAction();
+    }
+
+    private void clickButton(String selector) {
+      browser().clickOn(selector);
+      countAction();
+    }
+
+    private void isolate(int... servers) {
+      for (int server : servers) {
+        browser().clickOn("[data-server='" + server + "']", Chromium.SHIFT);
+      }
+      clickButton("#partition");
+    }
+
+    private void advance(String seconds) {
+      clickButton("[data-wait='" + seconds + "']");
+    }
+
+    /** Each server's log as its terms, such as {@code 124}. */
+    private static List<String> logs() {
+      return List.of(0, 1, 2, 3, 4).stream()
+          .map(server -> texts("#log-grid tbody tr:nth-child(%d) td b".formatted(server + 1)))
+          .map(terms -> String.join("", terms))
+          .toList();
+    }
+
+    @Test
+    void buildsTheFigureAndStepsThroughIt() {
+      browser().resize(1280, 720);
+      runScript("");
+      browser().evaluate("document.getElementById('count').focus()");
+      press("5");
+      countAction();
+      act(0, "Elect");
+      act(0, "Submit");
+      advance("0.2");
+
+      isolate(0, 1);
+      act(0, "Submit");
+      advance("0.05");
+      List<String> a = logs();
+
+      act(0, "Crash");
+      act(4, "Elect");
+      act(4, "Isolate");
+      act(4, "Submit");
+      List<String> b = logs();
+
+      act(4, "Crash");
+      isolate(3, 4);
+      act(0, "Restart");
+      act(0, "Elect");
+      advance("0.05");
+      List<String> c = logs();
+
+      act(0, "Crash");
+      clickButton("#heal");
+      act(4, "Restart");
+      act(4, "Elect");
+      act(4, "Submit");
+      advance("0.2");
+      List<String> d = logs();
+
+      assertThat(actions).isLessThanOrEqualTo(MAX_ACTIONS);
+      assertThat(a).containsExactly("11", "11", "1", "1", "1");
+      assertThat(b).containsExactly("11", "11", "1", "1", "12");
+      assertThat(c).containsExactly("11", "11", "11", "1", "12");
+      assertThat(d).containsExactly("11", "124", "124", "124", "124");
+      assertThat(unrequestedElections()).isEmpty();
+
+      press("Home");
+      for (List<String> panel : List.of(a, b, c, d)) {
+        while (!logs().equals(panel)) {
+          assertThat(text("page.cursor.isAtEnd")).as("has not shown " + panel).isEqualTo("false");
+          press("ArrowRight");
+        }
+      }
+      assertThat(browser().problems()).isEmpty();
+    }
+
+    /** The servers that became candidates during any line but their own {@code elect}. */
+    private static String unrequestedElections() {
+      return text(
+          """
+          play.shown.data.cluster.servers.flatMap(({ number, states }) => states
+            .filter((state, i) => state.role === 'CANDIDATE' && state.term !== states[i - 1].term)
+            .map(({ event }) => page.steps.find((step) => step.event >= event).text)
+            .filter((line) => line !== 'elect S' + number)
+            .map((line) => `S${number} during ${line}`))
+          """);
+    }
   }
 }
