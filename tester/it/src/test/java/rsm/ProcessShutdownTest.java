@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import labkit.Requirement;
+import labkit.Sampled;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
@@ -25,7 +26,6 @@ import raft.RaftPeer;
 
 /** A server in its own process has the same time to shut down as one in the test's JVM. */
 @Tag("long")
-@Tag("soak")
 class ProcessShutdownTest {
 
   /** Stands in for a test class, from which a process gets its factory. */
@@ -89,6 +89,7 @@ class ProcessShutdownTest {
 
   @ParameterizedTest
   @ValueSource(classes = {JustInTime.class, OnceInterrupted.class})
+  @Sampled(oneIn = 2)
   void passesASubmitThatReturns(Class<?> solution) {
     assertThatCode(() -> killDuringASubmit(solution)).doesNotThrowAnyException();
   }

@@ -43,10 +43,9 @@ class AllTargetTest {
 
   @Test
   @Tag("long")
-  @Tag("soak")
   void aPatternMustSelectATestInSomeLabAndInEachNamedLab() throws Exception {
     SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
-    String make = "make SIM=1 SEED=1 SOLUTION='%s' ".formatted(solution);
+    String make = "make SOLUTION='%s' ".formatted(solution);
 
     ShellCommand.Result some = ShellCommand.run(make + "RUN='-run TestBasic4A' all");
     assertThat(some.text())

@@ -26,7 +26,6 @@ class OtherRaftTest {
   }
 
   @Test
-  @Tag("soak")
   void acceptsARaftThatHasTheAdditions() throws Exception {
     ShellCommand.Result printed =
         ShellCommand.run("./lab RAFT=src/solutions/production class-path production");
@@ -36,7 +35,6 @@ class OtherRaftTest {
 
   @ParameterizedTest
   @CsvSource({"raft, RAFT=", "rsm, RAFT=src/main/java SOLUTION="})
-  @Tag("soak")
   void stillShowsRealCompileErrors(String broken, String variables, @TempDir Path folder)
       throws Exception {
     SolutionSources.writePackages(folder, "raft", "rsm");

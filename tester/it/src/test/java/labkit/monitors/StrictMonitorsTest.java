@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import correct.CorrectVariants;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.MoreOf;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With {@code -monitors strict}, a violation fails a test, so correct designs must have none. */
 @Tag("long")
-@Tag("soak")
 class StrictMonitorsTest {
 
   /** No server crashes in this test, so only a monitor can notice the missing save. */
@@ -47,6 +47,7 @@ class StrictMonitorsTest {
     "reads-behind-an-operation, torture4, TestTorture(Reads|Puts)4B",
     "knows-that-a-version-is-over, torture4, TestTorture(Reads|Puts)4B",
   })
+  @MoreOf("strictModeFailsOnAViolationAlone")
   void reportsNothingForACorrectVariant(String variant, String target, String tests) {
     Path classes = PatchedReference.compile(variant, CorrectVariants.patchesOf(variant));
     List<Integer> seeds = Week.current().shareOf(List.of(1, 2, 3, 4, 5, 6, 7, 8), 4);

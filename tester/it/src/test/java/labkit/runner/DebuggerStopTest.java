@@ -29,6 +29,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Debugger;
+import labkit.MoreOf;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class DebuggerStopTest {
   private record Session(String method, int line, String me, String commitIndex, String printed) {}
 
   @Test
-  void stopsRightAfterTheChosenChange() throws Exception {
+  void stopsRightAfterTheChosenChangeOrBeforeItsRpc() throws Exception {
     Session session = debug("FIELD=S2.commitIndex STOP=2 raft1 -run TestBasicAgree3B");
     MatchResult listed =
         CHANGE
@@ -60,10 +61,12 @@ class DebuggerStopTest {
     assertThat(session.me).isEqualTo("2");
     assertThat(session.commitIndex).isEqualTo(listed.group("new"));
     assertThat(session.line).hasToString(listed.group("line"));
+
+    assertStopsInTheHandlerOf(listed, "raft1 -run TestBasicAgree3B");
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("stopsRightAfterTheChosenChangeOrBeforeItsRpc")
   void stopsInTheHandlerThatMadeAFaultyChange(@TempDir Path solution) throws Exception {
     SolutionSources.writeMutant("commit-on-refusal", solution);
     String test = "SOLUTION=" + solution + " raft1 -run TestRejoin3B";
@@ -73,10 +76,14 @@ class DebuggerStopTest {
     assertThat(source.get(Integer.parseInt(faulty.group("caller")) - 1))
         .contains("Math.min(args.leaderCommit(), log.lastIndex())");
 
-    Session session = debug("STOP=rpc" + faulty.group("rpc") + " " + test);
+    assertStopsInTheHandlerOf(faulty, test);
+  }
+
+  private static void assertStopsInTheHandlerOf(MatchResult change, String test) throws Exception {
+    Session session = debug("STOP=rpc" + change.group("rpc") + " " + test);
     assertThat(session.method).isEqualTo("appendEntries");
-    assertThat(session.me).isEqualTo(faulty.group("server"));
-    assertThat(session.commitIndex).isEqualTo(faulty.group("old"));
+    assertThat(session.me).isEqualTo(change.group("server"));
+    assertThat(session.commitIndex).isEqualTo(change.group("old"));
   }
 
   private static Session debug(String arguments) throws Exception {

@@ -46,7 +46,6 @@ class FailureSimulatorTest {
 
   @Test
   @Tag("long")
-  @Tag("soak")
   void simulatesAHangAndGivesItsReplayCommand() {
     TaskResult result = simulator().diagnose(new Run("TestHangsWithServers", 7), failed(TIMEOUT));
 

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import labkit.MoreOf;
+import labkit.Sampled;
 import mutants.PatchedSolution;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code FIELD=} on the command line. The kit shows a history only if the recorded run has the same
@@ -66,7 +69,11 @@ class FieldHistoryTest {
     return result.text();
   }
 
-  private void assertListsTheSamplesChanges(String variables) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"RACE=1", "RACE=0"})
+  @Sampled("RACE=1")
+  void listsEachKindOfChangeAtItsLineWithoutRunningTheSolutionsCode(String variables)
+      throws Exception {
     String printed = runSample("change", "FIELD=Sample.all,early,votes " + variables);
     List<String> source = Files.readAllLines(solution.resolve("kvsrv/Sample.java"), UTF_8);
     List<String> expected = new ArrayList<>();
@@ -80,28 +87,17 @@ class FieldHistoryTest {
         .as(printed)
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(printed).containsPattern("recording stopped at .* more than a million values");
   }
 
   @Test
-  void listsEachKindOfChangeAtItsLineWithoutRunningTheSolutionsCode() throws Exception {
-    assertListsTheSamplesChanges("");
-  }
-
-  @Test
-  @Tag("soak")
-  void listsTheSameChangesUnderTheRaceDetector() throws Exception {
-    assertListsTheSamplesChanges("RACE=1");
-  }
-
-  @Test
-  @Tag("soak")
+  @MoreOf("RecordingLimitsTest.aBusyFieldDoesNotCrowdOutAQuietOne")
   void aBusyFieldReachesTheLimitsWithoutCrowdingOutAQuietOne() throws Exception {
     assertThat(runSample("spin", "FIELD=count,text"))
         .contains("recording stopped at", "oldest changes to Sample.count\n", "null -> \"rare\"");
   }
 
   @Test
-  @Tag("soak")
   void showsAConstructorReplacingTheRestoredMap() throws Exception {
     SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
     edit("kvraft/KvServer.java", "final (Map<String, Versioned> values =)", "$1");
@@ -113,20 +109,6 @@ class FieldHistoryTest {
     assertThat(log()).contains("[at restore(").doesNotContainPattern(" S[013] .* change \\d+:");
   }
 
-  @Test
-  @Tag("soak")
-  void listsTheBlamedServersChangesAndKeepsTheOtherEvidence() throws Exception {
-    SolutionSources.writePackages(solution, "raft", "rsm");
-    edit("rsm/Rsm.java", "raft.snapshot\\(index,", "raft.snapshot(index - 1,");
-    String printed =
-        run("SOLUTION=%s FIELD=opsSinceSnapshot rsm1 -run TestSnapshot4C".formatted(solution))
-            .text();
-    assertThat(log()).contains("last calls between the layers");
-    assertThat(printed)
-        .containsPattern(
-            "(?s)first wrong: (\\S+) s Rsm on (S\\d).* \\1s ---- [^\\n]*\\n +\\S+ \\2 +change (\\d+):");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "kvraft1 -run TestSnapshotRPC4C",
@@ -134,7 +116,7 @@ class FieldHistoryTest {
     "SOLUTION=src/test/fixtures/executors raft1 -run TestPersist13C",
     "production -run TestTransfer6B"
   })
-  @Tag("soak")
+  @Sampled("kvraft1")
   void namesTheRpcBehindACommitInEveryStyle(String arguments) throws Exception {
     ShellCommand.Result result = run("RACE=1 FIELD=all " + arguments);
     assertThat(result.status()).as(result.text()).isZero();
@@ -144,7 +126,7 @@ class FieldHistoryTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("namesTheRpcBehindACommitInEveryStyle")
   void theHooksLeaveEveryEventAsItWas() throws Exception {
     String command = "RACE=1 VIS_ENABLE=always production -run TestTransfer6B";
     run(command);
@@ -159,19 +141,24 @@ class FieldHistoryTest {
   }
 
   @Test
-  @Tag("soak")
-  void revealsNothingOfAPrecompiledRaft() throws Exception {
-    Path classes = PatchedSolution.ofReference("provided", List.of()).compileIn(solution);
+  void listsTheBlamedServersChangesButNothingOfAPrecompiledRaft() throws Exception {
+    Path classes = PatchedSolution.ofReference("provided", List.of()).compileIn(output);
     String jar = output.resolve("raft.jar").toString();
     ToolProvider.findFirst("jar")
         .orElseThrow()
         .run(System.out, System.err, "cf", jar, "-C", classes.toString(), "raft");
-    String command = "RAFT=" + jar + " rsm1 -run TestBasic4A FIELD=";
+    SolutionSources.writePackages(solution, "rsm");
+    edit("rsm/Rsm.java", "raft.snapshot\\(index,", "raft.snapshot(index - 1,");
+    String command = "RAFT=%s SOLUTION=%s rsm1 -run TestSnapshot4C FIELD=".formatted(jar, solution);
 
-    run(command + "all,raft");
+    assertThat(run(command + "all,raft").text())
+        .containsPattern(
+            "(?s)first wrong: (\\S+) s Rsm on (S\\d).* \\1s ---- [^\\n]*\\n +\\S+ \\2 +change (\\d+):");
+    assertThat(log()).contains("last calls between the layers");
     assertThat(log().lines().filter(line -> line.matches(".* change \\d+: .*")))
         .anyMatch(line -> line.contains("Rsm.raft: null -> (precompiled)"))
         .noneMatch(line -> line.matches(".*(Raft\\.java|commitIndex|Log\\.).*"));
+
     ShellCommand.Result refused = run(command + "commitIndex");
     assertThat(refused.text()).contains("has no field commitIndex").doesNotContain("Raft.");
     assertThat(refused.status()).isEqualTo(2);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +25,13 @@ class GroupsTest {
 
   @Tag("long")
   @Test
-  @Tag("soak")
   void groupsComeAndGoInRealTime() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo"));
   }
 
-  @Tag("long")
   @Tag("exclusive")
   @Test
-  @Tag("soak")
+  @MoreOf("groupsComeAndGoInRealTime")
   void groupsComeAndGoInProcessMode() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }

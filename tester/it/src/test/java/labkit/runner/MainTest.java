@@ -77,7 +77,7 @@ class MainTest {
     assertThat(ALL_VERDICTS.get().out())
         .contains(
             """
-                Verdicts.java:27: [the counter]
+                Verdicts.java:41: [the counter]
                     expected: 2
                      but was: 1
             """);
@@ -90,7 +90,7 @@ class MainTest {
             """
             Fatal: Wrong error
                 Verdicts.java:52
-                Verdicts.java:32
+                Verdicts.java:27
                 replay: make SEED=# RUN="-run '^TestEndsFatally$'" kvraft1
                 to search for a failing seed: make SEEDS=1-200 RUN="-failfast -run '^TestEndsFatally$'" kvraft1
             --- FAIL: TestEndsFatally (#s)
@@ -99,14 +99,14 @@ class MainTest {
 
   @Test
   void printsOtherThrowablesAsPanicsWithCausesAndUserFrames() {
-    assertThat(Child.start(Verdicts.class, "-run", "Panics").out())
+    assertThat(ALL_VERDICTS.get().out())
         .contains(
             """
             === RUN   TestPanics
             panic: java.lang.IllegalStateException: no entry
-                fixtures.Verdicts.TestPanics(Verdicts.java:40)
+                fixtures.Verdicts.TestPanics(Verdicts.java:35)
             caused by: java.lang.IndexOutOfBoundsException: the log is empty
-                fixtures.Verdicts.TestPanics(Verdicts.java:38)
+                fixtures.Verdicts.TestPanics(Verdicts.java:33)
                 replay:\
             """);
   }
@@ -145,9 +145,9 @@ class MainTest {
         .containsExactly(
             "--- PASS: TestPasses (#s)",
             "--- FAIL: TestFails (#s)",
-            "--- FAIL: TestFailsInAssertJ (#s)",
             "--- FAIL: TestEndsFatally (#s)",
             "--- FAIL: TestPanics (#s)",
+            "--- FAIL: TestFailsInAssertJ (#s)",
             "--- SKIP: TestIsSkipped (#s)",
             "--- PASS: AnotherPasses (#s)");
     assertThat(ALL_VERDICTS.get().status()).isEqualTo(1);
@@ -259,7 +259,6 @@ class MainTest {
   }
 
   @Test
-  @Tag("soak")
   void truncatesAnEndlessLine() {
     assertThat(HUGE_OUTPUT.get().outOf("TestPrintsOneEndlessLine"))
         .contains("--- PASS: ")

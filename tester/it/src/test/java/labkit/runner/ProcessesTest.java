@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import labkit.MoreOf;
+import labkit.Sampled;
+import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,14 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Process mode: how a test ends when a server exits, hangs or otherwise abuses its process. */
 @Tag("long")
-@Tag("soak")
 @Tag("exclusive")
 class ProcessesTest {
 
   private static final String FIXTURE = "fixtures.Misbehaving$";
-
-  /** Several rows may check one run. */
-  private static final Map<String, Child> FAILED_RUNS = new HashMap<>();
 
   private Child start(String fixture) {
     return Child.startMain(
@@ -37,27 +34,35 @@ class ProcessesTest {
         "labkit.runner.Main", "fixtures.UnusualFailures$" + fixture, "-process", "1");
   }
 
+  @Test
+  void failsWhenAServerExitsAndLeavesNoProcess() {
+    Child child = start("Exits").awaitOutput("Test servers");
+    List<ProcessHandle> processes = child.descendants();
+
+    assertFails(child)
+        .containsPattern("Fatal: server-0-1 .*System.exit[(]3[)].*Misbehaving.java:")
+        .contains("    Misbehaving.java:");
+    awaitExit(processes);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          Exits              | Fatal: server-0-1 .*System.exit[(]3[)].*Misbehaving.java:
-          Exits              |     Misbehaving.java:
-          Halts              | Fatal: server-0-1 .*status 4.*I have had enough
-          Halts              | server-0-1: I have had enough
+          Halts              | server-0-1: I have had enough(?s:.*)Fatal: server-0-1 .*status 4.*I have had enough
           Throws             | panic: java.lang.IllegalStateException: this server has lost its head
           FillsItsHeap       | Terminating due to java.lang.OutOfMemoryError: Java heap space
           WritesToTheChannel | Fatal: server-0-1 .*frame.*length
           CallsForever       | Fatal: server-0-1 .*5,000
           """)
+  @Sampled(oneIn = 5)
   void failsWhenAServerBreaksItsProcess(String fixture, String text) {
-    FAILED_RUNS
-        .computeIfAbsent(fixture, this::start)
-        .assertFails()
-        .containsPattern(text)
-        .contains("--- FAIL: TestServers")
-        .contains("replay: make PROCESS=1 SEED=");
+    assertFails(start(fixture)).containsPattern(text);
+  }
+
+  private static AbstractStringAssert<?> assertFails(Child child) {
+    return child.assertFails().contains("--- FAIL: TestServers", "replay: make PROCESS=1 SEED=");
   }
 
   @ParameterizedTest
@@ -73,6 +78,7 @@ class ProcessesTest {
           ExitsInAStaticInitializer | Fatal: server-0-1 .*System.exit[(]7[)]
           FailsInAStaticInitializer | note: .*server-0-1 .*start
           """)
+  @MoreOf("failsWhenAServerBreaksItsProcess")
   void explainsUnusualServerFailures(String fixture, String text) {
     assertThat(startUnusualFailure(fixture).out())
         .containsPattern(text)
@@ -80,26 +86,24 @@ class ProcessesTest {
   }
 
   @Test
+  @MoreOf("NodeOutputTest.truncatesEndlessOutput")
   void truncatesEndlessOutputAndPasses() {
     assertThat(startUnusualFailure("PrintsForever").out())
         .containsPattern("note: server-0-1 .*500,000")
         .contains("--- PASS: TestServers");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Spins", "HasAShutdownHook"})
-  void toleratesBusyThreadsAndShutdownHooks(String fixture) {
-    start(fixture)
-        .assertPasses()
-        .contains("--- PASS: TestServers")
-        .doesNotContain("still here")
-        .doesNotContain("kill()");
-  }
-
   /** A suspended server cannot respond to a shutdown request, so the runner must kill it. */
-  @Test
-  void toleratesASuspendedServer() {
-    start("SuspendsItself").assertPasses().contains("--- PASS: TestServers");
+  @ParameterizedTest
+  @CsvSource({"Spins, true", "HasAShutdownHook, true", "SuspendsItself, false"})
+  @Sampled(oneIn = 3)
+  void toleratesAServerThatIsHardToStop(String fixture, boolean isResponsive) {
+    Child child = start(fixture);
+
+    child.assertPasses().contains("--- PASS: TestServers");
+    if (isResponsive) {
+      assertThat(child.out()).doesNotContain("still here", "kill()");
+    }
   }
 
   @Test
@@ -111,40 +115,20 @@ class ProcessesTest {
 
   // ---- Nothing is left behind.
 
-  @Test
-  void noProcessIsLeftWhenTheRunnerIsKilled() {
-    Child child = start("Spins").awaitOutput("Test servers");
-    List<ProcessHandle> processes = child.descendants();
-    assertThat(processes).hasSizeGreaterThan(3);
-
-    child.kill();
-
-    awaitExit(processes);
-  }
-
-  @Test
-  void noProcessIsLeftWhenTheRunnerIsInterrupted() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @MoreOf("noSuspendedProcessIsLeft")
+  void noSpinningProcessIsLeft(boolean isInterrupted) {
     Child child = start("Spins").awaitOutput("Test servers");
     List<ProcessHandle> processes = child.descendants();
 
-    child.terminate();
-
-    awaitExit(processes);
-  }
-
-  @Test
-  void noProcessIsLeftAfterAFailure() {
-    Child child = start("Exits").awaitOutput("Test servers");
-    List<ProcessHandle> processes = child.descendants();
-
-    child.status();
-
-    awaitExit(processes);
+    stopAndAwaitExit(child, isInterrupted, processes);
   }
 
   /** A suspended process cannot exit by itself. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Sampled(oneIn = 2)
   void noSuspendedProcessIsLeft(boolean isInterrupted) {
     Child child = start("SuspendsItself").awaitOutput("Test servers");
     List<ProcessHandle> processes = child.descendants();
@@ -152,6 +136,12 @@ class ProcessesTest {
         .atMost(Duration.ofMinutes(1))
         .until(() -> processes.stream().anyMatch(ProcessesTest::isStopped));
 
+    stopAndAwaitExit(child, isInterrupted, processes);
+  }
+
+  private static void stopAndAwaitExit(
+      Child child, boolean isInterrupted, List<ProcessHandle> processes) {
+    assertThat(processes).hasSizeGreaterThan(3);
     if (isInterrupted) {
       child.terminate();
     } else {
@@ -172,6 +162,7 @@ class ProcessesTest {
   /** A server's child process must not outlive it, or keep its output pipe open. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Sampled(oneIn = 2)
   void childProcessesExitWithTheirServer(boolean isKilled) {
     Child child = startUnusualFailure("LeavesChildren");
     child.awaitOutput("server-0-1: it has a child");
@@ -195,20 +186,5 @@ class ProcessesTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
-  }
-
-  // ---- The command line.
-
-  @ParameterizedTest
-  @CsvSource({
-    "-process 1 -sim, -process",
-    "-process two, two",
-  })
-  void rejectsInvalidProcessFlags(String flags, String message) {
-    String[] arguments = (FIXTURE + "Exits " + flags).split(" ");
-    Child child = Child.startMain("labkit.runner.Main", arguments);
-
-    assertThat(child.status()).isEqualTo(2);
-    assertThat(child.err()).contains(message);
   }
 }

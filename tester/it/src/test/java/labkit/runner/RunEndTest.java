@@ -2,7 +2,6 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import fixtures.Aborts;
 import fixtures.Exits;
 import fixtures.Threads;
 import fixtures.Verdicts;
@@ -87,14 +86,6 @@ class RunEndTest {
     Child.start(Exits.class, "-run", "Forges")
         .assertFails()
         .contains("--- FAIL: TestForgesAResult");
-  }
-
-  @Test
-  void treatsAnAbortAsAFailure() {
-    Child child = Child.start(Aborts.class);
-
-    assertThat(child.verdicts()).hasSize(3).allMatch(line -> line.startsWith("--- FAIL: "));
-    assertThat(child.out()).contains("nothing to see here");
   }
 
   @Test

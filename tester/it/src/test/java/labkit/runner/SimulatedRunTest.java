@@ -2,8 +2,6 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import fixtures.Aborts;
-import fixtures.BrokenInitializer;
 import fixtures.HasLifecycleMethod;
 import fixtures.HiddenErrors;
 import fixtures.Inheriting;
@@ -16,9 +14,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import labkit.FileTree;
+import labkit.Sampled;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** End-to-end tests of the runner simulating one seed at a time. */
 @Tag("long")
@@ -31,6 +33,11 @@ class SimulatedRunTest {
   private static final Supplier<Child> WHY =
       Child.shared(
           () -> Child.startSimulated(Seeded.class, "-run", "FailsInSome", "-seed", "7", "-why"));
+
+  /** Stops at seed 7, the first that fails. */
+  private static final Supplier<Child> REPETITIONS =
+      Child.shared(
+          () -> run("-run=FailsInSome", "-seed=5", "-count=9", "-failfast", "-only=none"));
 
   private static final Supplier<Child> TWICE =
       Child.shared(() -> Child.startSimulated(UnstableRuns.class, "-twice"));
@@ -84,32 +91,32 @@ class SimulatedRunTest {
   // the minimized run.
   @Test
   void failureReportMatchesItsReplay() {
-    Child first = WHY.get();
-    Child replay = run("-run", "FailsInSome", "-seed", "7", "-only", "none");
-
-    assertThat(beforeTheReplayLine(first)).anyMatch(line -> line.contains("seed 7: Fatal:"));
-    assertThat(beforeTheReplayLine(first)).isEqualTo(beforeTheReplayLine(replay));
+    assertThat(lastReport(WHY.get()))
+        .anyMatch(line -> line.contains("seed 7: Fatal:"))
+        .isEqualTo(lastReport(REPETITIONS.get()));
   }
 
-  private static List<String> beforeTheReplayLine(Child child) {
-    return child.out().lines().takeWhile(line -> !line.matches(" +(why|replay): .*")).toList();
+  /** What the last run printed before its replay command. */
+  private static List<String> lastReport(Child child) {
+    return StringUtils.substringAfterLast(child.out(), "=== RUN")
+        .lines()
+        .takeWhile(line -> !line.matches(" +(why|replay): .*"))
+        .toList();
   }
 
   @Test
-  @Tag("soak")
   void givesEachRepetitionTheNextSeedAndStopsAtTheFirstFailureIfAsked() {
-    Child child = run("-run", "FailsInSome", "-seed", "5", "-count", "9", "-failfast");
+    Child child = REPETITIONS.get();
 
     assertThat(child.out().lines().filter(line -> line.startsWith("--- PASS"))).hasSize(2);
     assertThat(child.out()).contains("seed 7: Fatal:");
   }
 
   @Test
-  @Tag("soak")
-  void writesXmlAndJsonWithVirtualDurationsAndRealTimestamps(@TempDir Path folder) {
+  void writesXmlAndJsonWithVirtualDurationsAndFailsAnExit(@TempDir Path folder) {
     Path xml = folder.resolve("report.xml");
     Instant start = Instant.now();
-    Child child = run("-run", "Minute", "-json", "-xml", xml.toString());
+    Child child = run("-run", "Minute|Exits", "-seed", "3", "-json", "-xml", xml.toString());
 
     assertThat(child.events())
         .anySatisfy(event -> {
@@ -119,19 +126,13 @@ class SimulatedRunTest {
         .map(event -> Instant.parse(event.get("Time").getAsString())) // real, not the test's time
         .allSatisfy(time -> assertThat(time).isBetween(start, Instant.now()));
     assertThat(Files.exists(xml)).isTrue();
-  }
-
-  @Test
-  @Tag("soak")
-  void failsIfTheCodeUnderTestEndsTheProcess() {
-    run("-run", "Exits", "-seed", "3")
-        .assertFails()
+    child.assertFails();
+    assertThat(child.textOfEvents())
         .containsPattern("seed 3: panic: System.exit\\(3\\) .*TestExits")
         .contains("(Seeded.java:37)\n", "replay: make SIM=1 SEED=", "--- FAIL: TestExits");
   }
 
   @Test
-  @Tag("soak")
   void failsIfAThreadNeverYields() {
     run("-run", "Hangs", "-seed", "3", "-patience", "2s")
         .assertFails()
@@ -175,7 +176,6 @@ class SimulatedRunTest {
   }
 
   @Test
-  @Tag("soak")
   void notesThatAScriptTestIgnoresAnEditedScript(@TempDir Path project) throws IOException {
     for (String shared : List.of("build", "target")) {
       Files.createSymbolicLink(project.resolve(shared), Path.of(shared).toAbsolutePath());
@@ -211,40 +211,39 @@ class SimulatedRunTest {
   }
 
   @Test
-  void treatsAnAbortAsAFailure() {
-    assertThat(Child.startSimulated(Aborts.class).verdicts())
-        .hasSize(3)
-        .allMatch(line -> line.startsWith("--- FAIL: "));
-  }
-
-  @Test
-  @Tag("soak")
-  void runsInheritedTestsAsRealTimeDoes() {
+  void runsInheritedTestsAndFailsAbortedOnesAsRealTimeDoes() {
     List<String> simulated = Child.startSimulated(Inheriting.Derived.class).verdicts();
+    Child realTime = Child.start(Inheriting.Derived.class);
 
     assertThat(simulated)
         .map(verdict -> verdict.replaceAll(" \\(.*", ""))
         .containsExactly(
+            "--- FAIL: TestAbortsItself",
+            "--- FAIL: TestIsAbortedByTheCodeUnderTest",
+            "--- FAIL: TestIsAbortedWithAForgedStackTrace",
             "--- FAIL: TestOfSuperclass",
             "--- PASS: TestOverridden",
             "--- SKIP: TestDisabled",
             "--- FAIL: TestOfInterface");
-    assertThat(Child.start(Inheriting.Derived.class).verdicts()).isEqualTo(simulated);
+    assertThat(realTime.verdicts()).isEqualTo(simulated);
+    assertThat(realTime.out()).contains("nothing to see here");
   }
 
   @Test
   void reportsWhatAStaticInitializerThrew() {
-    Child.startSimulated(BrokenInitializer.class)
-        .assertPasses()
+    assertThat(HIDDEN_ERRORS.get().outOf("TestHidesTheError"))
+        .contains("--- PASS: TestHidesTheError")
         .containsPattern(
             "note: .*BrokenInitializer\\$Settings.*BrokenInitializer.java:11.*NumberFormat");
   }
 
   // ---- Classes that cannot be simulated
 
-  @Test
-  void refusesAClassThatNeedsJUnit() {
-    Child child = Child.startSimulated(HasLifecycleMethod.class);
+  @ParameterizedTest
+  @ValueSource(strings = {"-seed=1", "-seeds=1-2"})
+  @Sampled(oneIn = 2)
+  void refusesAClassThatNeedsJUnit(String seeds) {
+    Child child = Child.startSimulated(HasLifecycleMethod.class, seeds);
 
     assertThat(child.err())
         .contains("fixtures.HasLifecycleMethod.setUp", "@BeforeEach")
@@ -262,7 +261,7 @@ class SimulatedRunTest {
     child.assertPasses().contains("good night\n", "--- PASS: TestSleepsForAMinute");
   }
 
-  private Child run(String... flags) {
+  private static Child run(String... flags) {
     return Child.startSimulated(Seeded.class, flags);
   }
 }

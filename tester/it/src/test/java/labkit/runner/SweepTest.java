@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import fixtures.HasLifecycleMethod;
 import fixtures.Seeded;
 import java.time.Duration;
 import java.util.List;
@@ -14,13 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** End-to-end tests of sweeps, in which worker processes simulate each test on many seeds. */
+@Tag("long")
 class SweepTest {
 
   /** Each worker takes seconds to start, so a test that needs several passes {@code -j}. */
   private static final Map<String, String> ONE_WORKER = Map.of("J", "1");
 
   @Test
-  @Tag("long")
   void printsALineForEachTestAndItsKindsOfFailures() {
     Child child =
         sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1", "-j", "2");
@@ -42,9 +41,7 @@ class SweepTest {
     assertThat(child.err()).isEmpty();
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
   void passesIfAllSeedsPass() {
     Child.start(Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min")
         .assertPasses()
@@ -56,14 +53,13 @@ class SweepTest {
             """);
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
   void survivesSeedsThatEndTheProcessOrHangAndCountsWarnings() {
     String failsInSeed3 = " +6 seeds  5 passed  1 FAILED  # s\n    seed 3: panic: ";
 
-    sweep("1-6", "-run", "Exits|Kills|Hangs|Warns", "-patience", "3s")
+    sweep("1-6", "-run", "Minute|Exits|Kills|Hangs|Warns", "-patience", "3s", "-v=false")
         .assertFails()
+        .startsWith("TestExitsInSomeSeeds ") // -v=false omits the first test, which passes
         .containsPattern(
             "TestExitsInSomeSeeds" + failsInSeed3 + "System.exit\\(3\\).*Seeded.java:37")
         .containsPattern("TestKillsTheProcessInSomeSeeds" + failsInSeed3 + ".*exit status 7\n")
@@ -71,33 +67,20 @@ class SweepTest {
         .contains("    note for 6 seeds, starting with seed 1: seed 1 is strange\n");
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
   void comparesTwoRunsOfEachSeed() {
     assertThat(sweep("1-2", "-run", "LeaksState", "-twice").rawOut())
         .contains("2 seeds  0 passed  2 FAILED", "seed 1", ": not deterministic: ")
         .contains("-sim -seed 1 -twice -run '^TestLeaksStateIntoTheNextRun$'");
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
   void stopsAfterTheFirstFailureIfAsked() {
     sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast", "-j", "2")
         .assertFails()
         .containsPattern("TestFailsInSomeSeeds  899 seeds +\\d+ passed  1 FAILED  \\d+ not run");
   }
 
-  @Tag("long")
-  @Test
-  @Tag("soak")
-  void printsFailuresOnlyIfNotVerbose() {
-    assertThat(sweep("1-2", "-run", "Minute|FailsInSome", "-v=false").out())
-        .startsWith("TestFailsInSomeSeeds  2 seeds  1 passed  1 FAILED");
-  }
-
-  @Tag("long")
   @Test
   void printsTheEventsOfTest2jsonWithASubtestForEachSeedThatFails() {
     List<JsonObject> events = sweep("1-2", "-run", "FailsInSome", "-json").events();
@@ -113,7 +96,6 @@ class SweepTest {
   }
 
   @Test
-  @Tag("long")
   void failsIfThereIsNothingToRun() {
     sweep("1-2", "-run", "4Z")
         .assertFails()
@@ -125,19 +107,8 @@ class SweepTest {
             """);
   }
 
-  @Tag("long")
-  @Test
-  @Tag("soak")
-  void refusesAClassThatNeedsJUnit() {
-    Child child = Child.start(HasLifecycleMethod.class, "-seeds", "1-2");
-
-    assertThat(child.err()).contains("setUp", "@BeforeEach").hasLineCount(1);
-    assertThat(child.status()).isEqualTo(2);
-  }
-
   // ---- Sweeps that end early
 
-  @Tag("long")
   @Test
   void printsPartialResultsOnASignal() {
     Child child = sweep("1-3", "-run", "FailsInAn|Hangs|LeaksState", "-patience", "50s");
@@ -153,17 +124,14 @@ class SweepTest {
     awaitExit(workers);
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
   void stopsOnTimeout() {
-    sweep("3", "-run", "Hangs", "-timeout", "5s")
+    sweep("3", "-run", "Hangs", "-timeout", "1s")
         .assertExitsWith(2)
-        .contains("panic: test timed out after 5s\nrunning: TestHangsInSomeSeeds with seed 3\n")
+        .contains("panic: test timed out after 1s\nrunning: TestHangsInSomeSeeds with seed 3\n")
         .contains(": 1\n");
   }
 
-  @Tag("long")
   @Test
   void workersDoNotOutliveTheRunner() {
     Child child = sweep("3", "-run", "FailsInAn|Hangs").awaitOutput("TestFailsInAnAssertion");

@@ -61,14 +61,6 @@ class TimelineOutputTest {
   }
 
   @Test
-  void passingTestWritesNoTimelineEvenIfItTracesEveryTopic() {
-    run("-run", "Passes", "-trace", "all")
-        .assertPasses()
-        .contains("[echo] said hello", "[other] nobody asked for this");
-    assertThat(timeline()).doesNotExist();
-  }
-
-  @Test
   void visAlwaysWritesATimelineForAPassingTestWithOnlyTheRequestedTraceTopics() throws IOException {
     Map<String, String> always =
         Map.of("VIS_ENABLE", "always", "VIS_FILE", timeline().toString(), "TRACE", "append, echo");
@@ -100,9 +92,15 @@ class TimelineOutputTest {
   }
 
   @Test
-  void reportsAnUnwritableTimelineAndKeepsTheVerdict() throws IOException {
+  void attemptsATimelineOnlyForAFailureAndKeepsTheVerdictIfItIsUnwritable() throws IOException {
     Files.createFile(folder.resolve("sub")); // where a folder is needed
 
-    run("-run", "Fails").assertFails().containsPattern("info: .*Exception");
+    Child child = run("-run", "Passes|Fails", "-trace", "all");
+
+    child.assertFails();
+    assertThat(child.outOf("TestPassesWithServers"))
+        .contains("[echo] said hello", "[other] nobody asked for this", "--- PASS")
+        .doesNotContain("info: ");
+    assertThat(child.outOf("TestFailsWithServers")).containsPattern("info: .*Exception");
   }
 }

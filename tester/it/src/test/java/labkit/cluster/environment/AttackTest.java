@@ -61,7 +61,6 @@ class AttackTest {
   }
 
   @Test
-  @Tag("soak")
   void exploitsAnAcknowledgedEntryThatALogRepairLoses() {
     Path classes =
         PatchedReference.compile(
@@ -74,7 +73,6 @@ class AttackTest {
 
   /** The stale term is harmless, because a leader only checks whether a reply's term is newer. */
   @Test
-  @Tag("soak")
   void onlyNotesAHarmlessViolation() {
     Patch repliesWithOldTerm =
         new Patch(
@@ -90,14 +88,15 @@ class AttackTest {
 
   /** Targeted faults crash servers, but persistence is not required until 3C. */
   @Test
-  @Tag("soak")
   void part3BTestsDoNotRequirePersistence() {
     Patch savesNothing =
         new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");
     Path classes = PatchedReference.compile("attack-unsaved", List.of(savesNothing));
-    for (String test : List.of("TestTortureStarts3B", "TestTortureLag3B")) {
-      assertThat(sweep(classes, test)).contains("PASS").noneMatch(line -> line.contains("note:"));
-    }
+    assertThat(sweep(classes, "TestTortureStarts3B|TestTortureLag3B"))
+        .contains("PASS")
+        .noneMatch(line -> line.contains("note:"))
+        .filteredOn(line -> line.contains(" 1 passed "))
+        .hasSize(2);
     assertThat(sweep(classes, TORTURE_TEST)).doesNotContain("PASS");
   }
 
