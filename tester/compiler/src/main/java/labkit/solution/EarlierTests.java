@@ -31,7 +31,7 @@ import labkit.SourceText;
 public final class EarlierTests {
 
   /** In a folder of earlier classes, has a line for each {@link Conflict}. */
-  private static final String CONFLICTS = "conflicts.txt";
+  public static final String CONFLICTS = "conflicts.txt";
 
   private static final String JAVA = ".java";
 

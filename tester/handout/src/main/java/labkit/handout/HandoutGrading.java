@@ -189,6 +189,8 @@ final class HandoutGrading {
         Path source = folder.relativize(file.resolveSibling(sourceName(file)));
         if (file.endsWith(KitClasses.ERRORS)) {
           entries.put(Archive.entryName(root, file), new byte[0]); // they may quote a private test
+        } else if (file.endsWith(EarlierTests.CONFLICTS)) {
+          entries.put(Archive.entryName(root, file), publicConflicts(folder));
         } else if (Files.exists(handout.testSources().resolve(source))
             // A source that the project lacks is a former test helper.
             || Files.notExists(project.testSources().resolve(source))) {
@@ -198,6 +200,15 @@ final class HandoutGrading {
       }
     }
     return entries;
+  }
+
+  /** A conflict's message says what its tests check, which would give away a withheld test. */
+  private byte[] publicConflicts(Path folder) {
+    return EarlierTests.conflictsIn(folder).stream()
+        .filter(conflict -> !withholdsAll(conflict.tests()))
+        .map(conflict -> conflict.toLine() + "\n")
+        .collect(Collectors.joining())
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   private Optional<byte[]> publishedContents(Path file, @Nullable RedactedTest redaction)
