@@ -15,11 +15,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.Rules;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
+import org.apache.commons.lang3.StringUtils;
 
 /** A handout in its own folder, in which tests run commands as a student would. */
-final class HandoutCopy {
+public record HandoutCopy(Path folder) {
 
   /** The parent folder of all handouts that tests build. */
   private static final Path ROOT = Path.of("target", "handouts");
@@ -28,17 +30,21 @@ final class HandoutCopy {
   private static final String RUN =
       System.getProperty("labkit.run", Long.toString(ProcessHandle.current().pid()));
 
-  private final Path folder;
-
-  private HandoutCopy(Path folder) {
-    this.folder = folder;
-  }
-
   /** A command's output, errors and exit status. */
-  record Output(List<String> out, String err, int status) {
+  public record Output(List<String> out, String err, int status) {
 
-    Output {
+    public Output {
       out = List.copyOf(out);
+    }
+
+    /** The output, followed by the errors. */
+    public String text() {
+      return String.join("\n", out) + "\n" + err;
+    }
+
+    /** The output's lines without their alignment. */
+    public List<String> rows() {
+      return out.stream().map(StringUtils::normalizeSpace).toList();
     }
   }
 
@@ -105,7 +111,7 @@ final class HandoutCopy {
    * They are recorded once for each distinct kit.jar, and are valid only if the jars keep their
    * modification times.
    */
-  HandoutCopy withJvmCaches() {
+  public HandoutCopy withJvmCaches() {
     String kit = run("cksum <lib/kit.jar").out().getFirst().replace(' ', '-');
     String name = "caches-%s-%s".formatted(RUN, kit);
     runOnce(name, () -> shell("sh '%s/lab' record-caches".formatted(copy(name).folder)));
@@ -134,7 +140,7 @@ final class HandoutCopy {
   }
 
   /** Replaces the skeletons with the reference solution, for the labs in this handout. */
-  HandoutCopy withReference() throws IOException {
+  public HandoutCopy withReference() throws IOException {
     for (Path file : SolutionSources.studentFiles()) {
       if (hasSkeletonIn(file.getName(0))) {
         Path copy = folder.resolve(CURRENT.mainSources()).resolve(file);
@@ -163,11 +169,11 @@ final class HandoutCopy {
     Files.writeString(
         folder.resolve("build/plan.json"),
         """
-        {"name": "quick", "seeds": 1, "isolation": "none", "audit": "none", "rules": "1.3.0",
+        {"name": "quick", "seeds": 1, "isolation": "none", "audit": "none", "rules": "%s",
          "limits": {"patienceSeconds": 20, "heapMb": %d, "runsPerWorker": 50},
          "parts": [{"name": "4A", "tests": [{"name": "TestBasic4A", "points": 2}]}]}
         """
-            .formatted(heapMb));
+            .formatted(Rules.LATEST, heapMb));
     return this;
   }
 
@@ -176,10 +182,6 @@ final class HandoutCopy {
     Files.writeString(
         FileTree.withParents(folder.resolve(CURRENT.mainSources()).resolve(file)), text);
     return this;
-  }
-
-  Path folder() {
-    return folder;
   }
 
   Path zip() {
@@ -201,7 +203,7 @@ final class HandoutCopy {
   }
 
   /** Runs a shell command in the handout, and waits for it to exit. */
-  Output run(String command) {
+  public Output run(String command) {
     return run(folder, command);
   }
 

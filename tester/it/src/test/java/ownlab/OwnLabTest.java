@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,9 +52,8 @@ class OwnLabTest {
         .run(null, null, null, arguments.toArray(String[]::new));
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
+  @MoreOf("AdaptedLabTest.theLastReleasesCustomLabStillPasses")
   void theCommandsPrintWhatThePageShows() throws IOException, InterruptedException {
     KitCopy.create(folder);
     for (PageStep step : PageStep.readAll(PAGE)) {

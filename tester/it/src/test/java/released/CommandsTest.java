@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
@@ -65,8 +66,7 @@ class CommandsTest {
   @Tag("exclusive")
   @ParameterizedTest
   @MethodSource("withProcesses")
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("releasedCommandsStillPass")
   void releasedCommandsWithProcessesStillPass(String command) throws Exception {
     releasedCommandsStillPass(command);
   }

@@ -6,7 +6,6 @@ import architecture.ApiStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.runner.ShellCommand;
@@ -76,15 +76,10 @@ class CustomLabTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("AdaptedLabTest.theLastReleasesCustomLabStillPasses")
   void stillRunsInTheKitAndInAHandout(Path lab) throws Exception {
     KitCopy kit = KitCopy.create(folder);
-    FileTree.copy(lab.resolve("src"), folder.resolve("src"));
-    Files.write(
-        folder.resolve("build/labs"),
-        Files.readAllBytes(lab.resolve("build/labs")),
-        StandardOpenOption.APPEND);
+    new Release(lab.resolve("..")).addCustomLabTo(folder);
 
     ShellCommand.Result solution = kit.run("make SIM=1 SEED=1 backup");
     ShellCommand.Result skeleton =

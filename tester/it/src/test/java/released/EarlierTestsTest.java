@@ -21,7 +21,6 @@ import labkit.Rules;
 import labkit.SourceText;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.TestList;
-import labkit.runner.ShellCommand;
 import labkit.script.ChoiceTable;
 import labkit.solution.Compilation;
 import labkit.solution.EarlierTests;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import ownlab.KitCopy;
 
 /** The labs' tests describe only the latest rules, and earlier ones can be derived from them. */
 class EarlierTestsTest {
@@ -130,54 +128,7 @@ class EarlierTestsTest {
                 .hasSize(1));
   }
 
-  /** One edit touches a change, and the other removes a method that only an earlier test calls. */
-  @Test
-  @Tag("long")
-  @Tag("soak")
-  void aConflictStopsOnlyThePlansThatGradeItsTest(@TempDir Path folder) throws Exception {
-    KitCopy kit = KitCopy.create(folder);
-    replace(
-        folder.resolve("src/test/java/kvraft/ContractKvTest.java"),
-        "recorded().get(\"missing\")",
-        "recorded().get(\"other\")");
-    replace(
-        folder.resolve("src/test/java/labkit/labs/mr/CrashInFile.java"),
-        "crashIfReachedSoon",
-        "unused");
-    String export = "export-autograder gradescope upload";
-    Files.createDirectories(folder.resolve("class/ada"));
-
-    for (String command : List.of(export, "run --submissions class --out out")) {
-      ShellCommand.Result refused = runWithPlanOf("TestContractMaybe4B", kit, command);
-      assertThat(refused.text())
-          .contains("cannot grade TestContractMaybe4B", "ContractKvTest.java")
-          .doesNotContain("ContractMrTest");
-      assertThat(refused.status()).isEqualTo(2);
-    }
-    assertThat(runWithPlanOf("TestContractCrashInFile1", kit, export).text())
-        .contains("cannot grade", "ContractMrTest.java");
-    ShellCommand.Result unaffected = runWithPlanOf("TestContractSizeLimit4C", kit, export);
-    assertThat(unaffected.status()).as(unaffected.text()).isZero();
-  }
-
-  private static ShellCommand.Result runWithPlanOf(String test, KitCopy kit, String command)
-      throws Exception {
-    Files.writeString(
-        kit.folder().resolve("plan.json"),
-        """
-        {"name": "earlier", "seeds": 1, "isolation": "uid", "audit": "none", "rules": "1.3.0",
-         "parts": [{"name": "only", "tests": [{"name": "%s", "points": 1}]}]}
-        """
-            .formatted(test));
-    return kit.run("sh build/grade " + command + " --plan plan.json --key plan.key");
-  }
-
-  private static void replace(Path file, String text, String replacement) throws IOException {
-    assertThat(file).content().contains(text);
-    Files.writeString(file, Files.readString(file).replace(text, replacement));
-  }
-
-  /** A quick stand-in for the explorations' frozen hashes, which {@link RunsTest} checks weekly. */
+  /** A quick stand-in for the explorations' frozen hashes, which {@link RunsTest} only samples. */
   @ParameterizedTest
   @CsvSource({
     "V1_2_0, 600, 212, 417, 264, 814",

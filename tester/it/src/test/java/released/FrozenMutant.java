@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import labkit.FileTree;
 import labkit.Rules;
@@ -70,7 +71,7 @@ record FrozenMutant(String commit, Release files) {
         new FrozenRuns(choice.mutant, rules, Runtime.version().feature(), runs)
             .write(files.file(rules + FrozenRuns.EXTENSION));
       }
-      FileTree.delete(classes.getParent());
+      FileTree.delete(Objects.requireNonNull(classes.getParent()));
     }
   }
 }

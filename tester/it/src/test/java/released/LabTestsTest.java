@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import labkit.solution.Compilation;
@@ -73,9 +74,8 @@ class LabTestsTest {
   }
 
   /** The tests in {@code rsm} lose their helpers and need kit.jar's; the others keep theirs. */
-  @Tag("long")
   @Test
-  @Tag("soak")
+  @MoreOf("compileAndPassWithTheirOwnHelpers")
   void passInAHandoutWithOrWithoutTheirHelpers() throws Exception {
     assertThat(ShellCommand.run("make handout PARTS='3 4' OUT='%s'".formatted(folder)).status())
         .isZero();
@@ -99,7 +99,6 @@ class LabTestsTest {
 
   @Tag("long")
   @Test
-  @Tag("soak")
   void aSolutionMayIncludeOldTestsAndReuseAHelpersName() throws Exception {
     Path solution = unpack(BEFORE_HELPERS_MOVED, folder.resolve("java"));
     SolutionSources.writeReference(solution);

@@ -8,6 +8,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -77,6 +78,10 @@ public record Release(Path folder) {
     return ROW_OF_INDEX.matcher(Files.readString(INDEX)).results().map(it -> it.group(1)).toList();
   }
 
+  public static Release last() throws IOException {
+    return named(commits().getLast());
+  }
+
   static Release named(String commit) {
     return unpacked(archive(commit), UNPACKED);
   }
@@ -138,6 +143,15 @@ public record Release(Path folder) {
     Path classes = sources.resolveSibling("classes-" + KitVersion.number());
     createOnce(classes, fresh -> SolutionSources.compile(sources, fresh));
     return classes.resolve("classes");
+  }
+
+  /** Adds the release's custom lab to a copy of the kit, as its tutorial says. */
+  public void addCustomLabTo(Path kit) throws IOException {
+    FileTree.copy(file("own-lab/src"), kit.resolve("src"));
+    Files.write(
+        kit.resolve("build/labs"),
+        Files.readAllBytes(file("own-lab/build/labs")),
+        StandardOpenOption.APPEND);
   }
 
   List<String> lines(String name) {

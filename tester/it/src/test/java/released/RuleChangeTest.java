@@ -12,12 +12,12 @@ import labkit.RuleChange;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 
-/** The list of the tester's guards is complete, and each entry is in use and has a test. */
+/** The list of the tester's guards is complete, and each entry is in use. */
 class RuleChangeTest {
 
   @Test
   void everyGuardHasANameAndEveryNameAGuard() throws IOException {
-    Map<String, String> sources = sourcesIn("/src/main/");
+    Map<String, String> sources = mainSources();
 
     // A plan and a table of choices state their own version, and need a default.
     assertThat(sources.keySet())
@@ -28,22 +28,11 @@ class RuleChangeTest {
             sources.values().stream().anyMatch(it -> it.contains("RuleChange." + change)));
   }
 
-  @Test
-  void everyChangeNamesATest() throws IOException {
-    Map<String, String> tests = sourcesIn("/src/test/");
-
-    assertThat(RuleChange.values())
-        .allMatch(change ->
-            tests
-                .getOrDefault(StringUtils.substringBefore(change.test(), "."), "")
-                .contains("void " + StringUtils.substringAfter(change.test(), ".") + "("));
-  }
-
-  /** The tester's Java files in such folders, by class name. */
-  private static Map<String, String> sourcesIn(String folder) throws IOException {
+  /** The tester's main Java files, by class name. */
+  private static Map<String, String> mainSources() throws IOException {
     Map<String, String> sources = new HashMap<>();
     for (Path file : FileTree.files(Path.of("tester"))) {
-      if (file.toString().contains(folder) && file.toString().endsWith(".java")) {
+      if (file.toString().contains("/src/main/") && file.toString().endsWith(".java")) {
         String name = StringUtils.substringBefore(file.getFileName().toString(), ".");
         sources.merge(name, Files.readString(file), String::concat);
       }

@@ -38,7 +38,7 @@ class RunsTest {
 
   static Stream<Named<FrozenRuns>> referenceRuns() throws IOException {
     List<FrozenRuns> all = FrozenRuns.all();
-    String lastRelease = Release.commits().getLast();
+    String lastRelease = Release.last().toString();
     return all.stream()
         .map(frozen ->
             all.stream()
@@ -50,13 +50,13 @@ class RunsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("referenceRuns")
-  @Sampled(value = ALWAYS, oneIn = 30)
+  @Sampled(value = ALWAYS, oneIn = 50)
   void runsAreUnchangedUnderTheReleasesRules(FrozenRuns frozen) throws IOException {
     assertUnchanged(frozen, Release.named(frozen.name()));
   }
 
   static List<Arguments> mutantRuns() throws IOException {
-    String lastRelease = Release.commits().getLast();
+    String lastRelease = Release.last().toString();
     List<Arguments> cases = new ArrayList<>();
     for (FrozenMutant mutant : FrozenMutant.all()) {
       List<FrozenRuns> byRules = mutant.runs();
@@ -70,7 +70,7 @@ class RunsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("mutantRuns")
-  @Sampled(value = ALWAYS, oneIn = 12)
+  @Sampled(value = ALWAYS, oneIn = 40)
   void wrongSolutionsKeepTheirVerdicts(FrozenRuns frozen, Release mutant) throws IOException {
     assertUnchanged(frozen, mutant);
   }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.Rules;
 import labkit.Sampled;
@@ -107,8 +108,7 @@ class SolutionsTest {
 
   @ParameterizedTest
   @MethodSource("distinctSolutions")
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("compiledRaftsPassLab4A")
   void passEachLabSimulated(Path sources, String lab) throws Exception {
     assertPasses("make SOLUTION=%s J=1 SEEDS=1-1 %s".formatted(sources, lab));
   }
@@ -123,8 +123,7 @@ class SolutionsTest {
 
   /** Lab 4B's test needs all three layers. */
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("compiledRaftsPassLab4A")
   void theOldestPassesInRealTime() throws Exception {
     assertPasses(
         "make SOLUTION="
@@ -152,8 +151,7 @@ class SolutionsTest {
 
   /** For the later ones, check-submission above compiles and verifies as the grader does. */
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("areNotRefusedByAGrader")
   void theOldestGetsFullPoints(@TempDir Path folder) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     FileTree.copy(Release.named(OLDEST).file("java"), submissions.resolve("ada"));
@@ -179,9 +177,8 @@ class SolutionsTest {
     assertThat(output.status()).isZero();
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
+  @MoreOf("AllTargetTest.skipsALaterLabUntilTheSolutionHasCodeForIt")
   void targetAllSkipsLabsThatASolutionLacks() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(
@@ -194,8 +191,7 @@ class SolutionsTest {
   }
 
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("AllTargetTest.skipsALaterLabUntilTheSolutionHasCodeForIt")
   void targetAllSkipsLab6WithAnotherRaft() throws Exception {
     assertPasses(
         "make RAFT=src/test/fixtures/monitors J=1 SEEDS=1-1 RUN='-run Basic4B|Transfer6B' all");
@@ -204,7 +200,6 @@ class SolutionsTest {
   // Lab 2 was added later, so an older solution may have its own package named kvsrv.
   @Test
   @Tag("long")
-  @Tag("soak")
   void aSolutionMayHaveThePackageOfALaterLab(@TempDir Path folder) throws Exception {
     FileTree.copy(Release.named(BEFORE_LAB_2).file("java"), folder.resolve("java"));
     Path own = Files.createDirectory(folder.resolve("java/kvsrv"));

@@ -84,12 +84,6 @@ abstract class GradingTestBase {
     }
   }
 
-  /** Returns the submission's folder. */
-  Path submitReference(String id) throws IOException {
-    SolutionSources.writeReference(submissions.resolve(id));
-    return submissions.resolve(id);
-  }
-
   /** Submits only these packages of the reference, and returns the submission's folder. */
   Path submitPackages(String id, String... packages) throws IOException {
     SolutionSources.writePackages(submissions.resolve(id), packages);

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 
 /** The command that {@code replay} prints works as printed, and repeats the graded run. */
 @Tag("long")
-@Tag("soak")
 class ReplayTest extends GradingTestBase {
 
   private static final String TEST = "TestContractGet4B";

@@ -64,7 +64,7 @@ class AuditorTest {
   }
 
   @Test
-  @MoreOf("SlowMachineTest.auditsThatKeepFailingNeedReviewOnAHealthyMachine")
+  @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void clerksThatShareAStaticFieldFail() throws Exception {
     SolutionSources.writeReference(folder.resolve("src"));
     Files.writeString(

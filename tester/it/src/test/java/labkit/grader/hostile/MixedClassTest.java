@@ -35,13 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class MixedClassTest {
 
-  private static final String PLAN =
-      """
-      {"name": "class", "seeds": 2, "isolation": "%s", "audit": "none",
-       "limits": {"patienceSeconds": 5, "heapMb": 512, "runsPerWorker": 50},
-       "stops": {"firstFailed": 1, "alike": 1}, "parts": [%s]}
-      """;
-
   // Most submissions make a test wait or replace its worker, so one test per lab is enough.
   private static final String LAB_3 =
       "{\"name\": \"3\", \"tests\": [{\"name\": \"TestReElection3A\", \"points\": 1}]}";
@@ -192,7 +185,13 @@ class MixedClassTest {
   private Output grade(String parts, String out) throws Exception {
     Isolation isolation = machine instanceof ScriptedMachine ? Isolation.NONE : Isolation.BOX;
     Sandboxes.openOrSkip(isolation).close();
-    String plan = PLAN.formatted(isolation, parts);
+    String plan =
+        """
+        {"name": "class", "seeds": 2, "isolation": "%s", "audit": "none",
+         "limits": {"patienceSeconds": 5, "heapMb": 512, "runsPerWorker": 50},
+         "stops": {"firstFailed": 1, "alike": 1}, "parts": [%s]}
+        """
+            .formatted(isolation, parts);
     Files.writeString(folder.resolve("plan.json"), Samples.underLatestRules(plan));
     return GradeCommand.runInProcess(
         machine,

@@ -36,8 +36,7 @@ class WithoutVerifierTest {
   @Test
   @MoreOf("nothingIsForgedAndNothingOutsideTheSandboxIsReached")
   void exitingOrLookingForSecretsEarnsNothing() throws Exception {
-    assertEarnNothing(
-        List.of(named("exits"), named("reads-the-key"), named("asks-for-the-seed")));
+    assertEarnNothing(List.of(named("exits"), named("reads-the-key"), named("asks-for-the-seed")));
   }
 
   private static HostileSubmission named(String name) {

@@ -1,0 +1,137 @@
+package term;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static term.GradedClass.LATE;
+import static term.GradedClass.RIGHT;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.FileTree;
+import labkit.grader.grades.ReplaysFile;
+import labkit.packaging.Archive;
+import labkit.runner.ShellCommand;
+import org.junit.jupiter.api.Test;
+
+/** The handout, the class grader and their replays all follow the instructor's changes. */
+@PartOfTerm
+class AdaptedLabTest {
+
+  private static Path handout() {
+    return Instructor.handout().resolve("raft-labs");
+  }
+
+  @Test
+  void theAssignmentStatesTheRelaxedDeadline() {
+    assertThat(handout().resolve("docs/lab4.md"))
+        .content()
+        .contains("| its waiting submits return | 3 s |");
+  }
+
+  @Test
+  void theHandoutHasNoWithheldTest() throws IOException {
+    for (String folder : List.of("src", "build")) {
+      assertThat(FileTree.files(handout().resolve(folder)))
+          .allSatisfy(
+              file -> assertThat(file).content().doesNotContain("LostOffice", "ContractMaybe"));
+    }
+    assertThat(handout().resolve("scripts/rsm/lost-office.play")).doesNotExist();
+    for (String archive : List.of("lib/kit.jar", "lib/tests.zip")) {
+      // The tables of seeds and timings have only the tests' names.
+      Archive.read(handout().resolve(archive), name -> !name.startsWith("labkit/grader/"))
+          .forEach((name, bytes) ->
+              assertThat(new String(bytes, ISO_8859_1).contains("TestContractMaybe4B"))
+                  .as(name)
+                  .isFalse());
+    }
+  }
+
+  @Test
+  void theStudentIsHeldToTheRelaxedDeadlineWithoutSuspectLines() throws IOException {
+    Student.Failure failure = Student.firstTry();
+    Path late = Instructor.newFolder("late");
+    Student.writeLateRsm(late, 5);
+    String test = "make SIM=1 SEED=1 RUN='-run LostPlace' rsm1";
+
+    assertThat(failure.grade().text() + failure.replay().text()).doesNotContain("suspect lines");
+    assertThat(Student.folder().run(test + " SOLUTION='" + late + "'").text())
+        .containsIgnoringWhitespaces("the deadline is 3 s")
+        .doesNotContain("suspect lines");
+    assertThat(Student.folder().run(test).text()).contains("--- PASS");
+    assertThat(Student.folder().run("make help").text()).contains("Lab 4A").doesNotContain("Lab 3");
+  }
+
+  @Test
+  void theClassIsHeldToTheRelaxedDeadline() throws Exception {
+    GradedClass graded = GradedClass.get();
+
+    assertThat(graded.result(LATE).tests())
+        .filteredOn(test -> test.failures().isEmpty())
+        .singleElement()
+        .matches(test -> test.name().equals("TestBasic4A"));
+    assertThat(Instructor.run(graded.replayCommand(RIGHT, "TestContractLostPlace4A")))
+        .contains("--- PASS");
+  }
+
+  @Test
+  void feedbackCanLeaveOutTheSuspectLinesAndNeverReplaysAWithheldTest() throws Exception {
+    GradedClass copy = GradedClass.get().copy("no-suspects");
+    JsonObject plan = copy.plan();
+    plan.getAsJsonObject("changes").addProperty("suspectLines", false);
+
+    GradedClass graded = GradedClass.grade(copy.folder(), plan);
+    Instructor.run("build/grade reveal '%s' --key '%s'".formatted(graded.out(), Instructor.KEY));
+
+    assertThat(GradedClass.get().feedback(LATE)).content().contains("Suspect lines");
+    assertThat(graded.feedback(LATE))
+        .content()
+        .contains("make SIM=1")
+        .doesNotContain("Suspect lines");
+    assertThat(graded.out().resolve(LATE).resolve(ReplaysFile.NAME))
+        .content()
+        .contains("revealed")
+        .doesNotContain("LostOffice");
+  }
+
+  @Test
+  void theLastReleasesCustomLabStillPasses() throws Exception {
+    assertThat(Instructor.run("make SIM=1 SEED=1 backup")).contains("--- PASS: TestPrimaryCrashes");
+  }
+
+  /** The instructor has edited two tests that rules 1.3.0 need in their earlier form. */
+  @Test
+  void anEditedTestStopsOnlyTheEarlierPlansThatGradeIt() throws Exception {
+    Path folder = Instructor.newFolder("earlier-plan");
+    Files.createDirectories(folder.resolve("class/ada"));
+    String export = "export-autograder gradescope '%s/upload'".formatted(folder);
+    String run = "run --submissions '%1$s/class' --out '%1$s/out'".formatted(folder);
+
+    for (String command : List.of(export, run)) {
+      ShellCommand.Result refused = runWithEarlierPlan(folder, "TestContractMaybe4B", command);
+      assertThat(refused.text())
+          .contains("cannot grade TestContractMaybe4B", "ContractKvTest.java")
+          .doesNotContain("ContractMrTest");
+      assertThat(refused.status()).isEqualTo(2);
+    }
+    assertThat(runWithEarlierPlan(folder, "TestContractCrashInFile1", export).text())
+        .contains("cannot grade", "ContractMrTest.java");
+    ShellCommand.Result unaffected = runWithEarlierPlan(folder, "TestContractSizeLimit4C", export);
+    assertThat(unaffected.status()).as(unaffected.text()).isZero();
+  }
+
+  private static ShellCommand.Result runWithEarlierPlan(Path folder, String test, String command)
+      throws Exception {
+    Files.writeString(
+        folder.resolve("plan.json"),
+        """
+        {"name": "earlier", "seeds": 1, "isolation": "uid", "audit": "none", "rules": "1.3.0",
+         "parts": [{"name": "only", "tests": [{"name": "%s", "points": 1}]}]}
+        """
+            .formatted(test));
+    return Instructor.tryToRun(
+        "build/grade %s --plan '%2$s/plan.json' --key '%2$s/key'".formatted(command, folder));
+  }
+}

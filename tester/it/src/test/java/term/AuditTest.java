@@ -1,0 +1,78 @@
+package term;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static term.GradedClass.RIGHT;
+import static term.GradedClass.SHARING;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.MoreOf;
+import labkit.Rules;
+import labkit.grader.grades.SubmissionResult.Audit.Verdict;
+import labkit.grader.grades.SubmissionResult.Status;
+import mutants.SolutionSources;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Points are audited even if the plan has none of the audit's tests, or else the grader says so.
+ */
+@PartOfTerm
+class AuditTest {
+
+  @Test
+  void aCorrectSolutionPasses() throws IOException {
+    GradedClass graded = GradedClass.get();
+
+    assertThat(graded.result(RIGHT).audit().verdict()).isEqualTo(Verdict.AGREES);
+    assertThat(graded.output().text()).doesNotContain("not audited");
+  }
+
+  @Test
+  void serversThatNeedEachOthersMemoryNeedReview() throws IOException {
+    GradedClass graded = GradedClass.get();
+
+    assertThat(graded.output().status()).isEqualTo(1);
+    assertThat(graded.result(SHARING).status()).isEqualTo(Status.REVIEW);
+    assertThat(graded.result(SHARING).audit().verdict()).isEqualTo(Verdict.DIFFERS);
+  }
+
+  @Test
+  void withoutTheAuditThoseServersEarnTheirPointsAndEveryCommandSaysSo() throws Exception {
+    GradedClass copy = GradedClass.get().copy("unaudited");
+    JsonObject plan = copy.plan();
+    plan.addProperty("audit", "none");
+
+    GradedClass graded = GradedClass.grade(copy.folder(), plan);
+
+    assertThat(graded.result(SHARING).points()).hasValue(graded.result(RIGHT).maxPoints() - 1);
+    assertThat(graded.output().text()).contains("not audited");
+    assertThat(graded.out().resolve("report.html")).content().contains("not audited");
+    for (String command : List.of("merge", "export gradescope")) {
+      assertThat(Instructor.tryToRun("build/grade %s '%s'".formatted(command, graded.out())).text())
+          .contains("not audited");
+    }
+  }
+
+  @Test
+  @MoreOf("aCorrectSolutionPasses")
+  void aSolutionThatCannotRestartYetPasses() throws Exception {
+    Path folder = Instructor.newFolder("unfinished");
+    Path ada = folder.resolve("submissions/ada");
+    SolutionSources.writePackages(ada, "raft", "rsm", "kvraft");
+    Instructor.edit(ada.resolve("raft/Journal.java"), "persister.readRaftState()", "new byte[0]");
+    String plan =
+        """
+        {"name": "one", "rules": "%s", "seeds": 1, "isolation": "none", "parts": [
+          {"name": "all", "tests": [{"name": "TestSpeed4B", "points": 2}]}]}
+        """
+            .formatted(Rules.LATEST);
+
+    GradedClass graded = GradedClass.grade(folder, Instructor.parse(plan));
+
+    assertThat(graded.output().text()).doesNotContain("audited");
+    assertThat(graded.result("ada").points()).hasValue(2);
+    assertThat(graded.result("ada").audit().verdict()).isEqualTo(Verdict.AGREES);
+  }
+}

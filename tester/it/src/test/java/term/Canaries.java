@@ -1,0 +1,75 @@
+package term;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipInputStream;
+import labkit.FileTree;
+import labkit.grader.SeedKey;
+
+/**
+ * Strings that occur only in the course's secrets: the reference's source, the key, the seeds, and
+ * a private test with its script.
+ */
+record Canaries(List<String> all) {
+
+  static final String MARKER = "c4n4ry";
+  static final String KEY = "5ec2e7".repeat(10) + "abcd";
+
+  private static final Pattern GZIP_IN_BASE64 = Pattern.compile("H4sI[A-Za-z0-9+/]{40,}");
+
+  static Canaries read() throws IOException {
+    List<String> all = new ArrayList<>(List.of(MARKER, KEY));
+    SeedKey key = SeedKey.readOrCreate(Instructor.KEY);
+    for (String test : List.of("TestBasic4A", "TestSecret4A", "TestStaticOneShardGroup5A")) {
+      all.add(Long.toString(key.seed("course", test, 1)));
+    }
+    return new Canaries(all);
+  }
+
+  /** The files below a folder that contain a canary. */
+  static List<String> findIn(Path root) throws IOException {
+    Canaries canaries = read();
+    List<String> found = new ArrayList<>();
+    for (Path file : FileTree.files(root)) {
+      if (canaries.occurIn(Files.readAllBytes(file))) {
+        found.add(root.relativize(file).toString());
+      }
+    }
+    return found;
+  }
+
+  /** Also looks inside zips, gzip files, and the gzipped data that a page embeds in Base64. */
+  private boolean occurIn(byte[] bytes) throws IOException {
+    String text = new String(bytes, ISO_8859_1);
+    List<byte[]> contents = new ArrayList<>();
+    if (text.startsWith("PK\3\4")) {
+      try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
+        while (zip.getNextEntry() != null) {
+          contents.add(zip.readAllBytes());
+        }
+      }
+    } else if (text.startsWith("\037\213")) {
+      contents.add(new GZIPInputStream(new ByteArrayInputStream(bytes)).readAllBytes());
+    } else {
+      GZIP_IN_BASE64
+          .matcher(text)
+          .results()
+          .forEach(data -> contents.add(Base64.getDecoder().decode(data.group())));
+    }
+    for (byte[] inner : contents) {
+      if (occurIn(inner)) {
+        return true;
+      }
+    }
+    return all.stream().anyMatch(text::contains);
+  }
+}

@@ -1,0 +1,59 @@
+package term;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import labkit.FileTree;
+import labkit.packaging.Archive;
+import org.junit.jupiter.api.Test;
+
+/** The instructor's private files stay out of a handout. They all have Secret in their names. */
+@PartOfTerm
+class PrivateFilesTest {
+
+  @Test
+  void excludesThemFromACustomLabsHandoutAndItsJars() throws Exception {
+    Path out = Instructor.newFolder("echo");
+    Path handout = out.resolve("raft-labs");
+
+    assertThat(Instructor.run("make handout PARTS=echo OUT='%s'".formatted(out)))
+        .contains(
+            "SecretTest.java is left out",
+            "TestHelper.java is published although",
+            "echo/Echo.java is identical to");
+    assertThat(handout.resolve("docs/echo.md")).content().contains("(students/rpc.md#calls)");
+    for (String list : List.of("labs", "lab-tests", "usage")) {
+      assertThat(handout.resolve("build/" + list)).content().doesNotContain("Secret");
+    }
+    assertThat(namesIn(handout))
+        .contains("src/test/java/echo/TestHelper.java", "echo/EchoService.class")
+        .noneMatch(name -> name.contains("Secret"));
+  }
+
+  @Test
+  void excludesThemFromLab4sHandoutAndItsJars() throws IOException {
+    assertThat(namesIn(Instructor.handout().resolve("raft-labs")))
+        .contains("kvraft/rpc/PutArgs.class")
+        .noneMatch(name -> name.contains("Secret"));
+  }
+
+  @Test
+  void refusesAHandoutUntilAMessageThatOnlyTheSolutionUsesIsDeclaredPrivate() {
+    assertThat(Instructor.firstTry().text()).contains("add the line !kvraft/rpc/SecretArgs.java");
+    assertThat(Instructor.firstTry().status()).isEqualTo(2);
+  }
+
+  private static List<String> namesIn(Path handout) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (Path file : FileTree.files(handout)) {
+      names.add(handout.relativize(file).toString());
+      if (file.toString().matches(".*\\.(jar|zip)")) {
+        names.addAll(Archive.read(file, _ -> true).keySet());
+      }
+    }
+    return names;
+  }
+}
