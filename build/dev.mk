@@ -32,33 +32,39 @@ quick-labs:
 	  $(filter-out torture%,$(LABS)) >/dev/null 2>&1 || true
 	@$(AGAIN) J=1 STYLES= simulated
 
-# Everything that the project can check. After an interruption or a failure, it resumes with what has not passed yet.
+# Everything that the project can check.
 test-all:
 	@.ci/run all
 
 more-seeds:
 	@$(AGAIN) TEST_SEEDS=$(ALL_SEEDS) simulated
 	@$(AGAIN) TEST_SEEDS=1-1 RACE=1 simulated
-	@$(AGAIN) SEEDS=1-1 DESIGN_LABS=production designs
+	@$(AGAIN) SEEDS=1-2 DESIGN_LABS=raft1 designs
+	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='torture4 shardkv production' designs
 
 # Each prefix is a Maven profile. TEST=VariablesTest runs one class, and MODULE=checker one module and what it needs.
 TEST :=
 MODULE :=
-SUITE = $(if $(TEST),-Dtest='$(TEST)',$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
+SUITE = $(if $(TEST),-Dtest='$(TEST)'$(if $(SAMPLE), $(AS_IN_CI)),$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
+# The commit chooses the cases of @Sampled tests that CI runs. SAMPLE=COMMIT repeats that commit's choice, and with TEST
+# it runs only what CI would.
+SAMPLE :=
+AS_IN_CI := -Dsuite='!soak' -Dsampled.cases=sample
+SAMPLE_SEED = $(or $(SAMPLE),$(shell git rev-parse --short=9 HEAD 2>/dev/null),0)
+IS_SAMPLE = $(if $(TEST),$(SAMPLE),$(filter long-kit-tests ci-kit-tests,$@))
 kit-tests long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests:
 	@rm -rf target/surefire-reports target/handouts
 	@echo "Building and testing the kit..."
-	@sh build/kit test -T2 $(SUITE) $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
-	  [ $$built != 0 ] || touch target/surefire-reports/complete 2>/dev/null; \
-	  sh build/test-results && exit $$built
+	@sh build/kit test -T2 $(SUITE) -Dsampled.seed='$(SAMPLE_SEED)' $(MODULE:%=-pl tester/% -am) \
+	  -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
+	  sh build/test-results $(if $(IS_SAMPLE),'$(SAMPLE_SEED)') && exit $$built
 
 # These suites start hundreds of JVMs, so the JVM caches pay off.
 long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests: jvm-caches
 jvm-caches: target/kit.jar
 	@$(BRIEF_JAVA) labkit.command.LabCommand record-caches
 
-# SHARD=2/4 runs every fourth class that has soak tests, starting with the second. With TEST, it runs only the soak tests
-# of those classes.
+# SHARD=2/4 runs every fourth class that has weekly tests, starting with the second.
 SHARD :=
 ifneq ($(SHARD),)
 SOAK_CLASSES = $(shell sh build/soak-classes $(SHARD) | sed 's|.*/src/test/java/||' | paste -s -d , -)

@@ -49,10 +49,9 @@ designs:
 	done; \
 	[ -z "$$failed" ] || { echo "Random designs failed in$$failed. make SEED=N show-designs prints design N."; exit 1; }
 
-# The sample for CI. Torture tests and Lab 5 cost more, so they get one design. Lab 6 is left to more-seeds.
+# The sample for CI. Lab 4's designs run on a randomized Raft too. The other labs are left to more-seeds.
 quick-designs:
-	@$(AGAIN) SEEDS=1-2 DESIGN_LABS='kvsrv1 raft1 rsm1 kvraft1' designs
-	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='torture4 shardkv' designs
+	@$(AGAIN) SEEDS=1-2 DESIGN_LABS='kvsrv1 rsm1 kvraft1' designs
 
 show-designs: tools
 	@classes=$$(sh lab SOLUTION=$(DRAWN) class-path shardkv kvraft1 | paste -s -d : -) && \

@@ -1,4 +1,4 @@
-# Every mutant and every soak test, once a week. To run a shard by hand: .ci/run mutants:1/4
+# More seeds, designs and mutants than CI has time for, once a week. To run a shard by hand: .ci/run mutants:1/4
 name: Thorough
 on:
   workflow_dispatch:

@@ -8,25 +8,26 @@ final class Sample implements AutoCloseable {
   private final String regex;
   private final int oneIn;
 
-  /** Starts at a value that the seed determines, so that each seed picks equally many cases. */
-  private long otherCases;
+  /** Where the choice starts. Taking every nth case from there gives each seed equally many. */
+  private final long offset;
 
+  private int otherCases;
   private boolean hasMatch;
-  private boolean isEmpty = true;
 
   Sample(String regex, int oneIn, String seed) {
     this.regex = regex;
     this.oneIn = oneIn;
-    otherCases = seed.hashCode();
+    offset = seed.hashCode();
   }
 
   /** Returns whether the next case is in the sample. */
   boolean offer(String name) {
-    boolean matches = !regex.isEmpty() && Pattern.compile(regex).matcher(name).find();
-    boolean isChosen = matches || (oneIn > 0 && Math.floorMod(otherCases++, oneIn) == 0);
-    hasMatch |= matches;
-    isEmpty &= !isChosen;
-    return isChosen;
+    if (!regex.isEmpty() && Pattern.compile(regex).matcher(name).find()) {
+      hasMatch = true;
+      return true;
+    }
+    otherCases++;
+    return oneIn > 0 && Math.floorMod(offset + otherCases, oneIn) == 0;
   }
 
   /** Fails the test if CI would silently skip it, as could happen after a case is renamed. */
@@ -35,7 +36,7 @@ final class Sample implements AutoCloseable {
     if (!regex.isEmpty() && !hasMatch) {
       throw new AssertionError("no case matches @Sampled(\"%s\")".formatted(regex));
     }
-    if (isEmpty) {
+    if (!hasMatch && (oneIn == 0 || otherCases < oneIn)) {
       throw new AssertionError("the test has too few cases to sample one in " + oneIn);
     }
   }

@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,6 @@ import ownlab.KitCopy;
 
 /** Builds a copy of the kit whose reference Raft does not compile. */
 @Tag("long")
-@Tag("soak")
 class BuildTest {
 
   private static final String BUILD = "make target/kit.jar";
@@ -58,6 +58,7 @@ class BuildTest {
   }
 
   @Test
+  @MoreOf("buildsDespiteABrokenSolution")
   void aContractCannotUseASolution() throws Exception {
     Path contract = folder.resolve("src/main/java/labrpc/Leak.java");
     Files.writeString(contract, "package labrpc; class Leak { kvsrv.KvServer server; }");
@@ -69,6 +70,7 @@ class BuildTest {
   }
 
   @Test
+  @MoreOf("buildsDespiteABrokenSolution")
   void noticesFilesThatWereDeletedOrReplacedByOlderOnes() throws Exception {
     Path script = folder.resolve("scripts/raft/added.play");
     Path source = folder.resolve("tester/grader/src/main/java/labkit/grader/Added.java");

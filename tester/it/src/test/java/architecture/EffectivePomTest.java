@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import javax.xml.parsers.DocumentBuilderFactory;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,6 @@ import org.w3c.dom.NodeList;
  * dependencies, with no plugin and no filter. Maven only resolves the dependencies.
  */
 @Tag("long")
-@Tag("soak")
 class EffectivePomTest {
 
   /** Maven resolves one module for another only if it has reached test-compile. */
@@ -80,6 +80,7 @@ class EffectivePomTest {
   }
 
   @Test
+  @MoreOf("EditorsTest.mavenRunsATest")
   void everyModuleCompilesWithPlainJavac() throws IOException {
     for (PomModule module : modules) {
       // Eclipse hides every module's tests from main code, even those of a compile dependency.
@@ -94,6 +95,7 @@ class EffectivePomTest {
   }
 
   @Test
+  @MoreOf("EditorsTest.mavenRunsATest")
   void eachSourceFolderBelongsToOneModule() {
     assertThat(modules.stream().flatMap(module -> Stream.of(module.sources, module.testSources)))
         .contains(Path.of("src/main/java").toAbsolutePath())

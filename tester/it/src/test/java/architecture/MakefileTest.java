@@ -100,6 +100,27 @@ class MakefileTest {
     assertThat(printed.text().contains("a detail")).isEqualTo(labs != 0);
   }
 
+  @Test
+  void aFailureInASampleNamesTheCommandThatRepeatsIt() throws Exception {
+    copyMakefiles();
+    Files.copy(Path.of("build/test-results"), folder.resolve("build/test-results"));
+    Files.writeString(
+        folder.resolve("build/kit"),
+        """
+        echo "$*"
+        mkdir -p target/surefire-reports
+        printf '<testcase>\\n<failure/>\\n' >target/surefire-reports/TEST-a.RunsTest.xml
+        """);
+    String rerun = "make SAMPLE=1f2e3d4 TEST=a.RunsTest kit-tests";
+
+    assertThat(ShellCommand.runIn(folder, "make SAMPLE=1f2e3d4 ci-kit-tests").text())
+        .contains("-Pci -Dsampled.seed=1f2e3d4", "rerun: " + rerun);
+    assertThat(ShellCommand.runIn(folder, rerun).text())
+        .contains("-Dsampled.cases=sample -Dsampled.seed=1f2e3d4");
+    assertThat(ShellCommand.runIn(folder, "make TEST=RunsTest kit-tests").text())
+        .doesNotContain("-Dsampled.cases", "SAMPLE=");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "verbose"})
   void aFailedBuildLeavesMavensMessagesInALog(String mode) throws Exception {
