@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.MoreOf;
 import mutants.LabSweep;
 import mutants.LabSweep.Seeds;
 import mutants.Week;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,9 +39,8 @@ class CorrectVariantsTest {
     }
   }
 
-  @Tag("long")
   @Test
-  @Tag("soak")
+  @MoreOf("SkippedRunsTest.aVariantSkipsOnlyWhatItsDesignPrevents")
   void tortureTestsOf3BNeedNoFastBacktracking() {
     LabSweep sweep =
         CorrectVariants.withoutFastBacktracking()
@@ -61,10 +60,9 @@ class CorrectVariantsTest {
         .flatMap(List::stream);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @MethodSource("variantsToGradeInFull")
-  @Tag("soak")
+  @MoreOf("SkippedRunsTest.aVariantSkipsOnlyWhatItsDesignPrevents")
   void passesEveryTestAndExplorationOfItsParts(CorrectVariant variant) {
     CorrectVariant.Layer layer = variant.layer();
     LabSweep sweep =
@@ -81,10 +79,9 @@ class CorrectVariantsTest {
     return all().stream().filter(CorrectVariant::isComplete);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @MethodSource("completeVariants")
-  @Tag("soak")
+  @MoreOf("SkippedRunsTest.aVariantSkipsOnlyWhatItsDesignPrevents")
   void passesContractAndScriptTests(CorrectVariant variant) {
     // Runs the labs that test the changed code, but not the later labs that build on it.
     LabSweep sweep =

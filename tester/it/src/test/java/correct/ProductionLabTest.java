@@ -3,6 +3,7 @@ package correct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import labkit.MoreOf;
 import mutants.Catalog;
 import mutants.LabSweep;
 import mutants.LabSweep.Seeds;
@@ -13,12 +14,12 @@ import org.junit.jupiter.api.Test;
 
 /** Lab 6 gives credit for exactly the parts that a solution implements. */
 @Tag("long")
-@Tag("soak")
 class ProductionLabTest {
 
   private static final List<String> LAB = List.of("production");
 
   @Test
+  @MoreOf("loggedReadsPassNoTestOf6A")
   void part6AAlonePassesItsOwnTestsAndNoOthers() {
     LabSweep sweep =
         LabSweep.run(PartialSolutions.implementedThrough("6A"), LAB, _ -> true, Seeds.through(1));
@@ -36,6 +37,7 @@ class ProductionLabTest {
 
   // Seeds 3 and 6 make the follower take longer than a heartbeat interval to handle one batch.
   @Test
+  @MoreOf("loggedReadsPassNoTestOf6A")
   void theSolutionDoesNotFloodASlowFollower() {
     PatchedSolution solution = PartialSolutions.implementedThrough("6C");
     LabSweep sweep =
@@ -45,6 +47,7 @@ class ProductionLabTest {
   }
 
   @Test
+  @MoreOf("loggedReadsPassNoTestOf6A")
   void theSolutionAlsoPassesLabs3And4() {
     PatchedSolution solution = PartialSolutions.implementedThrough("6C");
     LabSweep sweep =

@@ -39,7 +39,7 @@ class CloneTest {
                 + git
                 + " commit -qm Labs && rm -rf ../../clone && git clone -q .. ../../clone");
     assertThat(committed.status()).as(committed.err()).isZero();
-    clone = HandoutCopy.at("clone");
+    clone = HandoutCopy.at("clone").withJvmCaches();
   }
 
   @Test
@@ -52,7 +52,6 @@ class CloneTest {
   }
 
   @Test
-  @Tag("soak")
   void workflowFailsOnCodeThatTheGraderRefuses() throws IOException {
     Path file = clone.folder().resolve("src/main/java/raft/Stops.java");
     Files.writeString(file, "package raft; class Stops { void now() { System.exit(0); } }");
@@ -63,9 +62,8 @@ class CloneTest {
   }
 
   @Test
-  @Tag("soak")
   void workflowPassesOnTheReference() throws IOException {
-    clone.withReference().withQuickPlan(256); // PartsTest grades by the default plan
+    clone.withReference().withQuickPlan(256); // the term has a full grade
     for (String step : workflowSteps()) {
       assertThat(clone.run(step).status()).as(step).isZero();
     }

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every command in the students' documents, and compares its output with the text. */
 @Tag("long")
-@Tag("soak")
 class DocumentsTest {
 
   private static final HandoutCopy ALL_LABS = HandoutCopy.build("documents", "PARTS='1 2 3 4 5 6'");
@@ -36,6 +36,7 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("transcripts")
+  @MoreOf("FirstStepsTest.theFirstTestFailsAsDocumented")
   void printsWhatTheDocumentShows(Transcript transcript) throws IOException {
     List<String> printed = handoutWith(transcript.solution()).run(transcript.fastCommand()).out();
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** A handout grades and replays with the tests of its plan's rules. */
 @Tag("long")
-@Tag("soak")
 class EarlierPlanTest {
 
   /** Version 1.4.0 added the first test, and made the second start its commands more slowly. */
@@ -36,12 +35,12 @@ class EarlierPlanTest {
         "if (log.lastIndex() - commitIndex > 200) { throw new IllegalStateException(\"%s\"); } %s"
             .formatted(FAILURE, APPEND));
 
-    String graded = StringUtils.normalizeSpace(text(handout.run("./lab J=1 grade")));
+    String graded = StringUtils.normalizeSpace(handout.run("./lab J=1 grade").text());
 
     assertThat(graded).contains("3A PASS 1 of 1", "3B FAIL 0 of 1", FAILURE);
     String replay = graded.replaceFirst(".*replay: (\\./lab RULES=1.3.0 .*? torture\\d?) .*", "$1");
     assertThat(replay).startsWith("./lab");
-    assertThat(text(handout.run(replay)))
+    assertThat(handout.run(replay).text())
         .contains(FAILURE, "RULES=1.3.0 runs earlier versions of some tests");
     assertThat(handout.run(replay.replace("RULES=1.3.0 ", "")).status()).isZero();
 
@@ -50,12 +49,8 @@ class EarlierPlanTest {
         "fillLog(MANY_ENTRIES)",
         "fillLog(100)");
     Output edited = handout.run(replay.replace("RULES=1.3.0 ", "-rules 1.3.0 "));
-    assertThat(edited.status()).as(text(edited)).isZero();
+    assertThat(edited.status()).as(edited.text()).isZero();
     assertThat(edited.err()).contains("TortureNumbersTest.java, because that code has been edited");
-  }
-
-  private static String text(Output output) {
-    return String.join("\n", output.out()) + "\n" + output.err();
   }
 
   private static void edit(Path file, String text, String replacement) throws IOException {

@@ -19,7 +19,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import mutants.Catalog;
 import mutants.Week;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,14 +38,15 @@ class EditSequenceTest {
   /** TestTortureSubmits4A runs in a worker that also initializes the classes of kvraft. */
   private static final String PLAN =
       """
-      {"name": "edits", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+      {"name": "edits", "rules": "%s", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
         {"name": "3A", "tests": [{"name": "TestContractKill3A", "points": 1}]},
         {"name": "4A", "withFailures": 0.9, "tests": [
           {"name": "TestBasic4A", "points": 2}, {"name": "TestTortureSubmits4A", "points": 1}]},
         {"name": "4B", "withFailures": 0.9, "tests": [
           {"name": "TestContractGet4B", "points": 2},
           {"name": "TestContractVersions4B", "points": 2, "seeds": 2}]}]}
-      """;
+      """
+          .formatted(Rules.LATEST);
 
   /** Each fails one of the plan's tests. */
   private static final List<String> MUTANTS =
@@ -102,7 +105,6 @@ class EditSequenceTest {
   }
 
   @Test
-  @Tag("soak")
   void rerunsOnlyWhatAnEditCanAffect() throws IOException {
     HandoutCopy handout = original.copy("edits-loop").withJvmCaches();
     NavigableMap<String, String> files = read(handout);
@@ -144,7 +146,7 @@ class EditSequenceTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @Tag("soak")
+  @MoreOf("rerunsOnlyWhatAnEditCanAffect")
   void theReportAlwaysEqualsACleanRun(long seed) throws IOException {
     Random random = new Random(seed);
     HandoutCopy handout = original.copy("edits-" + seed).withJvmCaches();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.MoreOf;
 import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,6 @@ import ownlab.KitCopy;
 
 /** Editors import the checkout and a handout as Maven projects. This handout has a given Raft. */
 @Tag("long")
-@Tag("soak")
 class EditorsTest {
 
   private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
@@ -40,6 +40,7 @@ class EditorsTest {
   }
 
   @Test
+  @MoreOf("mavenRunsATest")
   void vsCodeImportsAHandoutWithAllLibraries() throws Exception {
     assumeLanguageServer();
     Path project = HANDOUT.folder().toRealPath();
@@ -60,6 +61,7 @@ class EditorsTest {
   }
 
   @Test
+  @MoreOf("mavenRunsATest")
   void vsCodeImportsTheCheckoutWithoutErrors(@TempDir Path folder) throws Exception {
     assumeLanguageServer();
     Path checkout = KitCopy.create(folder.toRealPath()).folder();

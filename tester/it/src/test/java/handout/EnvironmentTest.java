@@ -2,11 +2,13 @@ package handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.runner.FlagParser;
 import labkit.runner.ShellCommand;
@@ -21,6 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnvironmentTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run ^TestInitialElection3A$' raft1";
+
+  /** Takes the clone's folder as its last argument. */
+  private static final String CLONE_WITH_CRLF =
+      "git init -q && git add . && git -c user.name=a -c user.email=a@b.c commit -qm all"
+          + " && git -c core.autocrlf=true clone -q .";
 
   @ParameterizedTest
   @ValueSource(
@@ -60,24 +67,41 @@ class EnvironmentTest {
 
   // Git for Windows converts line endings to CRLF, and macOS adds ._FILE on foreign file systems.
   @Test
-  @Tag("soak")
+  void aHandoutSurvivesGitForWindowsAndMacosMetadataFiles() throws IOException {
+    HandoutCopy original = HandoutCopy.shared().copy("lf").withReference();
+    assertThat(
+            original
+                .run("rm -rf ../../crlf && " + CLONE_WITH_CRLF + " ../../crlf/raft-labs")
+                .status())
+        .isZero();
+    HandoutCopy clone = HandoutCopy.at("crlf").withJvmCaches();
+    addMacosMetadata(clone.folder());
+
+    assertThat(clone.folder().resolve("lab")).content().doesNotContain("\r");
+    assertThat(clone.run("make " + ELECTION).out()).contains("PASS");
+  }
+
+  @Test
+  @MoreOf("aHandoutSurvivesGitForWindowsAndMacosMetadataFiles")
   void worksWithCrlfEndingsAndMacosMetadataFiles(@TempDir Path folder) throws Exception {
     Path clone = folder.resolve("lab");
-    String copied = ".gitattributes .mvn Makefile lab mvnw build docs pom.xml scripts src tester ";
-    String cloned =
-        " && git init -q && git add . && git -c user.name=a -c user.email=a@b.c commit -qm all"
-            + " && git -c core.autocrlf=true clone -q . clone";
+    String copied = ".gitattributes .mvn Makefile lab mvnw build docs pom.xml scripts src tester";
     assertThat(
             ShellCommand.run(
-                    "mkdir " + clone + " && cp -R " + copied + clone + " && cd " + clone + cloned)
+                    "mkdir %1$s && cp -R %2$s %1$s && cd %1$s && %3$s clone"
+                        .formatted(clone, copied, CLONE_WITH_CRLF))
                 .status())
         .isZero();
     Path lab = clone.resolve("clone");
-    for (Path file : FileTree.files(lab)) {
+    addMacosMetadata(lab);
+    assertThat(ShellCommand.runIn(lab, "make " + ELECTION).text()).contains("\nPASS\n");
+  }
+
+  private static void addMacosMetadata(Path folder) throws IOException {
+    for (Path file : FileTree.files(folder)) {
       if (file.toString().endsWith(".java")) {
         Files.writeString(file.resolveSibling("._" + file.getFileName()), "\0\5Mac OS X");
       }
     }
-    assertThat(ShellCommand.runIn(lab, "make " + ELECTION).text()).contains("\nPASS\n");
   }
 }

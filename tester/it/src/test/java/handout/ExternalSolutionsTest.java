@@ -10,16 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.spi.ToolProvider;
+import labkit.MoreOf;
+import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs make on solutions outside src/main/java, with SOLUTION, RAFT and LIBS. */
 @Tag("long")
-@Tag("soak")
 class ExternalSolutionsTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1";
@@ -92,25 +94,27 @@ class ExternalSolutionsTest {
 
   // ---- Concurrent runs
 
-  @Test
-  void concurrentRunsEachTestTheirOwnSolution() throws IOException {
+  /** Each round edits the solution, so that it is compiled again. */
+  @ParameterizedTest
+  @ValueSource(strings = {"first", "second", "third"})
+  @Sampled("first")
+  void concurrentRunsEachTestTheirOwnSolution(String round) throws IOException {
     Path right = writeReference("right");
     Path wrong = Path.of("src/main/java"); // the skeletons
-    for (int pair = 0; pair < 3; pair++) {
-      Files.writeString(
-          right.resolve("raft/Edited.java"), "package raft; class Edited { int a" + pair + "; }");
-      List<CompletableFuture<HandoutCopy.Output>> runs = new ArrayList<>();
-      for (Path solution : List.of(right, wrong)) {
-        runs.add(CompletableFuture.supplyAsync(() -> run(solution, "", ELECTION)));
-      }
-      assertThat(runs.getFirst().join().out()).contains("PASS");
-      assertThat(runs.getLast().join().out()).contains("FAIL");
+    Files.writeString(
+        right.resolve("raft/Edited.java"), "package raft; class Edited { int " + round + "; }");
+    List<CompletableFuture<HandoutCopy.Output>> runs = new ArrayList<>();
+    for (Path solution : List.of(right, wrong)) {
+      runs.add(CompletableFuture.supplyAsync(() -> run(solution, "", ELECTION)));
     }
+    assertThat(runs.getFirst().join().out()).contains("PASS");
+    assertThat(runs.getLast().join().out()).contains("FAIL");
   }
 
   // ---- Libraries
 
   @Test
+  @MoreOf("treatsAJarInLibAsALibrary")
   void aLibraryIsSimulatedAndNamedInTheReplay() throws IOException {
     Path folder = Files.createDirectories(HANDOUT.folder().resolve("target/library"));
     Path source = folder.resolve("Pause.java");
@@ -181,6 +185,7 @@ class ExternalSolutionsTest {
     "SOLUTION=none, 2",
     "SOLUTION=docs, 2",
   })
+  @Sampled("3A.?, 1|nonsense")
   void buildLabPreservesTheExitStatus(String variables, int status) throws IOException {
     writeReference("status");
     assertThat(HANDOUT.run("build/lab " + variables + " raft1").status()).isEqualTo(status);

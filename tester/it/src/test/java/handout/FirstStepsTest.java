@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import org.apache.commons.lang3.StringUtils;
@@ -23,7 +24,7 @@ class FirstStepsTest {
   private static final int FIRST_SCREEN_LINES = 24;
 
   @Test
-  @Tag("soak")
+  @MoreOf("theFirstTestFailsAsDocumented")
   void theReadmeLeadsToAFailingTestAndNeverErasesTheWork(@TempDir Path parent)
       throws IOException, InterruptedException {
     String screen =
@@ -51,8 +52,15 @@ class FirstStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, TestBasic4A", "3 4, TestInitialElection3A", "2, TestReliablePut"})
-  @Sampled("TestBasic4A")
+  @CsvSource({
+    "4, TestBasic4A",
+    "3 4, TestInitialElection3A",
+    "2, TestReliablePut",
+    "1, TestWc",
+    "5, TestInitQuery5A",
+    "6, TestBasic4A"
+  })
+  @Sampled("] (parts=)?4,")
   void theFirstTestFailsAsDocumented(String parts, String test) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("first-steps-" + parts.replace(" ", ""));
     if (parts.contains("4")) {
@@ -67,13 +75,6 @@ class FirstStepsTest {
     assertThat(Files.readAllLines(handout.folder().resolve("docs/students/getting-started.md")))
         .filteredOn(line -> line.startsWith("| [Lab "))
         .hasSameSizeAs(parts.split(" ", -1));
-  }
-
-  @Tag("soak")
-  @ParameterizedTest
-  @CsvSource({"1, TestWc", "5, TestInitQuery5A", "6, TestBasic4A"})
-  void theOtherLabsFirstTestsFailAsDocumented(String parts, String test) throws IOException {
-    theFirstTestFailsAsDocumented(parts, test);
   }
 
   private static List<String> firstCodeBlock(String markdown) {

@@ -78,7 +78,6 @@ class HandInTest {
   }
 
   @Test
-  @Tag("soak")
   void packsALibrarysSourceAndAPartAlthoughAnUngradedOneBreaksARule() throws IOException {
     HandoutCopy handout =
         handout("hand-in-ungraded")
@@ -99,7 +98,6 @@ class HandInTest {
   }
 
   @Test
-  @Tag("soak")
   void saysThatTheGraderTakesALibraryOnlyAsSourceCode(@TempDir Path folder) throws IOException {
     HandoutCopy handout =
         handout("hand-in-library").withQuickPlan(256).withSource("rsm/Uses.java", USES_LIBRARY);

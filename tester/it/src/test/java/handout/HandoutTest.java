@@ -13,6 +13,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.TesterSources;
 import labkit.packaging.Archive;
@@ -41,7 +42,6 @@ class HandoutTest {
 
   /** Without Lab 3, a handout also has a compiled Raft. */
   @Test
-  @Tag("soak")
   void zipIsReproducible() throws IOException {
     Path first = HandoutCopy.shared("4").zip();
     Path second = HandoutCopy.build("elsewhere", "PARTS=4", OTHER_TIME_ZONE).zip();
@@ -167,6 +167,7 @@ class HandoutTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3 4", "2", "5"})
+  @Sampled("3 4")
   void leaksNoLineOfTheReference(String parts) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts);
 
@@ -176,7 +177,7 @@ class HandoutTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("leaksNoLineOfTheReference")
   void lab6ComesWithSkeletonsAndNoPartOfItsSolution() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("6");
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "production/Node.java")) {
@@ -321,10 +322,10 @@ class HandoutTest {
     assertThat(String.join("\n", handout.run("make").out())).contains(" raft1 ", " torture ");
   }
 
-  @Tag("soak")
   @Test
+  @MoreOf("helpOffersRaftsTestsOnlyToAStudentWhoWritesRaft")
   void aStudentsOwnRaftOverridesTheCompiledOne() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared("4").copy("own-raft");
+    HandoutCopy handout = HandoutCopy.shared("4").copy("own-raft").withJvmCaches();
     assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasicAgree3B' raft1").out())
         .contains("PASS");
 
@@ -337,7 +338,7 @@ class HandoutTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("helpOffersRaftsTestsOnlyToAStudentWhoWritesRaft")
   void omitsLab4TargetsWithoutLab4() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("3").copy("lab3");
     assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
@@ -347,7 +348,7 @@ class HandoutTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("shipsACompiledRaftWithoutLab3")
   void shipsTheInstructorsOwnRaft() throws IOException {
     HandoutCopy handout = HandoutCopy.build("own", "RAFT=src/skeleton/java");
     assertThat(handout.run("make SIM=1 RAFT=lib/raft.jar RUN='-run InitialElection' raft1").out())
@@ -366,6 +367,17 @@ class HandoutTest {
     HandoutCopy.Output refusal = HandoutCopy.tryToBuild("refused", variables);
     assertThat(refusal.status()).isEqualTo(2);
     assertThat(refusal.err()).contains(message);
+  }
+
+  @Test
+  void neverReplacesAHandoutInWhichSomeoneHasWorked() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared().copy("worked-in").withSource("rsm/Rsm.java", "mine");
+
+    HandoutCopy.Output refusal = HandoutCopy.tryToBuild("worked-in");
+
+    assertThat(refusal.err()).contains("Rsm.java, which may be your work");
+    assertThat(refusal.status()).isEqualTo(2);
+    assertThat(handout.folder().resolve("src/main/java/rsm/Rsm.java")).hasContent("mine");
   }
 
   // ---- Helpers

@@ -53,7 +53,6 @@ class LabProgramTest {
 
   /** Paths are relative to the user's folder, and the replay command works from there. */
   @Test
-  @Tag("soak")
   void canBeCalledFromAnotherFolder() throws Exception {
     UNEDITED.run("mkdir -p other && cp -R src/main/java other/mine");
     String replay = "";
@@ -92,7 +91,6 @@ class LabProgramTest {
   }
 
   @Test
-  @Tag("soak")
   void notesAnEditedKitFile() throws IOException {
     HandoutCopy handout = HandoutCopy.shared().copy("edited").withJvmCaches();
     Path contract = Path.of("src/main/java/raft/ApplyMsg.java");
@@ -103,7 +101,6 @@ class LabProgramTest {
   }
 
   @Test
-  @Tag("soak")
   void watchRunsAgainAfterEachSave() throws Exception {
     HandoutCopy handout = HandoutCopy.shared().copy("watched").withJvmCaches();
     Path out = scratch.resolve("out");

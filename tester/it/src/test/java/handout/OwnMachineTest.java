@@ -25,7 +25,6 @@ class OwnMachineTest {
   }
 
   @Test
-  @Tag("soak")
   void gradesWithAnOddFolderAnOddLocaleAndAReducedHeap() throws IOException {
     HandoutCopy handout = handout("odd-folder").withJvmCaches().withQuickPlan(HEAP_MB);
 
@@ -45,7 +44,6 @@ class OwnMachineTest {
   }
 
   @Test
-  @Tag("soak")
   void exhaustingAReducedHeapIsNeitherAFailureNorCached() throws IOException {
     HandoutCopy handout = handout("reduced-heap").withJvmCaches().withQuickPlan(HEAP_MB);
     String skeleton = Files.readString(handout.folder().resolve("src/main/java/rsm/Rsm.java"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** For any choice of labs, {@code make test} fails on the skeleton and passes on the reference. */
 @Tag("long")
-@Tag("soak")
 class PartsTest {
 
   /** Runs one test of each lab. */
@@ -23,6 +23,7 @@ class PartsTest {
   /** SkeletonTest and {@code make more-seeds} run the rest of these labs' tests. */
   @ParameterizedTest
   @ValueSource(strings = {"1", "2", "3", "5"})
+  @MoreOf("CloneTest.workflowPassesOnTheReference")
   void skeletonFailsAndReferencePasses(String part) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part);
     int labs = assertSkeletonFails(handout);
@@ -30,6 +31,7 @@ class PartsTest {
   }
 
   @Test
+  @MoreOf("CloneTest.workflowPassesOnTheReference")
   void lab4PassesEveryTestOnTheGivenRaft() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("4").copy("parts-4");
     int labs = assertSkeletonFails(handout);
@@ -40,6 +42,7 @@ class PartsTest {
   /** Most other tests of the handout use the default choice, Labs 3 and 4. */
   @ParameterizedTest
   @CsvSource({"2 5, 3", "2 4 5, 5", "1 2 3 4 5, 7"})
+  @MoreOf("CloneTest.workflowPassesOnTheReference")
   void labsCanBeCombined(String parts, int labs) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("parts");
     assertThat(handout.run("./lab J=1 grade").out())

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.TargetFolder;
 import labkit.course.GradeCommand;
 import labkit.course.results.ClassResults;
@@ -31,14 +33,15 @@ class SelfGradingTest {
   /** Part 3A is not in the handout, so it stands for tests that students lack. */
   private static final String PLAN =
       """
-      {"name": "ours", "seeds": 2, "isolation": "none", "audit": "none", "given": ["raft"],
+      {"name": "ours", "rules": "%s", "seeds": 2, "isolation": "none", "audit": "none", "given": ["raft"],
        "allowed": {"ada": ["TestSpeed4B"]}, "parts": [
         {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 0, "seeds": 1}]},
         {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 4}]},
         {"name": "4B", "withFailures": 0.9, "tests": [
           {"name": "TestContractGet4B", "points": 3}, {"name": "TestContractVersions4B", "points": 3}]},
         {"name": "4C", "tests": [{"name": "TestSnapshot4C", "points": 5, "seeds": 1}]}]}
-      """;
+      """
+          .formatted(Rules.LATEST);
 
   private static final String CLERK = "src/main/java/kvraft/Clerk.java";
 
@@ -64,7 +67,6 @@ class SelfGradingTest {
   }
 
   @Test
-  @Tag("soak")
   void aPlanThatCouldNotCompileTheStudentsWorkIsRefused() throws IOException {
     Path other = Files.writeString(folder.resolve("other.json"), PLAN.replace("[\"raft\"]", "[]"));
 
@@ -82,7 +84,7 @@ class SelfGradingTest {
     Output partly = handout.run("make J=1 RUN='-run 4A' grade");
 
     assertThat(partly.status()).isZero();
-    assertThat(rows(partly))
+    assertThat(partly.rows())
         .as("a part that did not run is never shown as passed")
         .containsSequence("4A PASS 4 of 4", "4B not graded - of 6", "4C not graded - of 5")
         .contains("total 4 of 15 so far", "Next: pack 4A for upload with make lab4a");
@@ -92,14 +94,13 @@ class SelfGradingTest {
     List<Path> journals = cached(handout, ".jsonl");
 
     assertThat(graded.status()).isEqualTo(1);
-    assertThat(rows(graded))
+    assertThat(graded.rows())
         .containsSequence("code PASS", "4A PASS 4 of 4")
         .containsSubsequence(
             "TestContractVersions4B fails.",
             "code PASS",
             "Next: TestContractVersions4B fails. Its report is above the table.")
-        .anyMatch(
-            row -> row.matches("replay: ./lab RULES=1.2.0 SIM=1 SEED=. .*Versions4B.* kvraft1"));
+        .anyMatch(row -> row.matches("replay: ./lab SIM=1 SEED=. .*Versions4B.* kvraft1"));
     assertThat(graded.err() + graded.out()).containsOnlyOnce("replay:");
     Path timeline = timelineIn(graded);
     assertThat(timeline).isNotEmptyFile();
@@ -122,13 +123,16 @@ class SelfGradingTest {
     Files.copy(handout.folder().resolve("target/handin/lab4b.zip"), upload);
     double points = gradeWithPublicSeeds(folder.resolve("class")).parts().get(2).points();
     assertThat(points).isStrictlyBetween(0.0, 6.0);
-    assertThat(rows(graded))
+    assertThat(graded.rows())
         .contains("4B FAIL " + PlainText.formatScore(points, 6) + " 1 test fails");
   }
 
   private static Path timelineIn(Output graded) {
     String link =
-        rows(graded).stream().filter(row -> row.startsWith("timeline: ")).findFirst().orElseThrow();
+        graded.rows().stream()
+            .filter(row -> row.startsWith("timeline: "))
+            .findFirst()
+            .orElseThrow();
     return Path.of(URI.create(StringUtils.substringBetween(link, " ", "#view=code")));
   }
 
@@ -153,16 +157,17 @@ class SelfGradingTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("aSharedFieldAndARaceAreNotesThatCostNoPoints")
   void showsNotesFromStoredRunsButNeverWithAnOldLineNumber() throws IOException {
     HandoutCopy handout = original.copy("self-grading-notes").withJvmCaches().withReference();
     Files.writeString(
         handout.folder().resolve("build/plan.json"),
         """
-        {"name": "notes", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
+        {"name": "notes", "rules": "%s", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
           {"name": "4B", "tests": [
             {"name": "TestTortureReads4B", "points": 3}, {"name": "TestScriptDuplicatePut4B", "points": 3}]}]}
-        """);
+        """
+            .formatted(Rules.LATEST));
     edit(handout, CLERK, "LockSupport.parkNanos(PAUSE_NANOS);", "");
     edit(
         handout,
@@ -173,11 +178,10 @@ class SelfGradingTest {
     Output graded = handout.run("./lab J=1 grade");
 
     assertThat(graded.status()).isZero();
-    assertThat(rows(graded))
+    assertThat(graded.rows())
         .contains("4B PASS 6 of 6 2 notes")
         .anyMatch(row -> row.matches("note in .*: a clerk retries without pausing.*"))
-        .anyMatch(row ->
-            row.matches("replay: ./lab RULES=1.2.0 VIS_ENABLE=always SIM=1 SEED=. .* torture4"))
+        .anyMatch(row -> row.matches("replay: ./lab VIS_ENABLE=always SIM=1 SEED=. .* torture4"))
         .anyMatch(row -> row.startsWith("Next: look into the notes"));
     assertThat(handout.run("./lab J=1 grade").out()).isEqualTo(graded.out());
 
@@ -186,15 +190,15 @@ class SelfGradingTest {
   }
 
   @Test
-  @Tag("soak")
   void aSharedFieldAndARaceAreNotesThatCostNoPoints() throws IOException {
     HandoutCopy handout = original.copy("self-grading-races").withJvmCaches().withReference();
     Files.writeString(
         handout.folder().resolve("build/plan.json"),
         """
-        {"name": "races", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
+        {"name": "races", "rules": "%s", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
           {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3}]}]}
-        """);
+        """
+            .formatted(Rules.LATEST));
     String put = "public PutReply put(PutArgs args) {";
     // A constant gets no note, even if its initializer follows a call into the kit.
     edit(
@@ -209,7 +213,7 @@ class SelfGradingTest {
     Output shared = handout.run("./lab J=1 grade");
 
     assertThat(shared.status()).isZero();
-    assertThat(rows(shared))
+    assertThat(shared.rows())
         .contains("4C PASS 3 of 3 1 note")
         .anyMatch(row -> row.contains("the static field KvServer.IDS (KvServer.java:"));
     assertThat(cached(handout, ""))
@@ -220,10 +224,10 @@ class SelfGradingTest {
     Output raced = handout.run("./lab J=1 grade");
 
     assertThat(raced.status()).isZero();
-    assertThat(rows(raced))
+    assertThat(raced.rows())
         .contains("4C PASS 3 of 3 1 note")
         .anyMatch(row -> row.contains("data race: KvServer.puts"))
-        .anyMatch(row -> row.matches("replay: ./lab RULES=1.2.0 RACE=1 SIM=1 SEED=. .* kvraft1"));
+        .anyMatch(row -> row.matches("replay: ./lab RACE=1 SIM=1 SEED=. .* kvraft1"));
   }
 
   private static int lineOfClerk(Output output) {
@@ -232,7 +236,6 @@ class SelfGradingTest {
   }
 
   @Test
-  @Tag("soak")
   void showsACompileErrorAtOnceAndRecommendsNoZipAfterAnEdit() throws IOException {
     HandoutCopy handout = original.copy("self-grading-broken").withJvmCaches().withReference();
     edit(handout, CLERK, "package kvraft;", "package kvraft");
@@ -250,14 +253,13 @@ class SelfGradingTest {
             """);
 
     assertThat(graded.out().getFirst()).contains("kvraft/Clerk.java:1", "expected");
-    assertThat(rows(graded))
+    assertThat(graded.rows())
         .noneMatch(row -> row.endsWith(".jsonl"))
         .containsSequence("code FAIL some of it is missing or does not compile", "4A PASS 4 of 4")
         .endsWith("Next: run the same command again.");
   }
 
   @Test
-  @Tag("soak")
   void aWatchOutlivesAMissingFolderAndLeavesNoProcessBehind() throws Exception {
     Path home = original.copy("self-grading-watch").withSource("rsm/Rsm.java", "oops").folder();
     Path out = folder.resolve("watch.out");
@@ -294,15 +296,11 @@ class SelfGradingTest {
   }
 
   @Test
-  @Tag("soak")
   @Tag("exclusive")
+  @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void aClerkThatNeedsAStaticMapFailsTheAudit() throws IOException {
     HandoutCopy handout = original.copy("self-grading-audit").withJvmCaches().withReference();
-    edit(
-        handout,
-        "build/plan.json",
-        "\"audit\": \"none\"",
-        "\"audit\": \"processes\", \"rules\": \"1.3.0\"");
+    edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");
     edit(
         handout,
         CLERK,
@@ -322,9 +320,8 @@ class SelfGradingTest {
     Output graded = handout.run("./lab J=1 grade -run 4B");
 
     assertThat(graded.status()).isEqualTo(1);
-    assertThat(rows(graded)).contains("4B PASS 6 of 6", "audit FAIL").hasSizeLessThan(24);
-    assertThat(String.join(" ", graded.out()))
-        .contains("kvraft.Clerk.PUT", "RULES=1.3.0 PROCESS=all");
+    assertThat(graded.rows()).contains("4B PASS 6 of 6", "audit FAIL").hasSizeLessThan(24);
+    assertThat(String.join(" ", graded.out())).contains("kvraft.Clerk.PUT", "PROCESS=all");
   }
 
   private static void edit(HandoutCopy handout, String name, String text, String replacement)
@@ -332,10 +329,5 @@ class SelfGradingTest {
     Path file = handout.folder().resolve(name);
     assertThat(file).content().contains(text);
     Files.writeString(file, Files.readString(file).replace(text, replacement));
-  }
-
-  /** The lines without their alignment. */
-  private static List<String> rows(Output output) {
-    return output.out().stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
   }
 }

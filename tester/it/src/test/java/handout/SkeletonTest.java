@@ -27,6 +27,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.KitJar;
+import labkit.MoreOf;
 import labkit.TestName;
 import labkit.cluster.LabTest;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,7 +84,7 @@ class SkeletonTest {
         + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: .*"
         + "|group 2 .*join.*|group 1 .*leader.* 30 s",
   })
-  @Tag("soak")
+  @MoreOf("lab4BCompilesAndFailsWithItsMessage")
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {
     HandoutCopy.Output output =

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.MoreOf;
 import labkit.Requirement;
 import labkit.Rules;
 import labkit.cluster.requirements.Phase;
@@ -38,7 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * plan, and need no lucky seed. If a count is zero, widen a table in choices.txt.
  */
 @Tag("long")
-@Tag("soak")
 class ConditionsMetTest {
 
   static Stream<Arguments> monitoredRequirements() {
@@ -55,6 +55,7 @@ class ConditionsMetTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("monitoredRequirements")
+  @MoreOf("FullMarksTest.theStudentsFixEarnsEveryPoint")
   void theScenariosMeetEachConditionInEveryPhase(String labPackage, List<Requirement> monitored) {
     List<String> expected = new ArrayList<>();
     for (Requirement requirement : monitored) {

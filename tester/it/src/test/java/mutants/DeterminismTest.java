@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import labkit.Lab;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ class DeterminismTest {
     "shardkv, TestContractEachRequest5B",
     "torture5, TestTortureMoves5"
   })
-  @Tag("soak")
+  @MoreOf("EventRecordingTest.recordingDoesNotChangeARun")
   void recordingDoesNotChangeARun(String lab, String tests) {
     List<String> lines =
         RunnerProcess.run(

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.Rules;
+import labkit.Sampled;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.Kind;
 import labkit.runner.workers.WorkerSetup.Minimization;
@@ -27,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierRulesTest {
 
   @Test
-  @Tag("soak")
   void theGuaranteesFailARunOnlyUnderTheNewerRules() {
     Path classes = Catalog.mutant("index-read-after-unlock").compile();
 
@@ -38,7 +39,6 @@ class EarlierRulesTest {
   }
 
   @Test
-  @Tag("soak")
   void scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules() {
     Optional<Path> classes =
         Optional.of(
@@ -74,7 +74,7 @@ class EarlierRulesTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void aJoinWithoutEffectFailsAtOnceOnlyUnderTheNewerRules() {
     Path classes =
         PatchedSolution.ofReference(
@@ -95,7 +95,6 @@ class EarlierRulesTest {
   }
 
   @Test
-  @Tag("soak")
   void attacksInterruptALogRepairOnlyUnderTheNewerRules() {
     Path classes = Catalog.mutant("truncates-to-commit-index").compile();
 
@@ -129,7 +128,7 @@ class EarlierRulesTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void aScriptTestIsAttackedLikeItsScriptOnlyUnderTheNewerRules() {
     Optional<Path> classes = Optional.of(Catalog.mutant("committed-by-a-minority").compile());
     String test = "TestScriptShorterLog3B";
@@ -142,7 +141,7 @@ class EarlierRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"killed-by-its-own-thread", "killed-by-an-interrupt"})
-  @Tag("soak")
+  @Sampled(oneIn = 2)
   void aShutdownPassesWithOrWithoutAnInterruptUnderEarlierRules(String variant) {
     Path classes = PatchedSolution.named(variant, Catalog.variants()).compile();
 
@@ -157,7 +156,6 @@ class EarlierRulesTest {
 
   /** Otherwise {@code SCRIPT=} would spare or fail a solution that the graded test does not. */
   @Test
-  @Tag("soak")
   void aBundledScriptRequiresPersistenceOnlyIfItsTestDoes() {
     Patch savesNothing =
         new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");
@@ -190,7 +188,6 @@ class EarlierRulesTest {
   }
 
   @Test
-  @Tag("soak")
   void duplicatesInAStreamFailNoRunUnderAnyRules() {
     String handler = "public AppendEntriesReply appendEntries(AppendEntriesArgs args) {";
     Patch refusesCopies =
@@ -218,7 +215,7 @@ class EarlierRulesTest {
 
   /** A new leader has to backtrack over 120 entries. */
   @Test
-  @Tag("soak")
+  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void oneRejectionPerHeartbeatIsEnoughUntilPart3cUnderAllRules() {
     Patch byOne =
         new Patch(
@@ -266,7 +263,7 @@ class EarlierRulesTest {
     "numbers-not-in-snapshots, shardkv, TestExploreMoves5A",
     "repeated-install-undoes-later-puts, shardkv, TestExploreMoves5A"
   })
-  @Tag("soak")
+  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void aPartCatchesItsOwnBugInAScenarioThatEarlierRulesLack(
       String mutant, String lab, String test) {
     List<Scenario> all = Scenario.ofTest(lab, test, Rules.LATEST);
@@ -284,7 +281,7 @@ class EarlierRulesTest {
     "snapshot-between-two-of-a-batch, rsm.RsmTest, TestContractSnapshotIndex4C",
     "saved-lines-end-anywhere, raft.TortureTest, TestTorturePersistence3C"
   })
-  @Tag("soak")
+  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void aStepThatEarlierRulesLackCatchesItsBugWithEachSeed(
       String mutant, String testClass, String test) {
     Path classes = Catalog.mutant(mutant).compile();

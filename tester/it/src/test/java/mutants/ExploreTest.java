@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.MoreOf;
 import labkit.Rules;
 import labkit.Sampled;
 import labkit.TestName;
@@ -109,8 +110,7 @@ class ExploreTest {
 
   @ParameterizedTest
   @MethodSource("correctSolutions")
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("FullMarksTest.theStudentsFixEarnsEveryPoint")
   void correctSolutionsPassAndReachNearlyAllScenarios(String solution, String lab)
       throws Exception {
     String report = ShellCommand.run("make J=1 %s explore %s".formatted(solution, lab)).text();

@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 import labkit.AdaptableRequirement;
 import labkit.Adaptations;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.Requirement;
+import labkit.Sampled;
 import labkit.events.Notice;
 import labkit.runner.workers.TaskResult;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,8 +74,7 @@ class LimitsTest {
 
   @ParameterizedTest
   @MethodSource("limits")
-  @Tag("long")
-  @Tag("soak")
+  @Sampled("=deposed-submit,")
   void aSolutionJustInsidePassesWithoutANote(Limit limit) throws IOException {
     TaskResult result = run(using(limit, INSIDE));
 
@@ -84,8 +84,7 @@ class LimitsTest {
 
   @ParameterizedTest
   @MethodSource("limits")
-  @Tag("long")
-  @Tag("soak")
+  @Sampled("=deposed-submit,")
   void aSolutionClearlyOutsideFailsOrGetsItsNote(Limit limit) throws IOException {
     // That deadline starts over once the server's threads have been interrupted.
     PatchedSolution solution =
@@ -137,8 +136,7 @@ class LimitsTest {
 
   @ParameterizedTest
   @MethodSource("relaxable")
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("AdaptedLabTest.theClassIsHeldToTheRelaxedDeadline")
   void aPlanCanRelaxADeadlineAsFarAsPromised(AdaptableRequirement adaptable, @TempDir Path classes)
       throws IOException {
     Requirement limit = adaptable.requirement();
@@ -158,8 +156,7 @@ class LimitsTest {
     "SILENCE_AFTER_KILL, last-heartbeats-after-kill, after kill",
     "RESULT_KEPT, overtaken-submit-gives-up, lost its result"
   })
-  @Tag("long")
-  @Tag("soak")
+  @Sampled(oneIn = 2)
   void aPlanCanTurnAFailureIntoANote(
       String requirement, String mutant, String note, @TempDir Path classes) throws IOException {
     TaskResult result =

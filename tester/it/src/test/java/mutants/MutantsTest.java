@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.Sampled;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class MutantsTest {
 
   @ParameterizedTest
   @MethodSource("sampleMutants")
-  @Sampled("reply-by-index|local-get|role-without-lock")
+  @Sampled("reply-by-index|role-without-lock")
   void catchesTheMutantAndNamesTheCause(PatchedSolution mutant) {
     MutantSearch search = MutantSearch.runFromKnownSeed(mutant);
     assertThat(search.detection()).isPresent();
@@ -44,7 +45,7 @@ class MutantsTest {
 
   /** The catalog names a graded test for this mutant, which checks the size by other means. */
   @Test
-  @Tag("soak")
+  @MoreOf("catchesTheMutantAndNamesTheCause")
   void theGeneralSizeRuleFailsAServiceThatStopsCompacting() throws IOException {
     PatchedSolution mutant = Catalog.mutant("no-snapshots-after-restart");
     Lab torture =

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mutants that the tests catch only when each server runs in a separate process. */
 @Tag("long")
-@Tag("soak")
 @Tag("exclusive")
 class ProcessOnlyMutantsTest {
 
@@ -73,6 +73,7 @@ class ProcessOnlyMutantsTest {
 
   /** In a single JVM, a static field survives a server's crash and so acts like a disk. */
   @Test
+  @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void catchesRaftStateInAStaticField() {
     Path classes = PatchedReference.compile("disk in a static field", STATIC_DISK);
     assertThat(run(classes, "raft1", "TestPersist13C")).contains("PASS");
@@ -80,6 +81,7 @@ class ProcessOnlyMutantsTest {
   }
 
   @Test
+  @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void catchesAStoreInAStaticField() {
     Path classes = PatchedReference.compile("service in a static field", STATIC_STORE);
     assertThat(run(classes, "kvraft1", "TestPersistOneClient4B")).contains("PASS");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import labkit.MoreOf;
 import labkit.mutation.Claim;
 import labkit.runner.execution.Failure;
 import org.junit.jupiter.api.Tag;
@@ -31,13 +32,12 @@ class ReportChecksTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("findsNothingFalseInASample")
   void findsNothingFalseWithThisWeeksSeeds() throws Exception {
     assertThat(TableOptions.exitStatus(ReportCheckTable::print, "-of", "2")).isZero();
   }
 
   @ParameterizedTest
-  @Tag("soak")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -46,6 +46,7 @@ class ReportChecksTest {
           raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes (
           raft/Raft.java | log.lastIndex(), currentTerm, true | log.lastIndex(), currentTerm - 1, true | raft1 | TestContractStart3B | Raft.start (
           """)
+  @MoreOf("findsNothingFalseInASample")
   void startsWithTheCallThatHasFailed(
       String file, String correct, String wrong, String lab, String test, String place) {
     PatchedSolution mutant =

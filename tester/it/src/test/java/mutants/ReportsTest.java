@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import labkit.ClassList;
+import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.events.Headlines;
 import labkit.events.Screen;
@@ -53,7 +54,7 @@ class ReportsTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void blamesRaftRatherThanSubmitForAnEntryThatItDeliversAgain() throws IOException {
     Patch bug =
         new Patch(
@@ -66,7 +67,7 @@ class ReportsTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void followsASnapshotThatRsmCopies() throws IOException {
     Patch bug =
         new Patch(
@@ -80,7 +81,7 @@ class ReportsTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void blamesASubmitThatDisownsAnExecutedOperation() throws IOException {
     Patch bug =
         new Patch("rsm/Rsm.java", "waiter.id == op.id()", "waiter.id == op.id() && index != 3");
@@ -92,7 +93,7 @@ class ReportsTest {
 
   /** In Lab 6, Node.submit() passes each request on to Rsm.submit(). */
   @Test
-  @Tag("soak")
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void recordsADelegatedSubmitOnceAndDoesNotClaimThatAnUnloggedReadHasAnEntry() throws IOException {
     PatchedSolution mutant = Catalog.mutant("read-never-signaled");
 
@@ -106,12 +107,12 @@ class ReportsTest {
 
   /** Whatever the outer submit() does to a request, the report must not blame start(). */
   @ParameterizedTest
-  @Tag("soak")
   @ValueSource(
       strings = {
         "req",
         "req instanceof PutArgs it ? new PutArgs(it.key(), it.value(), it.version()) : req"
       })
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void followsAHangThroughADelegatingSubmit(String passedOn) throws IOException {
     Patch wrapper =
         new Patch(
@@ -136,7 +137,6 @@ class ReportsTest {
   }
 
   @ParameterizedTest
-  @Tag("soak")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -146,6 +146,7 @@ class ReportsTest {
           raft/Applier.java | return List.of(snapshot); | return List.of(); | rsm1 | TestScriptSkippedIndex4C | nor delivered one
           kvraft/Clerk.java | ? Err.ErrMaybe | ? Err.OK | kvraft1 | TestUnreliable4B | the clerk last got ErrVersion from S
           """)
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void showsWhatCrossedTheBrokenContract(
       String file, String correct, String wrong, String lab, String test, String evidence)
       throws IOException {
@@ -157,7 +158,7 @@ class ReportsTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void diagnosesAServiceWhoseCommandsHaveUuids() throws IOException {
     Patch bug = new Patch("kvraft/KvState.java", "old.version() + 1", "old.version() + 2");
     List<String> log = probedLog(mutant(BaseSolution.EXECUTORS, bug, "kvraft1", "TestSpeed4B"));
@@ -184,14 +185,13 @@ class ReportsTest {
   }
 
   @Test
-  @Tag("soak")
+  @MoreOf("ScriptsTest.generatedScriptReproducesTheFailure")
   void savedScriptNamesTheLabOfAnIncludedTest() throws IOException {
     assertThat(probedLog(Catalog.mutant("given-up-means-done")))
         .anyMatch(it -> it.matches("# +script: .* rsm1"));
   }
 
   @ParameterizedTest
-  @Tag("soak")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -202,6 +202,7 @@ class ReportsTest {
           ids-from-zero | return op0
           type-registered-too-late | Journal.recover(
           """)
+  @Sampled(oneIn = 5)
   void fitsOnOneScreenAndKeepsTheEvidenceInTheLog(String title, String evidence)
       throws IOException {
     PatchedSolution mutant = Catalog.mutant(title);
@@ -212,7 +213,7 @@ class ReportsTest {
 
   /** The test's own state machine rejects the operation, so the failure is not a panic. */
   @Test
-  @Tag("soak")
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void tracesAFailedCheckToTheCallThatTriggeredIt() throws IOException {
     PatchedSolution mutant = Catalog.mutant("no-op-reaches-the-service");
     Path classes = mutant.compileIn(folder);

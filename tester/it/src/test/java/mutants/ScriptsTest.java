@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.grader.grades.TestList;
 import labkit.runner.ShellCommand;
@@ -120,7 +121,7 @@ class ScriptsTest {
 
   @ParameterizedTest
   @MethodSource("targets")
-  @Sampled("figure-8|frozen-shard")
+  @Sampled("figure-8,")
   void catchesItsMutant(ScriptTarget target) throws Exception {
 
     Path classes = Catalog.mutant(target.mutant).compile();
@@ -154,8 +155,7 @@ class ScriptsTest {
    * as a message of its own, so there is no reply for late-vote.play to hold.
    */
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("EarlierRulesTest.scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules")
   void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(
@@ -187,10 +187,9 @@ class ScriptsTest {
   }
 
   /** {@code make more-seeds} and {@code make designs} run the scripts' tests on other solutions. */
-  @Tag("long")
   @ParameterizedTest
   @MethodSource("folders")
-  @Tag("soak")
+  @MoreOf("catchesItsMutant")
   void theReferencePasses(String folder) throws Exception {
     Lab lab =
         Lab.all(CURRENT).stream()

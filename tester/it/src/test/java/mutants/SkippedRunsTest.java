@@ -66,7 +66,6 @@ class SkippedRunsTest {
 
   @Test
   @Tag("long")
-  @Tag("soak")
   void aMutantWhoseMajorityIsStuckFailsWhereItUsedToSkip() {
     Optional<Path> classes = Optional.of(Catalog.mutant("own-snapshot-refuses-for-ever").compile());
 

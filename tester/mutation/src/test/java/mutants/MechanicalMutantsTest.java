@@ -82,7 +82,6 @@ class MechanicalMutantsTest {
 
   @Tag("long")
   @Test
-  @Tag("soak")
   void aKnownFailureCountsOnlyIfItIsGradedAndFailsAgain(@TempDir Path home) throws IOException {
     MutatedLab lab = MutatedLab.of("2", "kvsrv");
     MechanicalMutant put = firstMutant(lab, "kvsrv.KvServer.put");

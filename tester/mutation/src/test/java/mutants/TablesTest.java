@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import labkit.MoreOf;
 import labkit.events.Screen;
 import labkit.runner.workers.TaskResult;
 import mutants.Detector.Label;
@@ -147,7 +148,6 @@ class TablesTest {
 
   @Test
   @Tag("long")
-  @Tag("soak")
   void refusesSettingsThatWouldCheckNothing() throws Exception {
     String race = Catalog.raceMutants().getFirst().title();
 
@@ -161,8 +161,7 @@ class TablesTest {
   }
 
   @Test
-  @Tag("long")
-  @Tag("soak")
+  @MoreOf("MutantsTest.catchesTheMutantAndNamesTheCause")
   void mutantsAndScriptsPassForAMutantThatIsCaught() throws Exception {
     assertThat(exitStatus(MutantTable::print, "local-get")).isZero();
     assertThat(exitStatus(ReproScriptTable::print, "local-get")).isZero();

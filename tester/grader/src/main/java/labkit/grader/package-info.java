@@ -5,8 +5,8 @@
  * <p>Start with {@link labkit.grader.SubmissionGrader}, which puts its runs on a {@link
  * labkit.grader.WorkQueue} and keeps them in a {@link labkit.grader.RunStore}. {@link
  * labkit.grader.SubmissionRunner} runs each test in a sandboxed worker, and {@link
- * labkit.grader.Auditor} later checks that the servers share no memory. Both get their
- * processes from a {@link labkit.grader.Machine}.
+ * labkit.grader.Auditor} later checks that the servers share no memory. Both get their processes
+ * from a {@link labkit.grader.Machine}.
  */
 @NullMarked
 package labkit.grader;

@@ -51,7 +51,7 @@ final class ManualClock {
   }
 
   private void runDueActions() {
-    for (Action action : actions) {
+    for (Action action : List.copyOf(actions)) {
       if (action.isDue().getAsBoolean() && actions.remove(action)) {
         action.code().run();
       }

@@ -18,7 +18,7 @@ import labkit.grader.sandbox.MachineException;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base class for tests that run ada's submission on scripted workers. */
-abstract class ScriptedRunnerTestBase {
+public abstract class ScriptedRunnerTestBase {
 
   static final RunLimits LIMITS = new RunLimits(20, 256, 50);
   static final Duration MAX_RUN_TIME = LIMITS.maxRunTime();
@@ -33,9 +33,9 @@ abstract class ScriptedRunnerTestBase {
   private static final Lab LAB =
       new Lab(ProjectLayout.CURRENT, "dice", "dice", "dice.Test", Set.of("dice"), Set.of(), "");
 
-  final ScriptedMachine machine = new ScriptedMachine();
+  protected final ScriptedMachine machine = new ScriptedMachine();
 
-  SubmissionRunner runner = newRunner(16_384);
+  protected SubmissionRunner runner = newRunner(16_384);
 
   final SubmissionRunner newRunner(long totalMb) {
     MemoryBudget memory = new MemoryBudget(totalMb, LIMITS);
@@ -49,7 +49,7 @@ abstract class ScriptedRunnerTestBase {
   }
 
   /** Runs a seed that is not checked for determinism. */
-  final CompletedRun run() throws MachineException {
+  protected final CompletedRun run() throws MachineException {
     return run(checkedSeedNumber() + 1);
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
@@ -43,15 +44,23 @@ class AllTargetTest {
 
   @Test
   @Tag("long")
-  void aPatternMustSelectATestInSomeLabAndInEachNamedLab() throws Exception {
+  void skipsALabInWhichThePatternSelectsNoTest() throws Exception {
     SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
-    String make = "make SOLUTION='%s' ".formatted(solution);
 
-    ShellCommand.Result some = ShellCommand.run(make + "RUN='-run TestBasic4A' all");
+    ShellCommand.Result some =
+        ShellCommand.run("make SOLUTION='%s' RUN='-run TestBasic4A' all".formatted(solution));
+
     assertThat(some.text())
         .contains("skipping raft1", "--- PASS: TestBasic4A")
         .doesNotContain("FAIL");
     assertThat(some.status()).isZero();
+  }
+
+  @Test
+  @MoreOf("skipsALabInWhichThePatternSelectsNoTest")
+  void aPatternMustSelectATestInSomeLabAndInEachNamedLab() throws Exception {
+    SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
+    String make = "make SOLUTION='%s' ".formatted(solution);
 
     for (String arguments : List.of("RUN='-skip .' all", "RUN='-run TestBasic4A' raft1 rsm1")) {
       ShellCommand.Result none = ShellCommand.run(make + arguments);

@@ -98,6 +98,7 @@ class FieldHistoryTest {
   }
 
   @Test
+  @MoreOf("listsEachKindOfChangeAtItsLineWithoutRunningTheSolutionsCode")
   void showsAConstructorReplacingTheRestoredMap() throws Exception {
     SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
     edit("kvraft/KvServer.java", "final (Map<String, Versioned> values =)", "$1");

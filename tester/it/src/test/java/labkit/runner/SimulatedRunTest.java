@@ -36,8 +36,7 @@ class SimulatedRunTest {
 
   /** Stops at seed 7, the first that fails. */
   private static final Supplier<Child> REPETITIONS =
-      Child.shared(
-          () -> run("-run=FailsInSome", "-seed=5", "-count=9", "-failfast", "-only=none"));
+      Child.shared(() -> run("-run=FailsInSome", "-seed=5", "-count=9", "-failfast", "-only=none"));
 
   private static final Supplier<Child> TWICE =
       Child.shared(() -> Child.startSimulated(UnstableRuns.class, "-twice"));

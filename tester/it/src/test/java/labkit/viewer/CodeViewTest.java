@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
+import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import mutants.Patch;
 import mutants.PatchedSolution;
@@ -212,6 +213,7 @@ class CodeViewTest extends BrowserTest {
   }
 
   @Test
+  @MoreOf("followsAReplyToTheLineThatHandedItOver")
   void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
     replay(
         "index-stored-as-text",

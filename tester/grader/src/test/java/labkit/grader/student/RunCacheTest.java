@@ -8,17 +8,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
+import labkit.grader.Reply;
+import labkit.grader.ScriptedRunnerTestBase;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.student.RunCache.Place;
+import labkit.runner.workers.Search;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RunCacheTest {
+class RunCacheTest extends ScriptedRunnerTestBase {
 
   private static final CompletedRun PASS = RunFixtures.passed("TestA", 1);
   private static final CompletedRun FAILURE = RunFixtures.failed("TestA", 2, "no");
@@ -113,6 +116,22 @@ class RunCacheTest {
       cache.store(varying, FailureReport.of(varying));
     }
     assertThat(open("moved").read().all()).containsExactly(varying);
+  }
+
+  /** A handout has no reference solution, so a crash may always be the machine's doing. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsAFailureUnlessTheWorkerDied(boolean dies) throws Exception {
+    machine.replyInTurn(dies ? Reply.CRASH : Reply.failure("no leader"));
+    CompletedRun failure = run();
+    Lines code = new Lines("text", true);
+
+    try (RunCache cache = open(code, failure.key().test())) {
+      cache.read();
+      cache.add(failure, runner, Search.Scope.UNTIL_FAILURE);
+    }
+
+    assertThat(open(code, failure.key().test()).read().all()).hasSize(dies ? 0 : 1);
   }
 
   @Test

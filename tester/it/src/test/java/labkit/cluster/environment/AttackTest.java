@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import labkit.MoreOf;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
@@ -61,6 +62,7 @@ class AttackTest {
   }
 
   @Test
+  @MoreOf("failsIfATargetedFaultCausesVisibleHarm")
   void exploitsAnAcknowledgedEntryThatALogRepairLoses() {
     Path classes =
         PatchedReference.compile(
@@ -88,6 +90,7 @@ class AttackTest {
 
   /** Targeted faults crash servers, but persistence is not required until 3C. */
   @Test
+  @MoreOf("failsIfATargetedFaultCausesVisibleHarm")
   void part3BTestsDoNotRequirePersistence() {
     Patch savesNothing =
         new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");

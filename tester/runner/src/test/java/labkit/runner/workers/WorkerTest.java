@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import org.junit.jupiter.api.Tag;
@@ -138,6 +139,19 @@ class WorkerTest {
       Thread.sleep(Duration.ofSeconds(3));
       assertThat(worker.run(task(2))).isPresent();
     }
+  }
+
+  /** A busy machine stretches every timeout, so a second watchdog serves as the clock. */
+  @Test
+  void aPausedWatchdogOutlastsOneWithTenTimesItsTimeout() throws InterruptedException {
+    CountDownLatch timedOut = new CountDownLatch(1);
+    KeepAliveWatchdog paused = new KeepAliveWatchdog(Duration.ofMillis(20), () -> {});
+    new KeepAliveWatchdog(Duration.ofMillis(200), timedOut::countDown).resume();
+
+    timedOut.await();
+    paused.stop();
+
+    assertThat(paused.hasTimedOut).isFalse();
   }
 
   @Test
