@@ -15,9 +15,10 @@ public enum Rules {
   V1_3_0,
   V1_4_0,
   V1_5_0,
-  V1_6_0;
+  V1_6_0,
+  V1_7_0;
 
-  public static final Rules LATEST = V1_6_0;
+  public static final Rules LATEST = V1_7_0;
 
   public static Optional<Rules> named(String version) {
     return Stream.of(values()).filter(rules -> rules.toString().equals(version)).findFirst();
