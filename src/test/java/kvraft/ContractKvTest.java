@@ -121,7 +121,7 @@ class ContractKvTest {
   }
 
   // Contract (StateMachine): a snapshot holds the entire state, so keys keep their values and
-  // versions.
+  // versions. That holds whatever maxRaftState a server restarts with.
   @Test
   void TestContractVersions4C() throws InterruptedException {
     OneLeaderScenarios.checkVersionsAfterSnapshots(

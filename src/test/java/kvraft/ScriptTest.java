@@ -13,6 +13,7 @@ import labkit.cluster.raft.ScriptPlay;
 import labkit.cluster.raft.ServerActions;
 import labkit.labs.kvraft.KvCluster;
 import labkit.labs.kvraft.RecordedClerk;
+import labkit.script.Action.ChangeMaxRaftState;
 import labkit.script.Action.Connect;
 import labkit.script.Action.ExpectFinished;
 import labkit.script.Action.ExpectRecovery;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.Test;
   OfClients.class,
   OfReplicatedStore.class,
   OfExploration.class,
-  ExpectFinished.class
+  ExpectFinished.class,
+  ChangeMaxRaftState.class
 })
 class ScriptTest {
 
@@ -62,6 +64,10 @@ class ScriptTest {
                     switch (action) {
                       case ExpectRecovery() -> {
                         clients.clerks().forEach(RecordedClerk::connectAll);
+                        yield Optional.empty();
+                      }
+                      case ChangeMaxRaftState(int bytes) -> {
+                        kv.changeMaxRaftState(bytes);
                         yield Optional.empty();
                       }
                       case OfClients ofClients -> clients.perform(ofClients);

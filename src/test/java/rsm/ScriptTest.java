@@ -14,6 +14,7 @@ import labkit.cluster.raft.RunsScripts;
 import labkit.cluster.raft.ScriptPlay;
 import labkit.cluster.raft.ServerActions;
 import labkit.labs.rsm.LedgerCluster;
+import labkit.script.Action.ChangeMaxRaftState;
 import labkit.script.Action.ExpectApplied;
 import labkit.script.Action.ExpectAppliedAnywhere;
 import labkit.script.Action.ExpectNotApplied;
@@ -25,6 +26,7 @@ import labkit.script.Action.MaxRaftState;
 import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfRsm;
 import labkit.script.Action.OfServers;
+import labkit.script.Action.Pause;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Submitted;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,8 @@ import rsm.SubmitResult.Done;
   OfExploration.class,
   ExpectAppliedAnywhere.class,
   ExpectReturned.class,
-  Kill.class
+  Kill.class,
+  ChangeMaxRaftState.class
 })
 class ScriptTest {
 
@@ -65,6 +68,9 @@ class ScriptTest {
     if (play.script().has(ExpectRecovery.class)) {
       ledgers.checkRefusals();
     }
+    if (!play.script().has(Pause.class)) {
+      ledgers.noteLateLosses();
+    }
     play.run(
         network,
         new ExplorationActions(
@@ -77,6 +83,10 @@ class ScriptTest {
                   case ExpectReturned(int server) -> ledgers.describePendingCall(server);
                   case Kill(int server) -> {
                     ledgers.kill(server);
+                    yield DONE;
+                  }
+                  case ChangeMaxRaftState(int bytes) -> {
+                    ledgers.changeMaxRaftState(bytes);
                     yield DONE;
                   }
                   case ExpectRecovery() -> {

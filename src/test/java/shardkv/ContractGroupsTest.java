@@ -14,6 +14,7 @@ import labkit.cluster.ProcessMode;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.clients.ClerkTrials;
+import labkit.cluster.clients.EdgeCases;
 import labkit.cluster.clients.PlannedLosses;
 import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.clients.RequestRelay;
@@ -168,6 +169,22 @@ class ContractGroupsTest extends AbstractShardTest {
     cluster.startGroup(SECOND);
     cluster.awaitLeader(SECOND);
     steps.awaitServed(key, () -> clerk.get(key));
+    cluster.checkHistory();
+    end(steps);
+  }
+
+  // Contract (ShardService): Gets, Puts and snapshots work as in Lab 4, and keys keep their values
+  // and versions when they move. Here every shard moves to a group that then keeps restarting.
+  @Test
+  void TestContractVersions5A() throws Exception {
+    ShardSteps steps = setUp(Net.RELIABLE, "Contract test (5A): keys, versions and snapshots");
+    ShardCluster cluster = steps.cluster();
+    EdgeCases edgeCases = new EdgeCases(cluster.makeClerk());
+    edgeCases.write();
+    steps.expectJoin(SECOND);
+    steps.expectLeave(FIRST_GROUP);
+    edgeCases.check();
+    edgeCases.checkRestarts(cluster.cluster().group(SECOND), cluster::changeMaxRaftState);
     cluster.checkHistory();
     end(steps);
   }

@@ -14,6 +14,7 @@ import kvraft.rpc.Err;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
+import labkit.cluster.ServerGroup;
 import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.raft.ClientActions;
 import labkit.cluster.raft.ExplorationActions;
@@ -25,6 +26,8 @@ import labkit.cluster.raft.ServerActions;
 import labkit.labs.shardkv.ShardCluster;
 import labkit.labs.shardkv.ShardCluster.TestController;
 import labkit.labs.shardkv.ShardSteps;
+import labkit.script.Action.ChangeMaxRaftState;
+import labkit.script.Action.Connect;
 import labkit.script.Action.Disconnect;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectFinished;
@@ -49,6 +52,8 @@ import org.junit.jupiter.api.Test;
   OfClients.class,
   OfGroups.class,
   MaxRaftState.class,
+  ChangeMaxRaftState.class,
+  Connect.class,
   OfExploration.class,
   ExpectFinished.class
 })
@@ -95,6 +100,18 @@ class ScriptTest extends AbstractShardTest {
                       case OfClients ofClients -> clients.perform(ofClients);
                       case OfGroups ofGroups -> perform(cluster, clients, servers, ofGroups);
                       case MaxRaftState _ -> DONE;
+                      case ChangeMaxRaftState(int bytes) -> {
+                        cluster.changeMaxRaftState(bytes);
+                        yield DONE;
+                      }
+                      case Connect(int client, List<Integer> reachable) -> {
+                        List<ServerGroup> all =
+                            ShardSteps.groups(0, groups.size()).stream()
+                                .map(cluster.cluster()::group)
+                                .toList();
+                        connectionsOf(clients, client).confineTo(all, reachable);
+                        yield DONE;
+                      }
                       default -> throw new IllegalArgumentException(action.toString());
                     })
             .withClients(clients, PATIENCE));
@@ -154,6 +171,11 @@ class ScriptTest extends AbstractShardTest {
     return cluster.makeClerk(connections);
   }
 
+  private ClientConnections connectionsOf(ClientActions<RecordedStore> clients, int client) {
+    clients.clerk(client); // creates the client if necessary
+    return controllers.get(client).connections();
+  }
+
   private Optional<String> perform(
       ShardCluster cluster,
       ClientActions<RecordedStore> clients,
@@ -178,10 +200,7 @@ class ScriptTest extends AbstractShardTest {
                 controllers.get(client).controller().initController();
                 return Err.OK.name();
               });
-      case Disconnect(int client) -> {
-        clients.clerk(client); // creates the client if necessary
-        controllers.get(client).connections().disconnect();
-      }
+      case Disconnect(int client) -> connectionsOf(clients, client).disconnect();
       case OfServers ofServers -> {
         Optional<String> problem = servers.perform(ofServers);
         return problem.isEmpty() && ofServers instanceof ExpectAgreement

@@ -46,7 +46,7 @@ public final class KvCluster implements AttackTarget {
 
   private final KvService.Factory serverFactory;
   private final KvClerk.Factory clerkFactory;
-  private final int maxRaftState;
+  private int maxRaftState;
   private final Cluster cluster;
 
   private final ClientHistory history;
@@ -84,6 +84,12 @@ public final class KvCluster implements AttackTarget {
   @Override
   public Cluster cluster() {
     return cluster;
+  }
+
+  /** Gives another maxRaftState to the servers that start from now on. */
+  public void changeMaxRaftState(int bytes) {
+    maxRaftState = bytes;
+    Guarantees.of(servers()).ifPresent(it -> it.changeMaxRaftState(bytes));
   }
 
   /**

@@ -1,5 +1,8 @@
 package labkit.labs.kvraft;
 
+import static labkit.cluster.clients.EdgeCases.ANY_TEXT;
+import static labkit.cluster.clients.EdgeCases.LARGE_VERSION;
+
 import java.util.List;
 import kvraft.KvClerk;
 import kvraft.KvService;
@@ -7,6 +10,7 @@ import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster.Net;
+import labkit.cluster.clients.EdgeCases;
 
 /**
  * Scenarios for a single client of an otherwise idle service. As long as the leader does not
@@ -15,13 +19,6 @@ import labkit.cluster.Cluster.Net;
 public final class OneLeaderScenarios {
 
   private static final int TRIES = 50;
-
-  /** Breaks a snapshot format that joins keys and values with a separator and then splits on it. */
-  private static final String ANY_TEXT =
-      "a b, c: \"d\"; e=f|g/h\\i\n{j} [k] \t%s\u0085\u00e4 \ud83d\ude00";
-
-  /** Versions are longs. This one becomes 0 if it is truncated to an int. */
-  private static final long LARGE = 1L << 32;
 
   /** Some string encodings are limited to 65,535 bytes. */
   private static final String LONG_TEXT = "long ".repeat(20_000);
@@ -56,6 +53,8 @@ public final class OneLeaderScenarios {
     KvCluster kv = new KvCluster(servers, clerks, 3, Net.RELIABLE, maxRaftState);
     kv.cluster().begin(title);
     tryAll(kv, OneLeaderScenarios::checkVersions);
+    new EdgeCases(kv.makeClerk()).write();
+    kv.checkHistory();
     kv.cluster().end();
   }
 
@@ -68,6 +67,10 @@ public final class OneLeaderScenarios {
     kv.servers().crashAll();
     kv.servers().startAll();
     tryAll(kv, OneLeaderScenarios::checkFilled);
+    EdgeCases edgeCases = new EdgeCases(kv.makeClerk());
+    edgeCases.write();
+    edgeCases.checkRestarts(kv.servers(), kv::changeMaxRaftState);
+    kv.checkHistory();
     kv.cluster().end();
   }
 
@@ -132,7 +135,7 @@ public final class OneLeaderScenarios {
     // Only version 0 creates a key.
     put(missing, "early", 3, Err.ErrNoKey);
     put(missing, "early", 1, Err.ErrNoKey);
-    put(missing, "early", LARGE, Err.ErrNoKey);
+    put(missing, "early", LARGE_VERSION, Err.ErrNoKey);
     get(missing, Err.ErrNoKey, "", 0);
     String once = prefix + "once";
     put(once, "one", 0, Err.OK);
@@ -141,7 +144,7 @@ public final class OneLeaderScenarios {
     put(once, "one", 0, Err.ErrVersion);
     put(once, "late", 2, Err.ErrVersion);
     put(once, "late", 7, Err.ErrVersion);
-    put(once, "late", LARGE + 1, Err.ErrVersion);
+    put(once, "late", LARGE_VERSION + 1, Err.ErrVersion);
     get(once, Err.OK, "one", 1);
     String key = prefix + "a";
     put(key, "one", 0, Err.OK);

@@ -188,6 +188,14 @@ public final class LedgerCluster implements AttackTarget {
     submits.checkRefusals();
   }
 
+  /**
+   * Extends {@link #checkRefusals} with a note if a deposed leader drops a result. Call it only if
+   * no server will be paused: the threads of one that resumes race, and any Rsm may lose that race.
+   */
+  public void noteLateLosses() {
+    submits.noteLateLosses();
+  }
+
   /** Completes {@link #checkRefusals}. Call it once all faults have ended. */
   public void checkForLostResults() throws InterruptedException {
     refusalChecks.resolveDoubt();
@@ -214,11 +222,16 @@ public final class LedgerCluster implements AttackTarget {
                             }));
   }
 
+  /** Gives another maxRaftState to the servers that start from now on. */
+  public void changeMaxRaftState(int bytes) {
+    maxRaftState = bytes;
+    Guarantees.of(servers()).ifPresent(it -> it.changeMaxRaftState(bytes));
+  }
+
   /** Crashes all servers, and restarts them with another maxRaftState. */
   public void restartWithLimit(int bytes) {
     servers().crashAll();
-    maxRaftState = bytes;
-    Guarantees.of(servers()).ifPresent(it -> it.setMaxRaftState(bytes));
+    changeMaxRaftState(bytes);
     servers().startAll();
   }
 

@@ -50,8 +50,9 @@ final class LedgerSubmits {
   private final AtomicInteger lastAnswered = new AtomicInteger();
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
-  /** Set before the first submit. */
+  // Set before the first submit.
   private boolean checksRefusals;
+  private boolean notesLateLosses;
 
   LedgerSubmits(LedgerCluster ledgers, Ledger.Book book, RefusalChecks refusalChecks) {
     this.ledgers = ledgers;
@@ -118,6 +119,10 @@ final class LedgerSubmits {
     checksRefusals = true;
   }
 
+  void noteLateLosses() {
+    notesLateLosses = true;
+  }
+
   private SubmitResult submitAndCheckRefusal(int server, int number, Aftermath aftermath) {
     Member member = ledgers.member(server);
     if (ledgers.isKilled(member)) {
@@ -138,9 +143,16 @@ final class LedgerSubmits {
         Optional<Duration> sinceExecution =
             member.ledger().executionTime(number).map(end::minus).filter(it -> !it.isNegative());
         aftermath.check = () -> refusalChecks.judge(refusal, sinceExecution, sinceStall);
+      } else if (notesLateLosses && sinceStall.isEmpty() && wasExecutedBy(end, member, number)) {
+        aftermath.check = () -> refusalChecks.noteLossAfterTermChange(number, server);
       }
     }
     return answer;
+  }
+
+  private boolean wasExecutedBy(Duration time, Member member, int number) {
+    return !ledgers.isKilled(member)
+        && member.ledger().executionTime(number).filter(it -> it.compareTo(time) <= 0).isPresent();
   }
 
   Optional<String> describePendingCall(int server) {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.raft.Stalls;
+import labkit.labs.rsm.Ledger.LedgerAdd;
 import org.apache.commons.lang3.ObjectUtils;
 import raft.RaftState;
 import rsm.SubmitResult;
@@ -162,6 +163,20 @@ final class RefusalChecks {
   private void noteLoss(Refusal refusal) {
     if (!hasLossNote.getAndSet(true)) {
       ledgers.cluster().run().note(refusal.describeAsLost() + describeIndexReuse(refusal));
+    }
+  }
+
+  /** WrongLeader is a legal answer by then, but the client has to retry in vain. */
+  void noteLossAfterTermChange(int number, int server) {
+    if (!hasLossNote.getAndSet(true)) {
+      ledgers
+          .cluster()
+          .run()
+          .note(
+              ("submit(%s) to S%d returned WrongLeader, although that server had executed the"
+                      + " operation; this only costs a retry, but submit can return the result even"
+                      + " if the term has changed")
+                  .formatted(new LedgerAdd(number), server));
     }
   }
 

@@ -50,7 +50,7 @@ public final class ShardCluster {
 
   private final ShardService.Factory servers;
   private final ShardClients shardClients;
-  private final int maxRaftState;
+  private int maxRaftState;
   private final Cluster cluster;
   private final ClientHistory history;
   private final AtomicInteger clients = new AtomicInteger();
@@ -99,6 +99,11 @@ public final class ShardCluster {
                 startServer(nameOf(names, me), servers.make(group, peers, me, disk, maxRaftState)))
         .startAll();
     return serversOf(names);
+  }
+
+  /** Gives another maxRaftState to the servers that start from now on. */
+  public void changeMaxRaftState(int bytes) {
+    maxRaftState = bytes;
   }
 
   public static List<String> serversOf(int group) {

@@ -134,7 +134,8 @@ class EarlierTestsTest {
     "V1_2_0, 600, 212, 417, 264, 814",
     "V1_3_0, 630, 230, 443, 264, 814",
     "V1_4_0, 667, 234, 460, 268, 814",
-    "V1_5_0, 710, 250, 460, 278, 814"
+    "V1_5_0, 710, 250, 460, 278, 814",
+    "V1_6_0, 762, 250, 479, 296, 814"
   })
   void releasedRulesKeepTheirNumberOfScenarios(
       Rules rules, int raft, int rsm, int kvraft, int shardkv, int production) {

@@ -80,6 +80,9 @@ enum KeyViolationKind {
     if (this == LOST_UPDATE) {
       return "a server replies before executing the operation, or with another operation's result";
     }
+    if (conditions.contains(RunCondition.SEVERAL_GROUPS)) {
+      return "a group serves a Get for a shard that is frozen or has moved, or bypasses its log";
+    }
     return conditions.contains(RunCondition.UNLOGGED_READS)
         ? "a server serves a Get without making sure that its state is up to date"
         : STALE_READ.commonCause;

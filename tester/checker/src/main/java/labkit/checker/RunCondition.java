@@ -9,5 +9,7 @@ public enum RunCondition {
   /** Messages were dropped, or servers were partitioned. */
   LOST_MESSAGES,
   /** The lab requires or allows reads that bypass the log. */
-  UNLOGGED_READS
+  UNLOGGED_READS,
+  /** Keys may have moved from one group of servers to another. */
+  SEVERAL_GROUPS
 }

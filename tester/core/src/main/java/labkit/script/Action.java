@@ -252,6 +252,9 @@ public sealed interface Action {
   /** Disconnects a server and calls its kill(), without interrupting any thread. */
   record Kill(int server) implements Action {}
 
+  /** Servers that start from now on get this {@code maxRaftState}, which is -1 for none. */
+  record ChangeMaxRaftState(int bytes) implements Action {}
+
   /** Every call that the script has made directly on this server has returned. */
   record ExpectReturned(int server) implements Action {}
 

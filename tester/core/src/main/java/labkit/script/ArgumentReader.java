@@ -15,13 +15,14 @@ final class ArgumentReader {
   private static final Pattern CLIENT = Pattern.compile("C[0-9]");
   private static final Pattern GROUP = Pattern.compile("G[1-9]");
   private static final Pattern POSITIVE = Pattern.compile("(?!0+$)[0-9]{1,6}");
+  private static final Pattern SIZE_LIMIT = Pattern.compile("-1|" + POSITIVE);
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,18}");
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,9})?");
 
   /** Server 1 of group 2 is S201; see {@link labkit.events.ServerId}. */
   private static final int IDS_PER_GROUP = 100;
 
-  private static final int SHARD_GROUP_SIZE = 3;
+  static final int SHARD_GROUP_SIZE = 3;
   private static final Duration MAX_LATENCY = Duration.ofMillis(20);
   private static final int MAX_PADDED_LENGTH = 100_000;
   private static final String SIDE_SEPARATOR = "|";
@@ -51,6 +52,11 @@ final class ArgumentReader {
 
   int positiveInt() throws ScriptException {
     return Integer.parseInt(word(POSITIVE, "'%s' is not a positive integer"));
+  }
+
+  /** Reads a {@code maxRaftState}, which is -1 for none. */
+  int sizeLimit() throws ScriptException {
+    return Integer.parseInt(word(SIZE_LIMIT, "'%s' is neither a number of bytes nor -1"));
   }
 
   /** Reads a length, and extends the text to it. */

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code table submits 4A continued} adds scenarios to it, each of which departs from the
  *       first option in at most two choices. With {@code since 1.3.0} in place of {@code
  *       continued}, plans with older rules leave them out.
+ *   <li>{@code table operations 5A from kvraft} adds all of that package's tables, for a sharded
+ *       service with one group. They are continuations, and have no stalls.
+ *   <li>{@code rotate roles} and {@code rotate maxraftstate -1 300}, before the first table, set up
+ *       the {@link Rotation} of all tables. A table that chooses the roles itself says {@code keep
+ *       roles}.
  *   <li>{@code since 1.4.0: wait 0.2} adds a row to existing scenarios, except under older rules.
  *   <li>{@code A question?} starts a choice. Each scenario takes one of its options.
  *   <li>{@code - A sentence. => line; line} is an option and its script lines. A row that ends in a
@@ -50,17 +55,32 @@ import org.jspecify.annotations.Nullable;
  * @param name a lowercase word, such as {@code submits}
  * @param part the earliest part of the lab that its scenarios need, such as 4A
  * @param since the rules that first explore it
- * @param isExtension whether it has only the combinations that are close to its first options
  * @param steps each step's alternatives; a step that all scenarios share has only one
  */
 public record ChoiceTable(
-    String name, String part, Rules since, boolean isExtension, List<List<Option>> steps) {
+    String name,
+    String part,
+    Rules since,
+    Kind kind,
+    Rotation.Settings rotation,
+    List<List<Option>> steps) {
+
+  /** Which scenarios a table yields. */
+  enum Kind {
+    /** Every combination. */
+    COMPLETE,
+    /** Only the combinations that are close to its first options. */
+    EXTENSION,
+    /** The same, moved to a sharded service. */
+    BORROWED
+  }
 
   /** In an extension, how many of a scenario's options may differ from the first ones. */
   private static final int MAX_DEPARTURES = 2;
 
+  private static final String KEEP_ROLES = "keep roles";
   private static final Pattern HEADER =
-      Pattern.compile("table ([a-z]+) (\\d[A-Z])(?: since (\\S+)|( continued))?");
+      Pattern.compile("^table ([a-z]+) (\\d[A-Z])(?: since (\\S+)|( continued)| from (\\w+))?$");
   private static final Pattern OPTION =
       Pattern.compile(
           "(?:since (?<since>[\\d.]+): )?(?:(?<mark>[-*]) )?(?:\\[(?<part>\\d[A-Z])] )?(?:(?<sentence>.*?) ?=>)?(?<lines>.*)");
@@ -87,7 +107,7 @@ public record ChoiceTable(
       String text = SourceText.of(file.readAllBytes()).text();
       EarlierFiles earlier =
           EarlierFiles.of(rules, name -> name.equals(path) ? Optional.of(text) : Optional.empty());
-      return parse(earlier.texts().getOrDefault(path, text));
+      return parse(earlier.texts().getOrDefault(path, text), other -> bundled(other, rules));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -95,33 +115,77 @@ public record ChoiceTable(
 
   /** Throws an IllegalArgumentException for a row that belongs to no table or choice. */
   public static List<ChoiceTable> parse(String text) {
-    List<ChoiceTable> tables = new ArrayList<>();
-    boolean isInChoice = false;
+    return parse(text, other -> bundled(other, Rules.LATEST));
+  }
+
+  /** {@code tablesOf} returns the tables of another lab's package. */
+  static List<ChoiceTable> parse(String text, Function<String, List<ChoiceTable>> tablesOf) {
     // A row that ends in a semicolon continues on the next line.
-    String rows = text.replaceAll("(?m)^\\h*#.*(\\R|\\z)", "").replaceAll(";\\h*\\R", ";");
-    for (String line : rows.lines().toList()) {
-      String row = StringUtils.normalizeSpace(line);
-      Matcher header = HEADER.matcher(row);
-      if (header.matches()) {
-        Rules since = since(header.group(3), row);
-        boolean isExtension = since != Rules.V1_2_0 || header.group(4) != null;
-        tables.add(
-            new ChoiceTable(
-                header.group(1), header.group(2), since, isExtension, new ArrayList<>()));
-        isInChoice = false;
-      } else if (!row.isEmpty()) {
-        Validate.isTrue(!tables.isEmpty(), "'%s' is not in a table", row);
-        ChoiceTable table = tables.getLast();
-        if (row.startsWith("- ") || row.startsWith("* ")) {
-          Validate.isTrue(isInChoice, "'%s' does not follow a question", row);
-          table.steps.getLast().add(table.option(row));
-        } else {
-          isInChoice = row.endsWith("?");
-          table.steps.add(isInChoice ? new ArrayList<>() : List.of(table.option(row)));
-        }
+    List<String> rows =
+        text.replaceAll("(?m)^\\h*#.*(\\R|\\z)", "")
+            .replaceAll(";\\h*\\R", ";")
+            .lines()
+            .map(StringUtils::normalizeSpace)
+            .filter(row -> !row.isEmpty())
+            .toList();
+    List<String> preamble = rowsBeforeHeader(rows, 0);
+    Rotation.Settings rotation = Rotation.Settings.parse(preamble);
+    List<ChoiceTable> tables = new ArrayList<>();
+    for (int next = preamble.size(); next < rows.size(); ) {
+      MatchResult header = HEADER.matcher(rows.get(next)).results().findFirst().orElseThrow();
+      List<String> body = rowsBeforeHeader(rows, next + 1);
+      next += 1 + body.size();
+      ChoiceTable table = parseTable(header, body, rotation);
+      if (header.group(5) == null) {
+        tables.add(table);
+      } else {
+        List<ChoiceTable> borrowed = tablesOf.apply(header.group(5));
+        Validate.isTrue(!borrowed.isEmpty(), "'%s' finds no tables", header.group());
+        Validate.isTrue(body.isEmpty(), "'%s' can have no rows of its own", header.group());
+        borrowed.stream().map(table::borrow).forEach(tables::add);
       }
     }
     return tables;
+  }
+
+  private static List<String> rowsBeforeHeader(List<String> rows, int start) {
+    return rows.stream().skip(start).takeWhile(HEADER.asMatchPredicate().negate()).toList();
+  }
+
+  private static ChoiceTable parseTable(
+      MatchResult header, List<String> body, Rotation.Settings rotation) {
+    Rules since = since(header.group(3), header.group());
+    ChoiceTable table =
+        new ChoiceTable(
+            header.group(1),
+            header.group(2),
+            since,
+            since != Rules.V1_2_0 || header.group(4) != null ? Kind.EXTENSION : Kind.COMPLETE,
+            body.contains(KEEP_ROLES) ? rotation.keepingRoles() : rotation,
+            new ArrayList<>());
+    boolean isInChoice = false;
+    for (String row : body) {
+      if (row.startsWith("- ") || row.startsWith("* ")) {
+        Validate.isTrue(isInChoice, "'%s' does not follow a question", row);
+        table.steps.getLast().add(table.option(row));
+      } else if (!row.equals(KEEP_ROLES)) {
+        isInChoice = row.endsWith("?");
+        table.steps.add(isInChoice ? new ArrayList<>() : List.of(table.option(row)));
+      }
+    }
+    return table;
+  }
+
+  /** Another lab's table as a continuation of this one, in this one's part. */
+  private ChoiceTable borrow(ChoiceTable other) {
+    List<List<Option>> theirSteps =
+        other.steps.stream()
+            .map(step ->
+                step.stream()
+                    .map(it -> new Option(it.sentence, part, false, it.lines, it.since))
+                    .toList())
+            .toList();
+    return new ChoiceTable(name, part, other.since, Kind.BORROWED, other.rotation, theirSteps);
   }
 
   private static Rules since(@Nullable String version, String row) {
@@ -166,11 +230,14 @@ public record ChoiceTable(
                       .map(next -> Stream.concat(start.stream(), Stream.of(next)).toList()))
               .toList();
     }
+    Rotation turns = new Rotation(rotation);
     for (List<Option> chosen :
         combinations.stream().sorted(Comparator.comparingLong(this::departures)).toList()) {
-      if (!isExtension || departures(chosen) <= MAX_DEPARTURES) {
+      if (kind == Kind.COMPLETE || departures(chosen) <= MAX_DEPARTURES) {
         List<Option> rows = chosen.stream().filter(it -> rules.isAtLeast(it.since)).toList();
-        Scenario.of(name, scenarios.size() + 1, rows).ifPresent(scenarios::add);
+        Scenario.of(name, scenarios.size() + 1, rows)
+            .flatMap(it -> kind == Kind.BORROWED ? it.inFirstGroup() : Optional.of(it))
+            .ifPresent(it -> scenarios.add(turns.apply(it, rows)));
       }
     }
   }

@@ -19,7 +19,7 @@ public record Grammar(String lab, List<Syntax> syntaxes) {
 
   public static final Grammar ALL_LABS = new Grammar("", Syntax.ALL);
 
-  private static final int DEFAULT_SERVERS = 3;
+  static final int DEFAULT_SERVERS = 3;
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
   public Grammar {

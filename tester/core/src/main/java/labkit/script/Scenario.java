@@ -1,5 +1,7 @@
 package labkit.script;
 
+import static labkit.script.ArgumentReader.SHARD_GROUP_SIZE;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
 import labkit.Requirement;
 import labkit.Rules;
 import labkit.TestName;
+import labkit.events.ServerId;
 import labkit.script.ChoiceTable.Option;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
@@ -42,6 +46,7 @@ public record Scenario(
       Pattern.compile("([a-z]+)-([1-9]\\d{0,5})(?:-stall-([1-9]\\d{0,5}))?");
   private static final Pattern VARIABLE = Pattern.compile("\\$([a-z]+)");
   private static final Pattern DEADLINE = Pattern.compile("(?<=within )\\$([A-Z_]+)");
+  private static final Pattern SERVER = Pattern.compile("\\bS(\\d+)\\b");
   private static final Pattern BRACES = Pattern.compile("\\{(?:(\\d+)\\.\\.(\\d+)|([^}]*))}");
 
   /** Empty if an option uses a variable that no option sets, such as a sole voter's follower. */
@@ -105,6 +110,44 @@ public record Scenario(
                 Integer.parseInt(braces.group(1)), Integer.parseInt(braces.group(2)))
             .mapToObj(Integer::toString)
             .toList();
+  }
+
+  /** The number on a line such as {@code servers 5}, if there is such a line. */
+  OptionalInt setting(String keyword) {
+    return lines.stream()
+        .filter(line -> line.startsWith(keyword + " "))
+        .mapToInt(line -> Integer.parseInt(StringUtils.substringAfter(line, ' ')))
+        .findFirst();
+  }
+
+  Scenario withLines(List<String> newLines) {
+    return new Scenario(table, number, part, allowsStalls, List.copyOf(newLines));
+  }
+
+  /** Renames the servers, in the sentences too. */
+  Scenario withServers(IntUnaryOperator newId) {
+    return withLines(
+        lines.stream()
+            .map(line ->
+                SERVER
+                    .matcher(line)
+                    .replaceAll(it -> "S" + newId.applyAsInt(Integer.parseInt(it.group(1)))))
+            .toList());
+  }
+
+  /**
+   * The same scenario for a sharded service with one group, whose clients can always reach the
+   * store. Empty if it needs more servers than a group has.
+   */
+  Optional<Scenario> inFirstGroup() {
+    if (setting("servers").orElse(SHARD_GROUP_SIZE) != SHARD_GROUP_SIZE) {
+      return Optional.empty();
+    }
+    Stream<String> rest =
+        withServers(server -> ServerId.of(1, server)).lines.stream()
+            .filter(line -> !line.startsWith("servers "))
+            .map(line -> line.startsWith("connect ") ? line + " S0" : line);
+    return Optional.of(withLines(Stream.concat(Stream.of("groups 1"), rest).toList()));
   }
 
   /** The scenarios that one of a lab's exploration tests runs, simplest first. */

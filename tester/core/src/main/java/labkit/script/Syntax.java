@@ -6,6 +6,7 @@ import labkit.script.Action.Acquire;
 import labkit.script.Action.AddLearner;
 import labkit.script.Action.AllowStall;
 import labkit.script.Action.Campaign;
+import labkit.script.Action.ChangeMaxRaftState;
 import labkit.script.Action.Connect;
 import labkit.script.Action.Crash;
 import labkit.script.Action.DelayReply;
@@ -308,7 +309,11 @@ public record Syntax(String form, String example, Parser parser) {
           new Syntax(
               "put CLIENT KEY VALUE VERSION padded to BYTES",
               "put C0 k v 0 padded to 5000",
-              Syntax::paddedPut));
+              Syntax::paddedPut),
+          new Syntax(
+              "change maxraftstate to BYTES",
+              "change maxraftstate to -1",
+              args -> new ChangeMaxRaftState(args.sizeLimit())));
 
   private static Put paddedPut(ArgumentReader args) throws ScriptException {
     Put put = new Put(args.client(), args.word(), args.word(), args.version());

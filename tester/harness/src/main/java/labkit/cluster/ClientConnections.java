@@ -94,6 +94,15 @@ public final class ClientConnections implements Servers {
     setConnected(true);
   }
 
+  /** Lets the client reach only the servers of these groups that have one of these IDs. */
+  public void confineTo(List<ServerGroup> groups, List<Integer> ids) {
+    List<Integer> sorted = ids.stream().sorted().toList();
+    run.events().add(new Event.ClientReachChanged(client, sorted, /* reachesAll= */ false));
+    for (ServerGroup group : groups) {
+      group.all().forEach(it -> setReachable(group.serverName(it), ids.contains(group.id(it))));
+    }
+  }
+
   private synchronized void setConnected(boolean isEnabled) {
     isConnected = isEnabled;
     if (!isClosed) {

@@ -151,6 +151,9 @@ public final class ClientHistory {
     if (!cluster.run().events().diagnosis().assumes(Assumption.LOGGED_READS)) {
       conditions.add(RunCondition.UNLOGGED_READS);
     }
+    if (cluster.groups().stream().anyMatch(group -> group.number() > 1)) {
+      conditions.add(RunCondition.SEVERAL_GROUPS);
+    }
     return new KvChecker(conditions).check(recorder.operations());
   }
 

@@ -61,6 +61,10 @@ public final class GuaranteeChecker implements ServerObserver {
     size.setLimit(bytes);
   }
 
+  public void changeMaxRaftState(int bytes) {
+    size.setLimitOfNextStart(bytes);
+  }
+
   public void onKill(int server) {
     group.cluster.run().requirements().ifPresent(it -> it.onStopped(server));
     group.server(server).isRunning = false;
@@ -85,6 +89,7 @@ public final class GuaranteeChecker implements ServerObserver {
   @Override
   public void onStart(int server, Persister disk) {
     group.onStart(server, disk);
+    size.onStart(group.server(server));
   }
 
   @Override

@@ -28,6 +28,8 @@ final class ObservedGroup extends GroupProgress {
     /** Null until the first getState(). */
     @Nullable RaftPeer raft;
 
+    int maxRaftState = -1;
+
     // How many commands it has applied since its Raft state last shrank or was small enough.
     int commandsOverLimit;
     int stateBytes;

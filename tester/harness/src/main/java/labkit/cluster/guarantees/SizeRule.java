@@ -23,17 +23,23 @@ final class SizeRule {
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   private final ObservedGroup group;
-  private int limit;
-  private long allowedBytes = Long.MAX_VALUE;
+  private int limitOfNextStart = -1;
 
   SizeRule(ObservedGroup group) {
     this.group = group;
   }
 
   void setLimit(int bytes) {
-    limit = bytes;
-    allowedBytes =
-        bytes < 0 ? Long.MAX_VALUE : (long) ALLOWED_FACTOR * Math.max(bytes, SMALLEST_LIMIT);
+    setLimitOfNextStart(bytes);
+    group.servers.forEach(this::onStart);
+  }
+
+  void setLimitOfNextStart(int bytes) {
+    limitOfNextStart = bytes;
+  }
+
+  void onStart(Server server) {
+    server.maxRaftState = limitOfNextStart;
   }
 
   void onCommand(Server server) {
@@ -43,7 +49,9 @@ final class SizeRule {
 
   private boolean isStillGrowing(Server server) {
     int bytes = server.raftStateSize();
-    return bytes > allowedBytes && bytes >= server.stateBytes;
+    return server.maxRaftState >= 0
+        && bytes > (long) ALLOWED_FACTOR * Math.max(server.maxRaftState, SMALLEST_LIMIT)
+        && bytes >= server.stateBytes;
   }
 
   private boolean isAtFault(Server server) {
@@ -63,7 +71,7 @@ final class SizeRule {
                 + " its last %d commands without compacting its log",
             server.number,
             server.raftStateSize(),
-            limit,
+            server.maxRaftState,
             server.commandsOverLimit);
       }
     }

@@ -73,6 +73,11 @@ public final class Guarantees {
     checker.setMaxRaftState(bytes);
   }
 
+  /** The same, but only for the servers that start from now on. */
+  public void changeMaxRaftState(int bytes) {
+    checker.changeMaxRaftState(bytes);
+  }
+
   /** Reports that the test is about to call kill() on a server that it has not stopped. */
   public void onKill(int server) {
     checker.onKill(server);
