@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.Await;
+import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.cluster.raft.ForgetfulService;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
+import labkit.labs.raft.OldRequests;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests like those in {@link ContractRaftTest}, but for snapshots (3D). */
@@ -198,10 +200,12 @@ class ContractSnapshotsTest {
   }
 
   // Contract (Part 3A, §5.1): a server adopts a newer term from any request. Here a deposed leader
-  // can learn the term only from a snapshot, because everything that it sends is lost.
+  // can learn the term only from a snapshot, because everything that it sends is lost. Once that
+  // snapshot's term is over, copies of it must not postpone an election either.
   @Test
   void TestContractNewerTerm3D() throws InterruptedException {
     RaftCluster cluster = RaftCluster.withSnapshots(SERVERS, RELIABLE, raft(), INTERVAL);
+    OldRequests requests = new OldRequests(cluster);
     cluster.begin("Contract test (3D): a snapshot from a newer term");
     int old = cluster.checkOneLeader();
     cluster.disconnect(old);
@@ -230,6 +234,29 @@ class ContractSnapshotsTest {
         cluster.term(old));
     others.forEach(other -> cluster.servers().cutOneWay(old, other, false));
     cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
+    checkElectionDespiteOldSnapshot(cluster, requests, old);
     cluster.end();
+  }
+
+  /** Makes the snapshot's receiver the only server that can win, in a later term. */
+  private static void checkElectionDespiteOldSnapshot(
+      RaftCluster cluster, OldRequests requests, int receiver) throws InterruptedException {
+    List<Request> stale = requests.soFar();
+    int leader = cluster.checkOneLeader();
+    // A Raft with a fixed favorite may always elect the receiver, so limit the attempts.
+    for (int elections = 0; elections == 0 || (leader == receiver && elections < 5); elections++) {
+      cluster.disconnect(leader);
+      cluster.checkOneLeader();
+      cluster.connect(leader);
+      cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
+      leader = cluster.checkOneLeader();
+    }
+    int behind = cluster.after(leader, cluster.after(leader, 1) == receiver ? 2 : 1);
+    cluster.disconnect(behind);
+    cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1);
+    leader = cluster.checkOneLeader();
+    cluster.disconnect(leader); // before it can bring the other server up to date
+    cluster.connect(behind);
+    requests.checkElectionDespite(stale, "snapshots and other requests");
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import labkit.Requirement;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 class ContractControllerTest extends AbstractShardTest {
 
   private static final int THIRD = 3;
+  private static final int FOURTH = 4;
 
   /** The number of different requests at which a controller is stopped, if time allows. */
   private static final int MAX_STOPS = 30;
@@ -258,7 +260,67 @@ class ContractControllerTest extends AbstractShardTest {
       cluster.makeController().controller().initController();
       steps.checkShards();
     }
+    loseToSameShards(steps);
     end(steps);
+  }
+
+  /** The two proposals assign the same shards, and differ only in the new group's servers. */
+  private static void loseToSameShards(ShardSteps steps) throws Exception {
+    ShardCluster cluster = steps.cluster();
+    if (!cluster.canRenameServers()) {
+      return;
+    }
+    List<String> otherServers = cluster.startGroup(THIRD, FOURTH);
+    for (int round : Rounds.upTo(READS)) {
+      if (steps.query().isMember(THIRD)) {
+        joinOrLeave(steps.controller(), steps.query(), THIRD);
+      }
+      ShardConfig before = steps.query();
+      AtomicBoolean hasRivalWon = new AtomicBoolean();
+      ClientConnections connections = cluster.makeConnections();
+      StoreInterlude way =
+          new StoreInterlude(
+              connections,
+              round + 1,
+              Fate.LOST_REQUEST,
+              () -> hasRivalWon.set(joinUntilInstall(cluster, before, THIRD)));
+      cluster
+          .makeController(connections, way.over(connections))
+          .controller()
+          .changeConfigTo(before.join(THIRD, otherServers));
+      way.end();
+      cluster.makeController().controller().initController();
+      expect(
+          !hasRivalWon.get() || !steps.query().serversOf(THIRD).equals(otherServers),
+          "two controllers both went ahead with configuration %d, in which they gave group %d"
+              + " different servers; after ErrMaybe, compare the whole stored configuration",
+          before.num() + 1,
+          THIRD);
+      steps.checkShards();
+    }
+  }
+
+  /** Disconnects the controller as it first turns to the new group. Returns whether it did. */
+  private static boolean joinUntilInstall(ShardCluster cluster, ShardConfig before, int group)
+      throws InterruptedException {
+    ClientConnections connections = cluster.makeConnections();
+    AtomicBoolean isCutOff = new AtomicBoolean();
+    RequestRelay way =
+        request -> {
+          if (ShardCluster.serversOf(group).contains(request.server())
+              && !isCutOff.getAndSet(true)) {
+            connections.disconnect();
+          }
+          return request.sendBy(connections);
+        };
+    ShardController failing =
+        cluster.makeController(connections, way.over(connections)).controller();
+    CompletableFuture<Boolean> change =
+        cluster.cluster().run().fork("controller A", () -> joinOrLeave(failing, before, group));
+    while (!change.isDone() && !isCutOff.get()) {
+      Thread.sleep(1);
+    }
+    return isCutOff.get();
   }
 
   // Contract (changeConfigTo): it returns if another controller got there first, even if that

@@ -10,7 +10,6 @@ import kvraft.rpc.Err;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
-import labkit.cluster.ProcessMode;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.clients.ClerkTrials;
@@ -126,11 +125,8 @@ class ContractGroupsTest extends AbstractShardTest {
     ShardSteps steps = new ShardSteps(cluster);
     MovingKeys keys = new MovingKeys(steps);
     keys.writeAndRead();
-    // A server that runs in its own process is given the group number from its name.
-    boolean canRenameServers =
-        cluster.cluster().run().settings().processes().which() == ProcessMode.Which.NONE;
     List<Guest> guests =
-        canRenameServers
+        cluster.canRenameServers()
             ? List.of(
                 new Guest(SECOND, SECOND),
                 new Guest(SECOND, SECOND),

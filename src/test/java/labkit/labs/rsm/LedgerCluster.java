@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
@@ -175,7 +177,12 @@ public final class LedgerCluster implements AttackTarget {
 
   /** Submits an operation to a server without waiting for the result. Returns its number. */
   public int submit(int server) {
-    return submits.submit(server);
+    return submits.submit(server, Supplier::get);
+  }
+
+  /** The same, for a test that needs the calling thread. Not after {@link #checkRefusals}. */
+  void submitWithin(int server, Function<Supplier<SubmitResult>, SubmitResult> wrapper) {
+    submits.submit(server, wrapper);
   }
 
   /** Submits an operation to a server that has been shut down. This call must return too. */

@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
@@ -60,7 +62,8 @@ final class LedgerSubmits {
     this.refusalChecks = refusalChecks;
   }
 
-  int submit(int server) {
+  /** {@code wrapper} makes the call that it is given, on the thread that calls the Rsm. */
+  int submit(int server, Function<Supplier<SubmitResult>, SubmitResult> wrapper) {
     int number = numbers.incrementAndGet();
     int answeredBefore = lastAnswered.get();
     RecordedSubmit recorded = RecordedSubmit.call(ledgers.cluster(), server, new LedgerAdd(number));
@@ -81,7 +84,7 @@ final class LedgerSubmits {
                               () ->
                                   checksRefusals
                                       ? submitAndCheckRefusal(server, number, aftermath)
-                                      : submitTo(server, number));
+                                      : wrapper.apply(() -> submitTo(server, number)));
                   aftermath.duration = book.now().minus(start);
                   Optional<SubmitResult> returned = recorded.returned(outcome);
                   aftermath.check.run();

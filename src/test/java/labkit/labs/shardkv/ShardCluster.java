@@ -15,6 +15,7 @@ import labkit.cluster.ClientConnections;
 import labkit.cluster.ClientHistory;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
+import labkit.cluster.ProcessMode;
 import labkit.cluster.RaftGroup;
 import labkit.cluster.RecordedControllers;
 import labkit.cluster.ServerFactory;
@@ -99,6 +100,11 @@ public final class ShardCluster {
                 startServer(nameOf(names, me), servers.make(group, peers, me, disk, maxRaftState)))
         .startAll();
     return serversOf(names);
+  }
+
+  /** A server that runs in its own process is given the group number from its name. */
+  public boolean canRenameServers() {
+    return cluster.run().settings().processes().which() == ProcessMode.Which.NONE;
   }
 
   /** Gives another maxRaftState to the servers that start from now on. */

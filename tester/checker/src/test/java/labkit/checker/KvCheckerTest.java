@@ -120,6 +120,13 @@ class KvCheckerTest {
                     Set.of(RunCondition.CRASHES, RunCondition.SNAPSHOTS_RESTORED))));
   }
 
+  @Test
+  void suggestsAMovedShardForAStaleReadAmongSeveralGroups() {
+    var history = KvHistory.of("1 0-2 put a 0 OK; 1 3-6 put b 1 OK; 2 7-8 get a 1");
+    CheckResult result = new KvChecker(Set.of(RunCondition.SEVERAL_GROUPS)).check(history);
+    assertThat(((CheckResult.Illegal) result).explanation().getLast()).contains("frozen");
+  }
+
   private static String causeOfALostUpdate(Set<RunCondition> conditions) {
     var history = KvHistory.of("1 0-2 put a 0 OK; 1 3-6 put b 1 OK; 2 4-8 put c 1 OK");
     return ((CheckResult.Illegal) new KvChecker(conditions).check(history)).explanation().getLast();

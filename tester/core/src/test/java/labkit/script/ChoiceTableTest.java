@@ -87,7 +87,9 @@ class ChoiceTableTest {
       strings = {
         "- => an option without a question",
         "set a $b; set b $a; $a",
-        "table sample 4A since 0.1"
+        "table sample 4A since 0.1",
+        "table sample 4A from nowhere",
+        "table sample 4A from kvraft\nwait 1"
       })
   void rejectsAMalformedTable(String rows) {
     assertThatIllegalArgumentException().isThrownBy(() -> scenarios(rows));
@@ -104,6 +106,30 @@ class ChoiceTableTest {
     String rows = "a\nsince 1.4.0: b\nc";
     assertThat(scenarios(rows, Rules.V1_3_0).getFirst().lines()).containsExactly("a", "c");
     assertThat(scenarios(rows, Rules.V1_4_0).getFirst().lines()).containsExactly("a", "b", "c");
+  }
+
+  private static List<String> scripts(String file) {
+    List<ChoiceTable> other =
+        ChoiceTable.parse(
+            """
+            table requests 4B
+            How many?
+            * Three. => servers 3; allow stall on S1; connect C0 to S1 S2
+            - => servers 5
+            - [4C] => maxraftstate 500
+            """);
+    return ChoiceTable.scenarios(ChoiceTable.parse(file, _ -> other), Rules.LATEST).stream()
+        .map(it -> it.test() + ": " + String.join("; ", it.lines()))
+        .toList();
+  }
+
+  @Test
+  void aBorrowedTableRunsInTheFirstGroupWithoutStalls() {
+    assertThat(scripts("table sample 5A\nown\ntable sample 5A from other"))
+        .containsExactly(
+            "TestExploreSample5A: own",
+            "TestExploreSample5A: groups 1; # Three.; connect C0 to S101 S102 S0",
+            "TestExploreSample5A: groups 1; maxraftstate 500");
   }
 
   @ParameterizedTest

@@ -67,6 +67,11 @@ record LostPut(
               : ViolationKind.SHARD_REVERTED_BY_RESTART;
       return restart.get().evidence(kind, group, shard.number).inferred();
     }
+    // Another replica, such as a deposed leader, may never have had the Put.
+    if (!isSameValue && latestPut.server() != request.server) {
+      return answeredAt.evidence(
+          ViolationKind.SHARD_COPY_OUTDATED, request.server, shard.number, latestPut.server());
+    }
     ViolationKind kind =
         isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED;
     return answeredAt.evidence(kind, group, shard.number);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.KvOperation;
+import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.messages.ShardStep;
 import labkit.monitors.facts.Evidence;
@@ -45,7 +46,12 @@ final class ShardFacts {
     }
   }
 
-  record ConfirmedPut(KvOperation put, int group, long eventNumber) {}
+  record ConfirmedPut(KvOperation put, int server, long eventNumber) {
+
+    int group() {
+      return ServerId.groupOf(server);
+    }
+  }
 
   final int number; // of the shard
 
@@ -200,7 +206,7 @@ final class ShardFacts {
   /** Whether the group that confirmed the Put had already frozen the shard for this install. */
   boolean isAfterFreeze(ConfirmedPut put, StepRecord install) {
     return freezesFor(install)
-        .anyMatch(it -> it.step.group() == put.group && it.at.eventNumber < put.eventNumber);
+        .anyMatch(it -> it.step.group() == put.group() && it.at.eventNumber < put.eventNumber);
   }
 
   /**
@@ -216,7 +222,7 @@ final class ShardFacts {
         // A late install at a third group cannot have touched the Put.
         .filter(it ->
             it.step.group() == reader
-                || it.step.group() == lost.group
+                || it.step.group() == lost.group()
                 || !(isStale(it) || isRepeated(it)))
         .filter(it -> ShardStep.containsKeyVersion(it.request, lost.put.key(), value, version))
         .min(Comparator.comparing(it -> !isConfirmed(it)));

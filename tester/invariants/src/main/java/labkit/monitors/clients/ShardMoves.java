@@ -234,7 +234,7 @@ final class ShardMoves extends Monitor {
     if (isExecutedPut) {
       checkLostPut(request, shard, operation, Optional.empty(), operation.version());
       shard.latestPuts.put(
-          operation.key(), new ConfirmedPut(operation, request.group(), facts.eventNumber()));
+          operation.key(), new ConfirmedPut(operation, request.server, facts.eventNumber()));
     } else if (!operation.isPut()) {
       MessageFields reply = request.replyFields();
       long version = request.isOk() ? reply.number("version") : 0;
