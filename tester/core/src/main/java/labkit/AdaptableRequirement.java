@@ -11,32 +11,53 @@ import java.util.stream.Stream;
  * that made use of the change would fail a test of something else.
  *
  * @param maxLimit the longest deadline that all tests honor; empty if it cannot be relaxed
+ * @param tests a regular expression for the tests that may check it, written as package.Class.test
  */
 public record AdaptableRequirement(
-    Requirement requirement, Optional<Duration> maxLimit, boolean canBeNote) {
+    Requirement requirement, Optional<Duration> maxLimit, boolean canBeNote, String tests) {
+
+  // Each lab's tests, other than MIT's.
+  private static final String RAFT = "raft\\.(?!RaftTest\\.).*";
+  private static final String RSM = "rsm\\.(?!RsmTest\\.).*";
+  private static final String KV = "kvraft\\.(?!KvRaftTest\\.).*";
+  private static final String SHARDS = "shardkv\\.(?!Shard(Kv|Controller)Test\\.).*";
 
   public static final List<AdaptableRequirement> ALL =
       List.of(
-          relaxable(Requirement.START_RETURNS, 2),
+          relaxable(Requirement.START_RETURNS, 2, RAFT),
           new AdaptableRequirement(
               Requirement.SILENCE_AFTER_KILL,
               Optional.of(Duration.ofSeconds(5)),
-              /* canBeNote= */ true),
-          relaxable(Requirement.DEPOSED_SUBMIT, 4),
-          relaxable(Requirement.FOLLOWER_SUBMIT, 3),
-          relaxable(Requirement.SUBMIT_RETURNS, 9),
-          relaxable(Requirement.REPLICAS_EXECUTE, 9),
-          relaxable(Requirement.KILLED_SUBMIT, 10),
-          relaxable(Requirement.CLERK_RETURNS, 20),
+              /* canBeNote= */ true,
+              ".*\\.TestContractKill3A"),
+          relaxable(Requirement.DEPOSED_SUBMIT, 4, RSM + "|.*\\.TestLeaderPartition4A"),
+          relaxable(Requirement.FOLLOWER_SUBMIT, 3, RSM),
+          relaxable(Requirement.SUBMIT_RETURNS, 9, RSM),
+          relaxable(Requirement.REPLICAS_EXECUTE, 9, RSM),
+          relaxable(Requirement.KILLED_SUBMIT, 10, RSM),
+          relaxable(Requirement.CLERK_RETURNS, 20, KV),
           new AdaptableRequirement(
-              Requirement.RESULT_KEPT, Optional.empty(), /* canBeNote= */ true),
-          relaxable(Requirement.CALL_RETURNS, 30));
+              Requirement.RESULT_KEPT, Optional.empty(), /* canBeNote= */ true, RSM),
+          relaxable(Requirement.CALL_RETURNS, 30, SHARDS));
 
   private static final String SEE_MANUAL = "see docs/instructors/adapting.md";
 
-  private static AdaptableRequirement relaxable(Requirement requirement, int maxSeconds) {
+  private static AdaptableRequirement relaxable(
+      Requirement requirement, int maxSeconds, String tests) {
     return new AdaptableRequirement(
-        requirement, Optional.of(Duration.ofSeconds(maxSeconds)), /* canBeNote= */ false);
+        requirement, Optional.of(Duration.ofSeconds(maxSeconds)), /* canBeNote= */ false, tests);
+  }
+
+  public boolean mayBeCheckedBy(String testClass, String test) {
+    return (testClass + "." + test).matches(tests);
+  }
+
+  /** Whether these changes set the deadline to what it is anyway. */
+  public boolean keepsStandardLimit(Adaptations changes) {
+    return changes
+        .limitOf(requirement)
+        .filter(it -> it.equals(requirement.standardLimit()))
+        .isPresent();
   }
 
   /** Why a plan cannot give this value to the requirement with this name; empty if it can. */
@@ -58,11 +79,14 @@ public record AdaptableRequirement(
   }
 
   private Optional<String> findProblem(String value) {
-    if (value.equals(Adaptations.NOTE)) {
-      return canBeNote
+    if (value.strip().equalsIgnoreCase(Adaptations.NOTE)) {
+      if (!canBeNote) {
+        return Optional.of(
+            "it cannot be a note, because a test cannot go on until it is met; relax it instead");
+      }
+      return value.equals(Adaptations.NOTE)
           ? Optional.empty()
-          : Optional.of(
-              "it cannot be a note, because a test cannot go on until it is met; relax it instead");
+          : Optional.of("write \"note\" in lowercase, without spaces");
     }
     if (maxLimit.isEmpty()) {
       return Optional.of("it has no deadline to relax, so it can only be \"note\"");
@@ -70,7 +94,8 @@ public record AdaptableRequirement(
     Duration limit = Adaptations.parseLimit(value).orElse(null);
     if (limit == null) {
       return Optional.of(
-          "expected a whole number of seconds, such as \"3 s\""
+          "expected a whole number of seconds with its unit, such as \"%s\""
+                  .formatted(Requirement.describe(maxLimit.get()))
               + (canBeNote ? ", or \"note\"" : ""));
     }
     if (limit.compareTo(requirement.standardLimit()) < 0) {

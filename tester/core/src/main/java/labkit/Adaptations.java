@@ -58,7 +58,7 @@ public record Adaptations(
         if (in != null) {
           return parse(new String(in.readAllBytes(), UTF_8));
         }
-        return KitJar.isInHandout() ? read(KitJar.HOME.buildFile("plan.json")) : NONE;
+        return KitJar.isInHandout() ? read(handoutPlan()) : NONE;
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -68,6 +68,18 @@ public record Adaptations(
   /** The adaptations that this JVM's tests follow: the grader's, or else the handout's. */
   public static Adaptations current() {
     return Current.VALUE;
+  }
+
+  private static Path handoutPlan() {
+    return KitJar.HOME.buildFile("plan.json");
+  }
+
+  /** Describes a key to which an edit of the handout's plan has given two values. */
+  public static Optional<String> conflictInHandout() {
+    return Optional.of(handoutPlan())
+        .filter(plan -> KitJar.isInHandout() && Files.isRegularFile(plan))
+        .flatMap(plan ->
+            DuplicateKey.firstConflict(SourceText.of(plan).text()).map(key -> key.describe(plan)));
   }
 
   /** Reads a plan's. A missing or damaged plan has none here, because the grader reports that. */

@@ -100,7 +100,11 @@ public enum RuleChange {
 
   /** Every extra test checks the deadlines whenever they apply, and also the guarantees. */
   REQUIREMENTS_ALWAYS_CHECKED(
-      Rules.V1_5_0, "EarlierRulesTest.aMissedDeadlineFailsAnyScriptOnlyUnderTheNewerRules");
+      Rules.V1_5_0, "EarlierRulesTest.aMissedDeadlineFailsAnyScriptOnlyUnderTheNewerRules"),
+
+  /** A plan is refused, not just warned of, for a change without effect or a repeated key. */
+  INEFFECTIVE_CHANGES_REFUSED(
+      Rules.V1_7_0, "PlanReviewTest.refusesAChangeWithoutEffectOnlyUnderTheNewerRules");
 
   private final Rules since;
   private final String test;

@@ -174,6 +174,10 @@ final class Instructor {
     List<JsonElement> parts = plan.getAsJsonArray("parts").asList();
     parts.forEach(part -> testsOf(part).removeIf(test -> !tests.contains(nameOf(test))));
     parts.removeIf(part -> testsOf(part).isEmpty());
+    plan.getAsJsonObject("changes")
+        .getAsJsonArray("withheld")
+        .asList()
+        .removeIf(test -> !tests.contains(test.getAsString()));
     return plan;
   }
 

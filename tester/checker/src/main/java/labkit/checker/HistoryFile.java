@@ -18,8 +18,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import labkit.DuplicateKey;
 import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +82,20 @@ public final class HistoryFile {
         throw error("\"" + name + "\" " + what);
       }
       return value;
+    }
+
+    void requireUniqueKeys(String json) throws IOException {
+      // Each key has a colon, so most lines need not be parsed again.
+      long fields =
+          Stream.<@Nullable Object>of(format, seq, t, ev, op, client, f, key, err, val, ver)
+              .filter(Objects::nonNull)
+              .count();
+      if (json.chars().filter(it -> it == ':').count() > fields) {
+        Optional<DuplicateKey> duplicate = DuplicateKey.firstConflict(json);
+        if (duplicate.isPresent()) {
+          throw error(duplicate.get().problem());
+        }
+      }
     }
 
     IOException error(String problem) {
@@ -216,6 +233,7 @@ public final class HistoryFile {
       Line line = GSON.fromJson(text, Line.class);
       if (line != null) {
         line.lineNumber = lineNumber;
+        line.requireUniqueKeys(text);
         line.text = text.contains("null") ? text : ""; // saves memory in large histories
         return line;
       }

@@ -82,6 +82,7 @@ class HistoryFileTest {
         {"seq":2,"op":null}
         {"seq":2,"op":4294967303}
         {"seq":2.5}
+        {"seq":2,"op":7,"t":1,"ev":"return","err":"OK","err":"ErrNoKey"}
         {}
         {"seq":2}
         {"seq":2,"op":8}

@@ -19,7 +19,7 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.grader.sandbox.Sandbox;
@@ -68,7 +68,9 @@ final class CheckCommand extends GraderCommand.Subcommand {
   public Integer call() throws Exception {
     TestList testList = TestList.read(project());
     Optional<Plan> plan =
-        planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
+        planFile == null
+            ? Optional.empty()
+            : Optional.of(PlanReview.read(planFile, testList, System.err::println));
     plan.ifPresent(
         it -> new UnreachablePoints(it, testList).warnings().forEach(System.err::println));
     Set<RaftImplementation> rafts =

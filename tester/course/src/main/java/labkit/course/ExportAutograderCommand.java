@@ -19,7 +19,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.runner.UsageException;
@@ -99,7 +99,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     }
     Visibility shown = visibility.get(host == AutograderPackager.Host.GRADESCOPE);
     TestList testList = TestList.read(project());
-    Plan plan = PlanFile.read(planFile, testList);
+    Plan plan = PlanReview.read(planFile, testList, System.err::println);
     testList.requireRunnable(plan);
     KitClasses _ = KitClasses.open(project()).forPlan(plan, testList);
     if (!Isolation.UID.isAtLeast(plan.isolation())) {

@@ -15,6 +15,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PlanFormatter;
+import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.runner.UsageException;
@@ -124,7 +125,7 @@ final class PlanCommand extends GraderCommand.Subcommand {
       throw new UsageException("--update never removes a test; create a new plan with --mit-only");
     }
     TestList testList = TestList.read(project());
-    Plan old = PlanFile.read(file, testList);
+    Plan old = PlanReview.read(file, testList, System.err::println);
     Plan plan =
         seeds == null ? DefaultPlan.withAtLeastDefaultSeeds(old, testList) : old.withSeeds(seeds);
     PlanChanges.apply(file, old, plan);

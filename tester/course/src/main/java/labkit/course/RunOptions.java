@@ -15,6 +15,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.grader.sandbox.MachineException;
@@ -109,7 +110,7 @@ final class RunOptions {
       PlanFile.write(planFile, DefaultPlan.of(testList, List.of("3", "4")));
       System.err.println("created the default plan in " + planFile);
     }
-    Plan plan = PlanFile.read(planFile, testList);
+    Plan plan = PlanReview.read(planFile, testList, System.err::println);
     testList.requireRunnable(plan);
     new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
     return plan;

@@ -29,6 +29,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
@@ -61,7 +62,7 @@ final class HandoutGrading {
     this.labs = labs;
     testList = TestList.read(project);
     if (planFile.isPresent()) {
-      coursePlan = PlanFile.read(planFile.get(), testList);
+      coursePlan = PlanReview.read(planFile.get(), testList, System.err::println);
       testList.requireRunnable(coursePlan);
       requireGivenPackages(planFile.get());
     } else {

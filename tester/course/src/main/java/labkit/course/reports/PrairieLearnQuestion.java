@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import labkit.DuplicateKey;
 import labkit.SourceText;
 import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.grader.grades.GraderFiles;
@@ -49,8 +50,13 @@ public record PrairieLearnQuestion(Path folder) {
   }
 
   private JsonObject readInfo() {
+    String text = SourceText.of(infoFile()).text();
+    DuplicateKey.firstConflict(text)
+        .ifPresent(key -> {
+          throw new UsageException(key.describe(infoFile()));
+        });
     try {
-      return JsonParser.parseString(SourceText.of(infoFile()).text()).getAsJsonObject();
+      return JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException _) {
       throw new UsageException(infoFile() + " is not a valid JSON object");
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import labkit.AtomicFile;
+import labkit.DuplicateKey;
 import labkit.FileTree;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 
@@ -109,10 +110,15 @@ public final class JsonFile {
    * Reads a record, upgrading it from an older format if necessary.
    *
    * @throws BrokenFileException if the file is missing or corrupt
-   * @throws UnknownFormatException if it has an unknown format, field or value
+   * @throws UnknownFormatException if it has an unknown format, field or value, or a duplicate key
    */
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
-    JsonElement json = FileFormat.removeFormatNumber(file.toString(), readJson(file));
+    String text = readText(file);
+    JsonElement json = FileFormat.removeFormatNumber(file.toString(), parse(file, text));
+    Optional<DuplicateKey> duplicate = DuplicateKey.firstConflict(text);
+    if (duplicate.isPresent()) {
+      throw new UnknownFormatException(duplicate.get().describe(file));
+    }
     return convert(file.toString(), FileFormat.upgrade(json, type), type);
   }
 
@@ -187,17 +193,24 @@ public final class JsonFile {
   }
 
   private static JsonElement readJson(Path file) throws BrokenFileException {
+    return parse(file, readText(file));
+  }
+
+  private static JsonElement parse(Path file, String text) throws BrokenFileException {
+    JsonElement json = parseOrJsonNull(text);
+    if (json.isJsonNull()) {
+      throw new BrokenFileException(file, "the file is truncated or is not valid JSON");
+    }
+    return json;
+  }
+
+  private static String readText(Path file) throws BrokenFileException {
     String problem;
     try {
-      if (Files.size(file) > MAX_BYTES) {
-        problem = "the file is larger than %s bytes".formatted(MAX_BYTES);
-      } else {
-        JsonElement json = parseOrJsonNull(Files.readString(file));
-        if (!json.isJsonNull()) {
-          return json;
-        }
-        problem = "the file is truncated or is not valid JSON";
+      if (Files.size(file) <= MAX_BYTES) {
+        return Files.readString(file);
       }
+      problem = "the file is larger than %s bytes".formatted(MAX_BYTES);
     } catch (NoSuchFileException _) {
       problem = "file not found";
     } catch (CharacterCodingException _) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.AdaptableRequirement;
+import labkit.DuplicateKey;
 import labkit.RuleChange;
 import labkit.Rules;
 import labkit.TestName;
@@ -81,6 +83,7 @@ public final class PlanFile {
       throwIfAny(file, JsonShape.problems(json.get("seeds"), int.class, "seeds"));
     }
     addDefaults(json);
+    quoteRequirements(json);
     throwIfAny(file, JsonShape.problems(json, Plan.class));
     Plan plan = GSON.fromJson(json, Plan.class);
     throwIfAny(file, new PlanFile(plan).check(testList));
@@ -117,14 +120,19 @@ public final class PlanFile {
   private static JsonElement parse(Path file) {
     String text = readText(file);
     try {
-      return JsonFile.parseOrThrow(text);
+      JsonElement json = JsonFile.parseOrThrow(text);
+      DuplicateKey.firstConflict(text)
+          .ifPresent(key -> {
+            throw new UsageException(key.describe(file));
+          });
+      return json;
     } catch (JsonParseException | IOException e) {
       String message = String.valueOf(e.getMessage());
       throw new UsageException(file + ", " + JsonSyntaxError.describe(text, message));
     }
   }
 
-  private static String readText(Path file) {
+  static String readText(Path file) {
     try {
       return JsonFile.withoutByteOrderMark(Files.readString(file));
     } catch (NoSuchFileException _) {
@@ -134,6 +142,17 @@ public final class PlanFile {
       throw new UsageException(file + " is not valid UTF-8");
     } catch (IOException _) {
       throw new UsageException("cannot read " + file);
+    }
+  }
+
+  /** No number is valid there, but as a string it gets advice that fits its requirement. */
+  private static void quoteRequirements(JsonObject plan) {
+    if (plan.get("changes") instanceof JsonObject changes
+        && changes.get("requirements") instanceof JsonObject requirements) {
+      requirements
+          .asMap()
+          .replaceAll((_, value) ->
+              new JsonPrimitive(value.isJsonPrimitive() ? value.getAsString() : value.toString()));
     }
   }
 

@@ -206,6 +206,10 @@ public final class TestList {
     return StringUtils.substringBefore(entry(test).test().declaredIn(), '.');
   }
 
+  String declaringClass(String test) {
+    return entry(test).test().declaredIn();
+  }
+
   /** The source file that declares a test, relative to the root of the tests. */
   public Path sourceOf(String test) {
     String topLevel = StringUtils.substringBefore(entry(test).test().declaredIn(), '$');

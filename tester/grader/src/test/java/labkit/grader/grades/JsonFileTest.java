@@ -1,6 +1,7 @@
 package labkit.grader.grades;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,5 +17,14 @@ class JsonFileTest {
     Path file = Files.writeString(folder.resolve("a.json"), "{\n  \"a\": null,\n  \"b\": 1\n}\n");
 
     assertThat(JsonFile.readAsOneLine(file)).isEqualTo("{\"a\":null,\"b\":1}");
+  }
+
+  @Test
+  void refusesAnEditThatRepeatsAKey(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve(DecisionFile.NAME), "{\"points\": 1, \"points\": 2}");
+
+    assertThatIOException()
+        .isThrownBy(() -> DecisionFile.read(folder))
+        .withMessageContainingAll(DecisionFile.NAME, "duplicate key points");
   }
 }

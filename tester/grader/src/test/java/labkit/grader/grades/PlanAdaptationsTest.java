@@ -38,7 +38,10 @@ class PlanAdaptationsTest {
           1.6.0 | 'requirements': {'DEPOSED_SUMBIT': '3 s'}  | no such requirement
           1.6.0 | 'requirements': {'PUT_SPEED': '1 s'}       | cannot honor a change
           1.6.0 | 'requirements': {'DEPOSED_SUBMIT': '3'}    | whole number of seconds
-          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 3}      | must be a string
+          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 3}      | such as "4 s"
+          1.6.0 | 'requirements': {'RESULT_KEPT': true}      | only be "note"
+          1.6.0 | 'requirements': {'RESULT_KEPT': 'Note'}    | in lowercase
+          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 'NOTE'} | cannot be a note
           1.6.0 | 'requirements': {'DEPOSED_SUBMIT': '60 s'} | can honor at most
           1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 'note'} | cannot be a note
           1.6.0 | 'requirements': {'CLERK_RETURNS': '3 s'}   | can only be relaxed
