@@ -47,6 +47,15 @@ public final class SolutionSource {
     return javaPackage + "." + file + SUFFIX;
   }
 
+  /** The text of a class's source file in a folder of classes; empty if there is no copy. */
+  public static Optional<String> copyIn(Path classFolder, String type, String file) {
+    return CacheFolder.read(classFolder.resolve(FOLDER).resolve(nameOf(packageOf(type), file)));
+  }
+
+  private static String packageOf(String type) {
+    return type.substring(0, Math.max(0, type.lastIndexOf('.')));
+  }
+
   /** The statement that starts at a frame's line, on one line; empty if there is no copy. */
   public static Optional<String> statementAt(StackTraceElement frame) {
     return fileOf(frame).flatMap(source -> statementAt(source, frame.getLineNumber()));
@@ -54,11 +63,7 @@ public final class SolutionSource {
 
   /** The text of a frame's source file; empty if there is no copy. */
   public static Optional<String> fileOf(StackTraceElement frame) {
-    String type = frame.getClassName();
-    String name =
-        nameOf(
-            type.substring(0, Math.max(0, type.lastIndexOf('.'))),
-            String.valueOf(frame.getFileName()));
+    String name = nameOf(packageOf(frame.getClassName()), String.valueOf(frame.getFileName()));
     try (InputStream in = ClassLoader.getSystemResourceAsStream(FOLDER + "/" + name)) {
       return in == null
           ? Optional.empty()

@@ -1,5 +1,6 @@
 package handout;
 
+import labkit.handout.UnpackedFiles;
 import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -171,8 +172,11 @@ class HandoutTest {
   void leaksNoLineOfTheReference(String parts) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts);
 
-    for (Path file : handout.files()) {
-      assertThat(REFERENCE.leakedIn(handout.folder().resolve(file))).as(file.toString()).isEmpty();
+    UnpackedFiles files = UnpackedFiles.below(handout.folder());
+
+    assertThat(files.unreadable()).isEmpty();
+    for (UnpackedFiles.Entry file : files.entries()) {
+      assertThat(REFERENCE.leakedIn(file.bytes())).as(file.name()).isEmpty();
     }
   }
 

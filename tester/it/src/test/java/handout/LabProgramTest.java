@@ -51,6 +51,26 @@ class LabProgramTest {
         .contains("replay: java -jar lib/kit.jar SIM=1 SEED=1 ");
   }
 
+  /** A JVM does not notice that its cache has another jar's classes. */
+  @Test
+  void anotherKitDiscardsTheJvmCachesEvenIfItIsOlder() {
+    HandoutCopy handout = HandoutCopy.shared().copy("updated").withJvmCaches();
+    Path cache = handout.folder().resolve("target/lab.aot");
+
+    handout.run("AOT= ./lab -unknown");
+    assertThat(cache).exists();
+    handout.run("echo >>lib/kit.jar && touch -t 202001010000 lib/kit.jar && AOT= ./lab -unknown");
+    assertThat(cache).doesNotExist();
+  }
+
+  @Test
+  void refusesAPlanWithADuplicateKey() {
+    HandoutCopy handout = HandoutCopy.shared().copy("duplicate-key");
+
+    assertThat(handout.run("echo '{\"changes\": 1, \"changes\": 2}' >build/plan.json && ./lab rsm1").text())
+        .contains("duplicate key changes");
+  }
+
   /** Paths are relative to the user's folder, and the replay command works from there. */
   @Test
   void canBeCalledFromAnotherFolder() throws Exception {

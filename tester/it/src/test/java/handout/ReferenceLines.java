@@ -54,7 +54,7 @@ final class ReferenceLines {
   ReferenceLines(List<Path> kitFiles) throws IOException {
     Set<String> publicLines = new HashSet<>();
     for (Path file : kitFiles) {
-      publicLines.addAll(strippedLines(file));
+      publicLines.addAll(strippedLines(Files.readAllBytes(file)));
     }
     for (Path file : SolutionSources.studentFiles()) {
       Files.readAllLines(ProjectLayout.CURRENT.mainSources().resolve(file)).stream()
@@ -78,13 +78,17 @@ final class ReferenceLines {
 
   /** The reference's lines that occur in this file. */
   List<String> leakedIn(Path file) throws IOException {
-    List<String> found = new ArrayList<>(strippedLines(file));
+    return leakedIn(Files.readAllBytes(file));
+  }
+
+  List<String> leakedIn(byte[] contents) {
+    List<String> found = new ArrayList<>(strippedLines(contents));
     found.retainAll(lines);
     return found;
   }
 
   /** Decodes as ISO 8859-1, so that binary files can be read too. */
-  private static List<String> strippedLines(Path file) throws IOException {
-    return Files.readString(file, StandardCharsets.ISO_8859_1).lines().map(String::strip).toList();
+  private static List<String> strippedLines(byte[] contents) {
+    return new String(contents, StandardCharsets.ISO_8859_1).lines().map(String::strip).toList();
   }
 }

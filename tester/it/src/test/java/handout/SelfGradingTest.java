@@ -114,6 +114,17 @@ class SelfGradingTest {
         .as("unchanged code starts no new journal")
         .isEqualTo(journals);
 
+    handout.run("cp -R src/main/java other && echo 'package kvraft;' >other/kvraft/Empty.java");
+    assertThat(handout.run("./lab J=1 SOLUTION=other grade").rows())
+        .as("another folder has a history of its own")
+        .contains("TestContractVersions4B fails.");
+    assertThat(timeline).as("its page names that folder").content().contains("SOLUTION=other");
+
+    String suspects = "suspect lines in your code";
+    assertThat(graded.text()).contains(suspects);
+    edit(handout, "build/plan.json", "\"audit\"", "\"changes\": {\"suspectLines\": false}, \"audit\"");
+    assertThat(handout.run("./lab J=1 grade").text()).contains("Fatal").doesNotContain(suspects);
+
     Files.writeString(timeline, "my notes");
     assertThat(timelineIn(handout.run("./lab J=1 grade"))).isNotEqualTo(timeline).isNotEmptyFile();
     assertThat(timeline).hasContent("my notes");
@@ -125,6 +136,24 @@ class SelfGradingTest {
     assertThat(points).isStrictlyBetween(0.0, 6.0);
     assertThat(graded.rows())
         .contains("4B FAIL " + PlainText.formatScore(points, 6) + " 1 test fails");
+  }
+
+  @Test
+  void aCompileErrorComesWithTheFilesThatAreIgnored() throws IOException {
+    HandoutCopy handout = original.copy("self-grading-ignored").withJvmCaches().withReference();
+    edit(handout, "src/main/java/kvraft/rpc/GetArgs.java", "(String key)", "(String key, int id)");
+    edit(handout, CLERK, "new GetArgs(key)", "new GetArgs(key, 1)");
+
+    assertThat(String.join(" ", handout.run("./lab J=1 grade -run 4B").rows()))
+        .containsPattern("cannot be applied.* note: ignored your changes .*GetArgs.java");
+  }
+
+  @Test
+  void saysThatATestWhichIsNotFoundMayBeWithheld() {
+    HandoutCopy handout = original.copy("self-grading-withheld").withJvmCaches();
+
+    assertThat(handout.run("./lab SIM=1 rsm1 -run TestSecret4A").text())
+        .containsIgnoringWhitespaces("also grades 1 test that this handout does not include");
   }
 
   private static Path timelineIn(Output graded) {

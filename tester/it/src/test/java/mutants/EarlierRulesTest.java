@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class EarlierRulesTest {
 
+  private static final int SEED_WITH_DUPLICATES = 4;
+
   @Test
   void theGuaranteesFailARunOnlyUnderTheNewerRules() {
     Path classes = Catalog.mutant("index-read-after-unlock").compile();
@@ -154,6 +156,23 @@ class EarlierRulesTest {
     }
   }
 
+  /** Only the newer rules notice that the first start() is slow. */
+  @Test
+  void theRetryWithAFixBringsNoStricterCheck() {
+    String method = "public StartResult start(Object command) {";
+    Patch slowStart = new Patch("raft/Raft.java", method, method + """
+        if (log.lastIndex() == 0) {
+          new java.util.concurrent.CompletableFuture<>()
+              .completeOnTimeout(0, 1500, java.util.concurrent.TimeUnit.MILLISECONDS).join();
+        }
+        """);
+    Path classes = PatchedSolution.ofReference("refuses-copies-slowly", List.of(refusesCopies(), slowStart)).compile();
+
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest", Rules.V1_4_0)) {
+      assertThat(worker.run("TestTortureLag3B", SEED_WITH_DUPLICATES).kind()).isEqualTo(Kind.PASSED);
+    }
+  }
+
   /** Otherwise {@code SCRIPT=} would spare or fail a solution that the graded test does not. */
   @Test
   void aBundledScriptRequiresPersistenceOnlyIfItsTestDoes() {
@@ -189,8 +208,18 @@ class EarlierRulesTest {
 
   @Test
   void duplicatesInAStreamFailNoRunUnderAnyRules() {
+    Path classes = PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies())).compile();
+
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
+      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
+          .map(rules -> worker.under(rules).run("TestTortureLag3B", SEED_WITH_DUPLICATES).kind())
+          .containsOnly(Kind.PASSED);
+    }
+  }
+
+  private static Patch refusesCopies() {
     String handler = "public AppendEntriesReply appendEntries(AppendEntriesArgs args) {";
-    Patch refusesCopies =
+    return
         new Patch(
             "raft/Raft.java",
             handler,
@@ -203,14 +232,6 @@ class EarlierRulesTest {
               }
             """
                 .formatted(handler));
-    Path classes = PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies)).compile();
-    int seedWithDuplicates = 4;
-
-    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
-      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
-          .map(rules -> worker.under(rules).run("TestTortureLag3B", seedWithDuplicates).kind())
-          .containsOnly(Kind.PASSED);
-    }
   }
 
   /** A new leader has to backtrack over 120 entries. */

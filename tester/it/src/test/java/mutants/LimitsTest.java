@@ -30,7 +30,7 @@ class LimitsTest {
 
   private static final Path SOLUTIONS = Path.of("tester/it/src/test/resources/limits.txt");
   private static final double INSIDE = 0.9;
-  private static final double OUTSIDE = 1.6;
+  static final double OUTSIDE = 1.6;
 
   private static final String WAIT =
       "new java.util.concurrent.CompletableFuture<>()"
@@ -104,9 +104,11 @@ class LimitsTest {
 
   /** A solution that uses this share of a limit. */
   static PatchedSolution using(Limit limit, double share) throws IOException {
-    String title = limit.title;
-    PatchedSolution template = PatchedSolution.named(title, CatalogFile.read(SOLUTIONS, List.of()));
-    String amount = Long.toString(Math.round(share * limit.amount));
+    return fillIn(PatchedSolution.named(limit.title, CatalogFile.read(SOLUTIONS, List.of())), Math.round(share * limit.amount));
+  }
+
+  static PatchedSolution fillIn(PatchedSolution template, long value) {
+    String amount = Long.toString(value);
     List<Patch> patches =
         template.patches().stream()
             .map(it ->
@@ -116,7 +118,7 @@ class LimitsTest {
                     it.after().replace("AMOUNT", amount).replaceAll("WAIT\\((.*)\\);", WAIT),
                     it.location()))
             .toList();
-    return PatchedSolution.ofReference(title + "-" + amount, patches).with(template.detector());
+    return PatchedSolution.ofReference(template.title() + "-" + amount, patches).with(template.detector());
   }
 
   static TaskResult run(PatchedSolution solution) {

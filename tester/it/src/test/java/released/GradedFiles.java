@@ -1,5 +1,7 @@
 package released;
 
+import java.util.TreeMap;
+import java.util.Map;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
@@ -31,17 +33,29 @@ record GradedFiles(String version, List<String> fingerprints) {
 
   private static final String LAB_TESTS = "src/test/java";
 
-  /** Everything that can change a verdict. {@code analysis} and {@code viewer} only explain one. */
+  /**
+   * Everything that can change a verdict or a grade. {@code analysis} and {@code viewer} only explain one, and the rest of {@code runner} chooses and prints tests.
+   */
   private static final List<String> SOURCES =
       List.of(
           LAB_TESTS,
+          "src/main/java", // the network and the codec, and the packages that a course supplies
           "tester/harness/src/main/java",
           "tester/checker/src/main/java",
+          "tester/compiler/src/main/java",
           "tester/invariants/src/main/java",
           "tester/simulator/src/main/java",
           "tester/core/src/main/java",
+          "tester/grader/src/main/java",
           "tester/runner/src/main/java/labkit/runner/workers",
           "tester/runner/src/main/java/labkit/runner/execution");
+
+  /** The folders with data that decides a grade, and the names of those files. */
+  private static final Map<String, String> DATA =
+      new TreeMap<>(Map.of(
+          "build", "allowed|kit-files|labs|.*\\.args",
+          "tester/core/src/main/resources", ".*\\.patch",
+          "tester/grader/src/main/resources", ".*\\.txt"));
 
   private static final Pattern PLAYED_SCRIPT = Pattern.compile("@PlaysScript\\(\"([^\"]+)\"");
 
@@ -49,6 +63,9 @@ record GradedFiles(String version, List<String> fingerprints) {
     List<String> fingerprints = new ArrayList<>();
     for (String folder : SOURCES) {
       fingerprints.add(fingerprint(root, folder, GradedFiles::isJava));
+    }
+    for (Map.Entry<String, String> data : DATA.entrySet()) {
+      fingerprints.add(fingerprint(root, data.getKey(), file -> file.getFileName().toString().matches(data.getValue())));
     }
     Set<String> played = playedScripts(root);
     fingerprints.add(

@@ -47,6 +47,13 @@ class VersionTest {
     "tester/checker/src/main/java, C.java",
     "tester/invariants/src/main/java, NewMonitor.java",
     "tester/simulator/src/main/java, NewStall.java",
+    "src/main/java, labrpc/Network.java",
+    "src/main/java, codec/Codec.java",
+    "tester/compiler/src/main/java, Verifier.java",
+    "tester/core/src/main/resources, labkit/changes/1.5.0.patch",
+    "tester/grader/src/main/java, labkit/grader/CrashPolicy.java",
+    "tester/grader/src/main/resources, labkit/grader/grades/audits.txt",
+    "build, allowed",
     "scripts, rsm/graded.play"
   })
   void aChangeNeedsAHigherVersion(String folder, String file) throws IOException {

@@ -1,5 +1,6 @@
 package term;
 
+import labkit.handout.UnpackedFiles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static term.GradedClass.LATE;
@@ -39,14 +40,12 @@ class AdaptedLabTest {
               file -> assertThat(file).content().doesNotContain("LostOffice", "ContractMaybe"));
     }
     assertThat(handout().resolve("scripts/rsm/lost-office.play")).doesNotExist();
-    for (String archive : List.of("lib/kit.jar", "lib/tests.zip")) {
-      // The tables of seeds and timings have only the tests' names.
-      Archive.read(handout().resolve(archive), name -> !name.startsWith("labkit/grader/"))
-          .forEach((name, bytes) ->
-              assertThat(new String(bytes, ISO_8859_1).contains("TestContractMaybe4B"))
-                  .as(name)
-                  .isFalse());
-    }
+    assertThat(UnpackedFiles.below(handout().resolve("lib")).entries())
+        .filteredOn(file -> file.name().contains("!/"))
+        .filteredOn(file -> new String(file.bytes(), ISO_8859_1).contains("TestContractMaybe4B"))
+        .extracting(UnpackedFiles.Entry::name)
+        .as("the tables of seeds and timings have only the tests' names")
+        .allMatch(name -> name.startsWith("kit.jar!/labkit/grader/"));
   }
 
   @Test

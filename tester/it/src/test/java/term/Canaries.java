@@ -1,5 +1,8 @@
 package term;
 
+import java.util.regex.MatchResult;
+import labkit.handout.UnpackedFiles.Entry;
+import labkit.handout.UnpackedFiles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayInputStream;
@@ -40,36 +43,30 @@ record Canaries(List<String> all) {
     Canaries canaries = read();
     List<String> found = new ArrayList<>();
     for (Path file : FileTree.files(root)) {
-      if (canaries.occurIn(Files.readAllBytes(file))) {
+      if (canaries.occurIn(new Entry(file.toString(), Files.readAllBytes(file)))) {
         found.add(root.relativize(file).toString());
       }
     }
     return found;
   }
 
-  /** Also looks inside zips, gzip files, and the gzipped data that a page embeds in Base64. */
-  private boolean occurIn(byte[] bytes) throws IOException {
-    String text = new String(bytes, ISO_8859_1);
-    List<byte[]> contents = new ArrayList<>();
-    if (text.startsWith("PK\3\4")) {
-      try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
-        while (zip.getNextEntry() != null) {
-          contents.add(zip.readAllBytes());
-        }
-      }
-    } else if (text.startsWith("\037\213")) {
-      contents.add(new GZIPInputStream(new ByteArrayInputStream(bytes)).readAllBytes());
-    } else {
-      GZIP_IN_BASE64
-          .matcher(text)
-          .results()
-          .forEach(data -> contents.add(Base64.getDecoder().decode(data.group())));
+  /** Also looks inside archives, and the gzipped data that a page embeds in Base64. */
+  private boolean occurIn(Entry file) throws IOException {
+    UnpackedFiles files = UnpackedFiles.of(file);
+    if (!files.unreadable().isEmpty()) {
+      throw new IOException("cannot search " + files.unreadable());
     }
-    for (byte[] inner : contents) {
-      if (occurIn(inner)) {
+    for (Entry entry : files.entries()) {
+      String text = new String(entry.bytes(), ISO_8859_1);
+      if (all.stream().anyMatch(text::contains)) {
         return true;
       }
+      for (MatchResult data : GZIP_IN_BASE64.matcher(text).results().toList()) {
+        if (occurIn(new Entry(entry.name(), Base64.getDecoder().decode(data.group())))) {
+          return true;
+        }
+      }
     }
-    return all.stream().anyMatch(text::contains);
+    return false;
   }
 }

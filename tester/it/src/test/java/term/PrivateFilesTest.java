@@ -1,5 +1,6 @@
 package term;
 
+import labkit.handout.UnpackedFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -47,13 +48,6 @@ class PrivateFilesTest {
   }
 
   private static List<String> namesIn(Path handout) throws IOException {
-    List<String> names = new ArrayList<>();
-    for (Path file : FileTree.files(handout)) {
-      names.add(handout.relativize(file).toString());
-      if (file.toString().matches(".*\\.(jar|zip)")) {
-        names.addAll(Archive.read(file, _ -> true).keySet());
-      }
-    }
-    return names;
+    return UnpackedFiles.below(handout).entries().stream().map(it -> it.name().replaceFirst(".*!/", "")).toList();
   }
 }

@@ -251,7 +251,7 @@ final class SimulationWorker implements AutoCloseable {
     return tryRun(task, cpuLimit)
         .or(() ->
             Optional.of(worker().causeOfDeath())
-                .filter(cause -> cause.reason().contains("OutOfMemoryError"))
+                .filter(_ -> worker().ranOutOfMemory())
                 .map(cause -> TaskResult.workerExited(lastTaskNumber, cause)));
   }
 

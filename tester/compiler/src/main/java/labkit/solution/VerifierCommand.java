@@ -16,9 +16,12 @@ import labkit.ProjectLayout;
 /**
  * Reports what the grader would reject. Both {@code make check-submission} and the grader run it.
  * The arguments are a folder of classes, followed by any extra classes and members that the
- * instructor's grading plan allows. Exits with 1 if anything is rejected.
+ * instructor's grading plan allows. Each line of the output is a note or a reason to reject them.
  */
 public final class VerifierCommand {
+
+  /** Not 1, which is the status of an uncaught exception. */
+  public static final int EXIT_REJECTED = 10;
 
   /** The prefix of an output line that does not affect the grade. */
   public static final String NOTE_PREFIX = "note: ";
@@ -65,7 +68,7 @@ public final class VerifierCommand {
   /** Returns the exit status. */
   public static int run(String[] arguments, PrintStream out) throws IOException {
     List<String> allowed = Arrays.asList(arguments).subList(1, arguments.length);
-    return verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed, out) ? 0 : 1;
+    return verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed, out) ? 0 : EXIT_REJECTED;
   }
 
   /** Returns a one-line warning if a grader with the default rules would reject these classes. */
@@ -88,7 +91,12 @@ public final class VerifierCommand {
   /** Prints the findings for a folder of classes, and returns whether the classes are accepted. */
   public static boolean verify(ProjectLayout project, Path folder, Collection<String> extraAllowed)
       throws IOException {
-    return verify(project, folder, extraAllowed, System.out);
+    boolean isAccepted = verify(project, folder, extraAllowed, System.out);
+    System.out.println(
+        isAccepted
+            ? "check-submission: accepted (classes checked: %d)".formatted(SolutionClasses.readAll(folder).size())
+            : "check-submission: rejected; fix the problems listed above");
+    return isAccepted;
   }
 
   private static boolean verify(
@@ -118,13 +126,7 @@ public final class VerifierCommand {
       lines.put(each.first(), each.first().message() + each.others());
     }
     lines.values().forEach(out::println);
-    boolean isRejected = !rejected.isEmpty();
-    out.println(
-        isRejected
-            ? "check-submission: rejected; fix the problems listed above"
-            : "check-submission: accepted (classes checked: %d)"
-                .formatted(SolutionClasses.readAll(folder).size()));
-    return !isRejected;
+    return rejected.isEmpty();
   }
 
   private static boolean isHarmless(Finding finding) {

@@ -1,5 +1,6 @@
 package labkit.course;
 
+import labkit.command.HandoutGrader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
     Assignment assignment =
-        new Assignment(plan.name(), packages, timeLimitSeconds, shown, compiledTests);
+        new Assignment(plan.name(), packages, handInTargets(plan, testList), timeLimitSeconds, shown, compiledTests);
     AutograderPackager.write(host, libraries, assignment, planFile, keyFile, folder);
     Path zip = AutograderPackager.zipOf(folder);
     AutograderPackager.zip(folder, zip);
@@ -138,6 +139,10 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
           "git ignores both; put the folder in your private course repository, and stage it there with git add -f");
     }
     return GraderCommand.EXIT_OK;
+  }
+
+  private static List<String> handInTargets(Plan plan, TestList testList) {
+    return plan.labs(testList).stream().map(Lab::part).distinct().map(HandoutGrader::handInTarget).toList();
   }
 
   private void warnOfHostLimits(Plan plan, TestList testList, int seconds) {

@@ -1,5 +1,6 @@
 package labkit.course;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static labkit.grader.submissions.TestArchives.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -155,6 +156,14 @@ class LastAttemptTest {
         .singleElement()
         .asString()
         .endsWith(second);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TRUNCATED", "RAR", "UNSAFE_PATH", "BROKEN_IN_ZIP", "CLASS_FILES"})
+  void aResubmissionIsNotBlamedForAnUnreadableAttempt(Content content) throws IOException {
+    Path source = batch("class", Map.of(FIRST + "_lab.zip", content.bytes(), SECOND + "_lab.zip", solution(9)));
+
+    assertThat(Gradebook.read(source).getFirst().notes()).isEmpty();
   }
 
   @Test

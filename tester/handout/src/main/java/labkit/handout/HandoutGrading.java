@@ -1,5 +1,6 @@
 package labkit.handout;
 
+import labkit.WithheldTests;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -159,6 +160,7 @@ final class HandoutGrading {
     }
     new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
     PlanFile.write(PublishedTests.planFile(handout), plan);
+    WithheldTests.record(handout, withheld);
     Map<String, byte[]> entries = compiledTests(handout);
     for (String name : studentPackages) {
       Path skeletons = project.skeletons().resolve(name);

@@ -1,5 +1,7 @@
 package labkit.handout;
 
+import labkit.events.OneLine;
+import org.apache.commons.lang3.StringUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import labkit.solution.SourceUses;
 
 /** Looks for an instructor's private files among those that students would get in a handout. */
 final class SolutionLeaks {
+
+  private static final int MAX_SOURCE_BYTES = 1 << 20;
 
   private final ProjectLayout project;
   private final List<String> errors = new ArrayList<>();
@@ -78,21 +82,29 @@ final class SolutionLeaks {
     return List.copyOf(notes);
   }
 
-  /** A note for each file of a finished handout that is identical to a file of the solution. */
+  /**
+   * A note for each copy of a solution's file in a finished handout, even inside an archive, and
+   * for each archive that cannot be searched.
+   */
   List<String> copiesIn(Path handout) throws IOException {
-    List<Path> files = HandoutWriter.filesIn(handout);
-    List<String> copies = new ArrayList<>();
+    Map<String, Path> solutions = new HashMap<>();
     for (Path solution : solutionFiles()) {
-      if (text(solution).contains("Your code here")) {
-        continue; // unfinished starter code gives nothing away
+      if (!text(solution).contains("Your code here")) { // starter code gives nothing away
+        solutions.put(StringUtils.deleteWhitespace(text(solution)), solution);
       }
-      for (Path file : files) {
-        if (Files.size(file) == Files.size(solution) && Files.mismatch(file, solution) < 0) {
-          copies.add(
-              "the handout's %s is identical to your solution's %s; make sure that students should see it"
-                  .formatted(handout.relativize(file), solution));
-        }
+    }
+    UnpackedFiles files = UnpackedFiles.below(handout);
+    List<String> copies = new ArrayList<>();
+    for (UnpackedFiles.Entry file : files.entries()) {
+      Path solution = file.bytes().length > MAX_SOURCE_BYTES ? null : solutions.get(StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text()));
+      if (solution != null) {
+        copies.add(
+            "the handout's %s is identical to your solution's %s; make sure that students should see it"
+                .formatted(OneLine.of(file.name()), solution));
       }
+    }
+    for (String name : files.unreadable()) {
+      copies.add("cannot open the handout's %s; make sure that it has no part of your solution".formatted(OneLine.of(name)));
     }
     return copies;
   }

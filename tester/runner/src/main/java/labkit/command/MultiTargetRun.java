@@ -1,5 +1,7 @@
 package labkit.command;
 
+import labkit.KitJar;
+import labkit.WithheldTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +135,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     }
     if (statuses.isEmpty()) {
       System.err.println(
-          "FAIL: no tests to run in any lab; use the flag '-list .' to see their names");
+          "FAIL: no tests to run in any lab; use the flag '-list .' to see their names" + WithheldTests.hint(KitJar.HOME));
       return 1;
     }
     return statuses.stream().reduce(0, MultiTargetRun::worseStatus);

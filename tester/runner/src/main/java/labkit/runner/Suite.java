@@ -1,5 +1,6 @@
 package labkit.runner;
 
+import labkit.WithheldTests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
@@ -133,7 +134,7 @@ record Suite(
             .filter(name -> DISTANCE.apply(wanted, name) <= maxTypos)
             .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
             .map(name -> "; did you mean " + name + "?");
-    return NO_TESTS + caseHint(flags).or(() -> labHint(flags)).or(() -> similar).orElse("");
+    return NO_TESTS + caseHint(flags).or(() -> labHint(flags)).orElseGet(() -> WithheldTests.hint(flags.launch.project()) + similar.orElse(""));
   }
 
   /** A hint for a pattern that matches only if case is ignored, such as {@code -run 5a}. */

@@ -98,12 +98,14 @@ public final class AutograderPackager {
    * What the host needs to know about the assignment.
    *
    * @param packages the packages that students submit
+   * @param handInTargets the make targets that pack them
    * @param compiledTests the kit's caches of them, since PrairieLearn has no setup step to fill
    *     them
    */
   public record Assignment(
       String planName,
       Set<String> packages,
+      List<String> handInTargets,
       int timeLimitSeconds,
       Visibility visibility,
       List<Path> compiledTests) {
@@ -113,6 +115,7 @@ public final class AutograderPackager {
           packages.stream().map("<code>%s</code>"::formatted).collect(Collectors.joining(", "));
       return template
           .replace("@packages", names)
+          .replace("@commands", handInTargets.stream().map("<code>make %s</code>"::formatted).collect(Collectors.joining(" and ")))
           .replace("@time-limit", Integer.toString(timeLimitSeconds))
           .replace("@visibility", visibility.toString());
     }

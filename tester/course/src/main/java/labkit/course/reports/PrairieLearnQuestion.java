@@ -28,7 +28,10 @@ public record PrairieLearnQuestion(Path folder) {
   static final String INFO_FILE = "info.json";
   static final String PRIVATE_FOLDER = "tests";
 
-  private static final String IMAGE = "eclipse-temurin:25-jdk";
+  /** Names its release of Ubuntu, because later ones replace the GNU tools that the scripts use. */
+  private static final String IMAGE = "eclipse-temurin:25-jdk-noble";
+
+  private static final String UNPINNED_IMAGE = "eclipse-temurin:25-jdk";
   private static final String ENTRY_POINT = "/grade/tests/grade.sh";
 
   /** In the image that instructors built from the exports of version 1.5.0 or earlier. */
@@ -112,6 +115,9 @@ public record PrairieLearnQuestion(Path folder) {
           infoFile(), IMAGE, GraderFiles.BACKUP_FOLDER);
     } else if (!entryPoint.contains(ENTRY_POINT)) {
       System.err.printf("warning: the entrypoint in %s must run %s%n", infoFile(), ENTRY_POINT);
+    }
+    if (new JsonPrimitive(UNPINNED_IMAGE).equals(options.get("image"))) {
+      System.err.printf("warning: set the image in %s to %s, because %s moves to untested releases of Ubuntu%n", infoFile(), IMAGE, UNPINNED_IMAGE);
     }
     if (timeout().isEmpty()) {
       System.err.printf(

@@ -1,5 +1,6 @@
 package labkit.grader.compilation;
 
+import labkit.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,19 +37,27 @@ public record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab
 
   static KitHash of(ProjectLayout project) throws IOException {
     List<Path> files = new ArrayList<>(TestList.read(project).sources());
+    for (Lab lab : Lab.all(project)) {
+      if (lab.isSolvedSeparately()) { // its tests are compiled against the skeleton
+        files.addAll(FileTree.files(project.skeletons().resolve(lab.testPackage())));
+      }
+    }
     files.add(KitJar.HOME.buildFile("sim.args"));
     files.add(KitJar.HOME.buildFile("jvm.args"));
-    List<Path> libraries =
-        KitJar.classPath().stream()
+    return new KitHash(KitJar.path(), kitLibraries(), files, Lab.all(project));
+  }
+
+  private static List<Path> kitLibraries() {
+    return KitJar.classPath().stream()
             .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
             .toList();
-    return new KitHash(KitJar.path(), libraries, files, Lab.all(project));
   }
 
   /** The hash of a handout's kit. */
   static String ofHandout(ProjectLayout handout) throws IOException {
     ShortHash hash = new ShortHash().add("JDK " + Runtime.version().feature());
     List<Path> archives = new ArrayList<>(List.of(KitJar.path(), PublishedTests.archive(handout)));
+    archives.addAll(kitLibraries());
     Lab.allPackages(handout).stream()
         .map(handout::givenJar)
         .filter(Files::exists)

@@ -21,7 +21,6 @@ public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
   /** Holds the lists of the kit's files and of allowed classes, which the verifier reads. */
   private static final Path BUILD_FOLDER = Path.of("build");
 
-  private static final String SUMMARY_PREFIX = "check-submission: "; // starts its last line
   private static final String CANNOT_VERIFY = "the submission's classes cannot be verified";
 
   public SandboxedVerifier(Sandbox sandbox) {
@@ -31,30 +30,26 @@ public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
   /** Verifies the classes. {@code allowed} lists extra classes and members that they may use. */
   VerifierResult verify(Path classes, List<String> allowed) throws IOException {
     Result result = run(classes, allowed);
-    if (!hasSummaryLine(result)) {
-      requireWorkingVerifier();
-    }
     int status = result.status();
-    if (status == Result.LIMIT_EXCEEDED) {
-      return VerifierResult.refused(CANNOT_VERIFY + ": the verifier " + result.output());
+    if (status != 0 && status != VerifierCommand.EXIT_REJECTED) {
+      requireWorkingVerifier();
+      return VerifierResult.refused(
+          status == Result.LIMIT_EXCEEDED
+              ? CANNOT_VERIFY + ": the verifier " + result.output()
+              : CANNOT_VERIFY + ": " + result.output().lines().findFirst().orElse("no reason"));
     }
     List<String> refusals = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     for (String line : result.output().lines().toList()) {
       if (line.startsWith(VerifierCommand.NOTE_PREFIX)) {
         notes.add(line.substring(VerifierCommand.NOTE_PREFIX.length()));
-      } else if (status != 0 && !line.startsWith(SUMMARY_PREFIX)) {
+      } else if (status != 0) {
         refusals.add(line);
       }
     }
-    // Status 0 means accepted. Status 1 means refused, and must come with reasons.
-    return status == 0 || (status == 1 && !refusals.isEmpty())
-        ? new VerifierResult(refusals, notes)
-        : VerifierResult.refused(CANNOT_VERIFY + " (exit status %d)".formatted(status));
-  }
-
-  private static boolean hasSummaryLine(Result result) {
-    return result.output().lines().anyMatch(line -> line.startsWith(SUMMARY_PREFIX));
+    return status != 0 && refusals.isEmpty()
+        ? VerifierResult.refused(CANNOT_VERIFY)
+        : new VerifierResult(refusals, notes);
   }
 
   /**
@@ -65,7 +60,7 @@ public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
     Path emptyFolder = sandbox.newFolder();
     try {
       Result result = run(emptyFolder, List.of());
-      if (!hasSummaryLine(result)) {
+      if (result.status() != 0) {
         throw new IOException(
             "the verifier does not work, even on an empty submission: " + result.output().strip());
       }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isolation how strictly the student's code was sandboxed from the machine
  * @param raft the plan's setting; null if an earlier kit did not record it
+ * @param settings the plan's {@link Plan#runSettingsHash}; null if an earlier kit did not record it
  * @param unusable the tests that fail too often in simulation to show anything in an audit
  */
 public record AuditFile(
@@ -24,6 +25,7 @@ public record AuditFile(
     @SerializedName("kit") String kitHash,
     Isolation isolation,
     @Nullable RaftSetting raft,
+    @Nullable String settings,
     List<Finding> findings,
     @Nullable List<String> unusable) {
 
@@ -43,7 +45,7 @@ public record AuditFile(
 
   /**
    * Reads the audit for a result. Returns an empty audit if the stored file is missing, belongs to
-   * another version of the submission or the kit, or was run with weaker isolation or another Raft.
+   * another version of the submission or the kit, or was run with weaker isolation, another Raft or other settings.
    */
   static AuditFile read(Path folder, SubmissionResult result, Plan plan) throws IOException {
     return JsonFile.tryRead(folder.resolve(NAME), AuditFile.class)
@@ -51,6 +53,7 @@ public record AuditFile(
         .filter(stored -> stored.kitHash.equals(result.kitHash()))
         .filter(stored -> stored.isolation.isAtLeast(plan.isolation()))
         .filter(stored -> stored.raft == null || stored.raft == plan.raftSetting())
+        .filter(stored -> stored.settings == null || stored.settings.equals(plan.runSettingsHash()))
         .orElse(empty(result, plan));
   }
 
@@ -60,6 +63,7 @@ public record AuditFile(
         result.kitHash(),
         plan.isolation(),
         plan.raftSetting(),
+        plan.runSettingsHash(),
         List.of(),
         List.of());
   }
@@ -74,13 +78,13 @@ public record AuditFile(
 
   public AuditFile withFinding(Finding finding) {
     List<Finding> all = Stream.concat(findings.stream(), Stream.of(finding)).toList();
-    return new AuditFile(submissionHash, kitHash, isolation, raft, all, unusable);
+    return new AuditFile(submissionHash, kitHash, isolation, raft, settings, all, unusable);
   }
 
   public AuditFile withUnusable(String test) {
     List<String> all = new ArrayList<>(unusable == null ? List.of() : unusable);
     all.add(test);
-    return new AuditFile(submissionHash, kitHash, isolation, raft, findings, all);
+    return new AuditFile(submissionHash, kitHash, isolation, raft, settings, findings, all);
   }
 
   public void write(Path folder) throws IOException {

@@ -1,5 +1,7 @@
 package labkit.grader.grades;
 
+import labkit.KitJar;
+import labkit.FileChecksum;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -75,7 +77,8 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
     }
     SortedMap<Path, String> tests = read(project.testSources(), _ -> true);
     ShortHash hash = new ShortHash().add("Java " + Runtime.version().feature());
-    labs.forEach(lab -> hash.add(lab.testClass()));
+    hash.add(FileChecksum.of(KitJar.path()));
+    labs.forEach(lab -> hash.add(lab.testClass()).add(String.join(",", lab.packages())));
     for (SortedMap<Path, String> files : List.of(reference, tests)) {
       files.forEach((file, text) -> hash.add(file.toString()).add(text));
     }

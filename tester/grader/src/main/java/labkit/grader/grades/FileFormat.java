@@ -48,6 +48,8 @@ public final class FileFormat {
           "decision",
           "scenario",
           "raft",
+          "settings",
+          "suspectLines",
           "unusable",
           "violationKind",
           "notes",

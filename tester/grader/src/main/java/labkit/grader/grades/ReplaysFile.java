@@ -14,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  * {@code replays.json} in a submission's results folder: commands that let a student reproduce
  * failures. They are kept apart from the result because they are found later and do not affect the
  * grade. There is an entry for each failure that the grader has tried to reproduce.
+ *
+ * @param suspectLines false if the plan had turned them off during the search; otherwise null
  */
 public record ReplaysFile(
     @SerializedName("submission") String submissionHash,
-    @SerializedName("lines") List<Replay> replays) {
+    @SerializedName("lines") List<Replay> replays,
+    @Nullable Boolean suspectLines) {
 
   public static final String NAME = "replays.json";
 
@@ -25,6 +28,10 @@ public record ReplaysFile(
 
   public ReplaysFile {
     replays = List.copyOf(replays);
+  }
+
+  public ReplaysFile(String submissionHash, List<Replay> replays) {
+    this(submissionHash, replays, /* suspectLines= */ null);
   }
 
   /**
@@ -114,7 +121,8 @@ public record ReplaysFile(
   }
 
   public void write(Path folder) throws IOException {
-    JsonFile.write(folder.resolve(NAME), this);
+    boolean hasSuspects = Adaptations.read(folder.resolveSibling(PlanFile.NAME)).showsSuspectLines();
+    JsonFile.write(folder.resolve(NAME), new ReplaysFile(submissionHash, replays, hasSuspects ? null : Boolean.FALSE));
   }
 
   /** Returns {@link #NONE} if the file is missing or is for another version of the submission. */
@@ -132,9 +140,11 @@ public record ReplaysFile(
     // The plan may have changed since the search.
     Adaptations adaptations = Adaptations.read(plan);
     boolean showsSuspects = adaptations.showsSuspectLines() && !mayQuoteReference(folder, result);
+    boolean needsNewSearch = showsSuspects && Boolean.FALSE.equals(stored.suspectLines);
     return new ReplaysFile(
         stored.submissionHash,
         stored.replays.stream()
+            .filter(it -> !needsNewSearch || it.seed() == SeedSource.REVEALED)
             .filter(it -> !adaptations.withheldTests().contains(it.test()))
             .map(it -> showsSuspects ? it : it.withSuspects(List.of()))
             .toList());

@@ -31,7 +31,7 @@ final class OtherUserSandbox extends Sandbox {
 
   private OtherUserSandbox(SandboxUser user) throws IOException {
     super(Isolation.UID, Files.createTempDirectory("raft-box-"), Optional.of(user));
-    ReadableFiles.createFolder(home);
+    user.shareWith(home);
     kitCopy = home.resolve("kit");
     ReadableFiles.createFolder(kitCopy);
     // The sticky bit lets the user add files next to the kit's, but not replace them.

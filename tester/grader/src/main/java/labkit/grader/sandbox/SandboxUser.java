@@ -103,6 +103,12 @@ final class SandboxUser implements AutoCloseable {
     Files.setAttribute(file, "unix:gid", id);
   }
 
+  /** Lets this user read a folder that remains ours, and keeps out all other users. */
+  void shareWith(Path folder) throws IOException {
+    Files.setAttribute(folder, "unix:gid", id);
+    ReadableFiles.setPermissions(folder, "rwxr-x---");
+  }
+
   boolean owns(Path file) throws IOException {
     return Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(id);
   }

@@ -1,5 +1,6 @@
 package labkit.grader.sandbox;
 
+import java.nio.file.Files;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -40,14 +41,6 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
                   + " -XX:-StackTraceInThrowable -Duser.language=en"
                   + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8")
               .split(" "));
-
-  /** A signal's number is added to this exit status. */
-  private static final int SIGNAL_STATUS = 128;
-
-  /** How the output begins if the JVM cannot start or get memory. It then exits with status 1. */
-  private static final Pattern JVM_FAILURE =
-      Pattern.compile(
-          "Error occurred during initialization|Error: Could not create|#\n# |[\\w ()-]+ VM warning: ");
 
   private static final String TASK = "compiling the submission";
 
@@ -91,60 +84,68 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
     // A sandbox can always read kit.jar, but not a folder of classes that stands in for it.
     String classPath = System.getProperty("java.class.path") + File.pathSeparator + Sandbox.KIT_JAR;
     command.addAll(List.of("-cp", classPath));
-    command.addAll(OwnCpuTime.limited(cpuLimit));
+    command.addAll(List.of(RecordedMain.class.getName(), outputFile().toString()));
+    command.add(Long.toString(cpuLimit.toMillis()));
     command.addAll(arguments);
     for (int attempt = 1; ; attempt++) {
-      Result result = runOnce(command, readOnly, strippedPath);
-      if (Worker.SIGNAL_STATUSES.contains(result.status())) {
+      Files.deleteIfExists(outputFile());
+      Result ending = runOnce(command, readOnly);
+      if (Worker.SIGNAL_STATUSES.contains(ending.status())) {
         // As when a job is cancelled. That must not pass for a compile error or a refusal.
         throw new UsageException("a signal stopped the compiler or the verifier");
       }
-      // Retry if the JVM was killed or failed, since that says nothing about the submission.
-      boolean isLost =
-          result.status() > SIGNAL_STATUS
-              || (result.status() == 1 && JVM_FAILURE.matcher(result.output()).lookingAt());
-      if (!isLost) {
-        return result;
+      if (ending.status() == Result.LIMIT_EXCEEDED) {
+        return ending;
       }
+      if (Files.isRegularFile(outputFile(), LinkOption.NOFOLLOW_LINKS)) {
+        try (InputStream in = Files.newInputStream(outputFile())) {
+          return new Result(ending.status(), readOutput(in, strippedPath));
+        }
+      }
+      // The JVM was killed or has failed, which says nothing about the submission.
       if (attempt == MAX_ATTEMPTS) {
         throw new InconclusiveException(
-            TASK, "Java keeps dying on this machine, with exit status " + result.status());
+            TASK, "Java keeps dying on this machine, with exit status " + ending.status());
       }
     }
   }
 
-  private Result runOnce(List<String> command, List<Path> readOnly, Path strippedPath)
-      throws IOException {
+  private Path outputFile() {
+    return folder.toAbsolutePath().resolve("output");
+  }
+
+  /** The result has no output, unless the program has exceeded a limit. */
+  private Result runOnce(List<String> command, List<Path> readOnly) throws IOException {
     Process process =
         sandbox.startMerged(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
     try {
-      CompletableFuture<String> output =
-          CompletableFuture.supplyAsync(
-              () -> readOutput(process.getInputStream(), strippedPath),
-              reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
+      Thread.ofPlatform().daemon().name("drains output").start(() -> drain(process));
       String exceededLimit = awaitExit(process);
-      int status = exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED;
-      sandbox.terminate(process);
-      String printed = output.join();
-      return new Result(status, exceededLimit.isEmpty() ? printed : exceededLimit);
+      return new Result(exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED, exceededLimit);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while compiling a submission", e);
     } finally {
-      if (process.isAlive()) {
-        sandbox.terminate(process);
-      }
+      sandbox.terminate(process);
+    }
+  }
+
+  /** Only the JVM itself writes there. */
+  private static void drain(Process process) {
+    try {
+      process.getInputStream().transferTo(OutputStream.nullOutputStream());
+    } catch (IOException _) {
+      // The process has ended.
     }
   }
 
   /**
-   * Keeps the start of the output and drains the rest, so that the program never blocks. Replaces
-   * control characters, because javac quotes lines from the submission.
+   * Keeps the start of the output. Replaces control characters, because javac quotes lines from the submission.
    */
   static String readOutput(InputStream in, Path strippedPath) {
     try {
       byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
-      boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;
+      boolean isTruncated = in.read() >= 0;
       return new String(kept, StandardCharsets.UTF_8)
               .replace(strippedPath + File.separator, "")
               .replace("\r\n", "\n")

@@ -1,5 +1,6 @@
 package labkit.grader.student;
 
+import labkit.SolutionSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class CodeFingerprints {
    * Two hashes of the same code.
    *
    * @param behavior while it is unchanged, so are the run and its verdict
-   * @param text while it is unchanged too, so are the line numbers in the run's messages
+   * @param text while it is unchanged too, so are the line numbers and source lines in the run's messages
    */
   record Fingerprint(String behavior, String text) {}
 
@@ -48,12 +49,17 @@ final class CodeFingerprints {
   /** The solution's classes and the tests', which come first on a worker's class path. */
   private final Map<String, CompiledClass> all = new HashMap<>();
 
+  private final Map<String, String> sourceHashes = new HashMap<>();
   private final Map<String, List<String>> mentionsByClass = new HashMap<>();
   private final Map<Entry, Fingerprint> known = new HashMap<>();
 
   /** The tests' own contents are not hashed, because the kit's hash covers them. */
   CodeFingerprints(List<Path> testFolders, Path solutionFolder) throws IOException {
     solution = read(solutionFolder);
+    for (Map.Entry<String, CompiledClass> each : solution.entrySet()) {
+      String source = each.getValue().sourceFile().flatMap(file -> SolutionSource.copyIn(solutionFolder, each.getKey().replace('/', '.'), file)).orElse("");
+      sourceHashes.put(each.getKey(), ShortHash.of(source));
+    }
     all.putAll(solution);
     for (Path folder : testFolders.reversed()) {
       all.putAll(read(folder));
@@ -90,17 +96,18 @@ final class CodeFingerprints {
     ShortHash text = new ShortHash();
     Map<String, Integer> idByLine = new HashMap<>();
     solution.forEach((name, type) -> {
+      if (isInDoubt || initialized.contains(name)) {
+        text.add(type.bytes()).add(Objects.requireNonNull(sourceHashes.get(name)));
+      }
       if (isInDoubt) {
         behavior.add(type.bytes());
       } else if (executed.contains(name)) {
         behavior.add("runs " + type.codeHash());
-        text.add(type.bytes());
         if (entry.groupsByLine) {
           type.addLineGroups(behavior, idByLine);
         }
       } else if (initialized.contains(name)) {
         behavior.add("initializes " + type.initializationHash());
-        text.add(type.bytes());
       }
     });
     return new Fingerprint(behavior.toString(), text.toString());

@@ -1,5 +1,6 @@
 package labkit.grader.student;
 
+import java.util.Optional;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
@@ -108,6 +109,10 @@ final class CompiledClass {
   /** Whether it might use a class that it does not name, or act on its own line numbers. */
   boolean introspects() {
     return introspects;
+  }
+
+  Optional<String> sourceFile() {
+    return model.findAttribute(Attributes.sourceFile()).map(it -> it.sourceFile().stringValue());
   }
 
   byte[] bytes() {

@@ -34,14 +34,16 @@ final class CompiledSolution implements RunCache.Code {
 
   private final GradingSettings settings;
   private final Submission submission;
+  private final ReplayCommands replays;
   private final Path folder;
   private final Map<Lab, Boolean> compiledLabs = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Map<RaftImplementation, CodeFingerprints> codeByRaft = new HashMap<>();
 
-  CompiledSolution(GradingSettings settings, Submission submission) {
+  CompiledSolution(GradingSettings settings, Submission submission, ReplayCommands replays) {
     this.settings = settings;
+    this.replays = replays;
     this.submission = submission;
     folder = settings.resultsFolder().submissionFolder(submission.id());
   }
@@ -67,6 +69,11 @@ final class CompiledSolution implements RunCache.Code {
       }
       return prepared;
     }
+  }
+
+  /** Which of the student's files grading ignores or moves. */
+  List<String> sourceNotes() {
+    return submission.notes().stream().filter(it -> !it.equals(Submission.STARTER_CODE_NOTE)).toList();
   }
 
   /** A handout has no reference solution, so these classes stand in for it. */
@@ -135,6 +142,8 @@ final class CompiledSolution implements RunCache.Code {
     Fingerprint fingerprint = code.of(entry);
     GradingIdentity identity = settings.scorer().gradingIdentity(fingerprint.behavior());
     String byBehavior = ShortHash.of(identity + " " + raft);
-    return new Place(identity, byBehavior, byBehavior + "-" + fingerprint.text());
+    // A report also follows the plan's changes, and its page has the replay command.
+    ShortHash report = new ShortHash().add(fingerprint.text()).add(settings.plan().adaptations().toResource()).add(replays.program(raft));
+    return new Place(identity, byBehavior, byBehavior + "-" + report);
   }
 }

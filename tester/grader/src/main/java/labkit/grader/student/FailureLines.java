@@ -27,12 +27,17 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
   private static final int MAX_DETAIL_LENGTH = 1000;
   private static final int MAX_NOTES = 3;
 
-  /** The last row is the replay command. */
+  /** Known as soon as the run ends, whereas the explanation takes a second run. */
+  List<String> message(CompletedRun failure) {
+    return detail(cache.reportOn(failure).lines().getFirst());
+  }
+
+  /** What follows the message. The last row is the replay command. */
   List<String> explanation(CompletedRun failure) {
     RunKey key = failure.key();
     FailureReport report = cache.reportOn(failure);
     Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
-    List<String> rows = new ArrayList<>(detail(report.lines().getFirst()));
+    List<String> rows = new ArrayList<>();
     report.lines().stream().skip(1).limit(Screen.ROWS).forEach(line -> rows.addAll(nested(line)));
     scenario
         .map(FailedScenario::description)

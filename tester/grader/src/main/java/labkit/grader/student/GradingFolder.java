@@ -1,5 +1,7 @@
 package labkit.grader.student;
 
+import labkit.grader.grades.ShortHash;
+import labkit.KitJar;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -73,8 +75,11 @@ final class GradingFolder implements AutoCloseable {
     return home.resolve("notes.txt");
   }
 
-  Path history() {
-    return home.resolve("last-failures.json");
+  /** Each folder of sources has its own, because another solution's failures say nothing. */
+  Path history(Path solution) {
+    Path folder = solution.toAbsolutePath().normalize();
+    boolean isDefault = folder.equals(KitJar.HOME.mainSources().toAbsolutePath().normalize());
+    return home.resolve("last-failures" + (isDefault ? "" : "-" + ShortHash.of(folder.toString())) + ".json");
   }
 
   /** Waits for other commands, if the file system can tell, since they would compete for cores. */

@@ -37,6 +37,7 @@ final class LiveReport {
   private final Map<String, CompletedRun> shownByPart = new HashMap<>();
   private @Nullable CompletedRun unexplained;
   private boolean hasReportedSuspect;
+  private boolean hasReportedIgnoredFiles;
 
   /** The test whose last failure this report has called fixed; empty if there is none. */
   private String clearedTest = "";
@@ -76,6 +77,15 @@ final class LiveReport {
       compileErrors.addAll(news);
       status.print(out, lines);
     }
+  }
+
+  /** An edit that grading ignores can explain an error in code that looks right. */
+  synchronized void reportIgnoredFiles(List<String> notes) {
+    if (!hasReportedIgnoredFiles && !notes.isEmpty()) {
+      notes.forEach(note -> status.print(out, FailureLines.detail("note: " + note)));
+      status.print(out, List.of(""));
+    }
+    hasReportedIgnoredFiles = true;
   }
 
   /** Whether a message is about a compile error that has been printed. */
@@ -122,7 +132,7 @@ final class LiveReport {
   }
 
   /**
-   * Names the failure that is due, if any, and returns it. No other is due until the caller has
+   * Prints the message of the failure that is due, if any, and returns it. No other is due until the caller has
    * called {@link #explain}.
    */
   synchronized Optional<CompletedRun> announce(List<PartProgress> parts) {
@@ -145,7 +155,7 @@ final class LiveReport {
     boolean failsAgain =
         order.isSuspect(failure) && order.stopsEarly() && !failure.key().test().equals(clearedTest);
     status.print(out, List.of(failure.key().test() + (failsAgain ? " still fails." : " fails.")));
-
+    status.print(out, failureLines.message(failure));
     return failure;
   }
 

@@ -1,5 +1,7 @@
 package labkit.grader.student;
 
+import labkit.KitJar;
+import labkit.WithheldTests;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +33,8 @@ record PartSelection(Set<String> asked, Set<String> included) {
     }
     if (chosen.isEmpty()) {
       throw new UsageException(
-          "-run %s selects no graded part; choose from %s"
-              .formatted(run, parts.stream().map(LabPart::name).collect(Collectors.joining(", "))));
+          "-run %s selects no graded part; choose from %s%s"
+              .formatted(run, parts.stream().map(LabPart::name).collect(Collectors.joining(", ")), WithheldTests.hint(KitJar.HOME)));
     }
     Set<String> asked = chosen.stream().map(LabPart::name).collect(Collectors.toSet());
     Set<String> included = new HashSet<>(asked);

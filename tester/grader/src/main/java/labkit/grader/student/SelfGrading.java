@@ -1,5 +1,6 @@
 package labkit.grader.student;
 
+import labkit.grader.grades.SubmissionResult.Status;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
 import java.io.IOException;
@@ -67,6 +68,7 @@ final class SelfGrading {
   private final GradingFolder folder;
   private final CompiledSolution code;
   private final GradingSettings settings;
+  private final Path historyFile;
   private final GradingHistory history;
   private final LikeliestFirst order;
   private final int threads;
@@ -122,12 +124,13 @@ final class SelfGrading {
             Machine.LOCAL);
     List<LabPart> parts =
         plan.parts().stream().filter(it -> selection.included().contains(it.name())).toList();
-    history = GradingHistory.read(folder.history());
+    historyFile = folder.history(request.solution());
+    history = GradingHistory.read(historyFile);
     // A student who asks again without an edit has seen the failure, and wants the points.
     boolean isRepeated =
         !request.isWatching()
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
-    code = new CompiledSolution(settings, submission);
+    code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
     threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
@@ -232,9 +235,9 @@ final class SelfGrading {
             .map(TestProgress::name)
             .collect(Collectors.toSet());
     // Another command may have added to it while this one waited for its turn.
-    GradingHistory.read(folder.history())
+    GradingHistory.read(historyFile)
         .updated(codeVersion, parts, found, retried)
-        .write(folder.history());
+        .write(historyFile);
   }
 
   private void runAndAudit() throws IOException, InterruptedException {
@@ -257,7 +260,13 @@ final class SelfGrading {
   }
 
   private void compileAndQueueRuns(SubmissionRunner runner) throws IOException, MachineException {
-    build = code.compile(live::reportFirstCompileError);
+    build = code.compile(error -> {
+      live.reportFirstCompileError(error);
+      live.reportIgnoredFiles(code.sourceNotes());
+    });
+    if (build().intake().status() == Status.NOT_COMPILED) {
+      live.reportIgnoredFiles(code.sourceNotes()); // it may be the tests that do not compile
+    }
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
     }

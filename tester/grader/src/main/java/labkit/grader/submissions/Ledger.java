@@ -63,7 +63,7 @@ public final class Ledger {
     if (!moved.isEmpty()) {
       notes.add("placed these files by their package and class declarations: " + list(moved));
     }
-    notes.addAll(problems());
+    notes.addAll(problems(graded));
     fates.entrySet().stream()
         .collect(
             groupingBy(Map.Entry::getValue, TreeMap::new, mapping(Map.Entry::getKey, toList())))
@@ -72,10 +72,13 @@ public final class Ledger {
     return notes;
   }
 
-  /** A sentence for each upload, or part of one, that could not be used. */
-  private List<String> problems() {
+  /** A sentence for each upload, or part of one, that could not be used and has not been replaced. */
+  private List<String> problems(Collection<Version> graded) {
     List<String> problems = new ArrayList<>();
     for (Arrival upload : uploads) {
+      if (!graded.isEmpty() && graded.stream().allMatch(it -> it.arrival().isLaterThan(upload))) {
+        continue;
+      }
       UploadContents contents = upload.contents();
       boolean isEmpty =
           contents.sources().isEmpty()

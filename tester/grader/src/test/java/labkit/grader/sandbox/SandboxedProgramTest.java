@@ -1,5 +1,9 @@
 package labkit.grader.sandbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,9 +74,25 @@ class SandboxedProgramTest {
 
   public static final class EndsAsWithoutMemory {
     public static void main(String[] arguments) {
-      System.out.println("Error occurred during initialization of VM");
+      System.out.println("The JVM may word this in any way.");
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  public static final class RejectsAfterAWarning {
+    public static void main(String[] arguments) {
+      // The JVM writes to the descriptor itself.
+      new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8)
+          .println("OpenJDK 64-Bit Server VM warning: harmless");
+      System.err.print("A.java:1: error");
       System.exit(1);
     }
+  }
+
+  @Test
+  void whatTheJvmPrintsIsNoPartOfTheResult() throws IOException {
+    assertThat(run(RejectsAfterAWarning.class, SandboxedProgram.DEFAULT_CPU_LIMIT))
+        .isEqualTo(new Result(1, "A.java:1: error"));
   }
 
   @ParameterizedTest

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Opens sandboxes for tests, and skips a test if this machine lacks the isolation level. */
 public final class Sandboxes {
 
-  private static final Result ACCEPTED = new Result(0, "check-submission: accepted\n");
+  private static final Result ACCEPTED = new Result(0, "");
 
   private Sandboxes() {}
 

@@ -1,5 +1,6 @@
 package labkit.grader.student;
 
+import labkit.SolutionSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -112,6 +113,14 @@ class CodeFingerprintsTest {
   }
 
   @Test
+  void editingACommentInvalidatesTheReportsThatCouldQuoteIt() throws IOException {
+    CodeFingerprints edited = compile(edit(SOURCES, "up/Up", "= 20;", "= 20; // why"));
+
+    assertThat(changed(original, edited, Fingerprint::text)).isEqualTo("included up");
+    assertThat(changed(original, edited, Fingerprint::behavior)).isEmpty();
+  }
+
+  @Test
   void codeThatAnInitializerCallsAffectsEveryTestInItsWorker() throws IOException {
     Map<String, String> before = edit(SOURCES, "up/Up", "valueOf(5)", "valueOf(util.OnlyUp.get())");
     Map<String, String> after = edit(before, "util/OnlyUp", "3", "4");
@@ -175,6 +184,7 @@ class CodeFingerprintsTest {
     }
     List<String> options = List.of("-g", "-proc:none", "-d", root.resolve("solution").toString());
     assertThat(Compilation.compileSilently(files, List.of(), options)).isEmpty();
+    SolutionSource.copy(files, root.resolve("solution"));
     Files.move(root.resolve("solution/tests"), root.resolve("tests"));
     return root;
   }

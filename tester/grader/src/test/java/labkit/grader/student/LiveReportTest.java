@@ -67,7 +67,7 @@ class LiveReportTest {
     journal.add(FAILS_4B);
 
     assertThat(live.announce(parts())).contains(FAILS_4B);
-    assertThat(printed).containsExactly("TestBasic4B still fails.");
+    assertThat(printed).containsExactly("TestBasic4B still fails.", "    Fatal: late");
     live.finish(parts());
 
     assertThat(printed).containsOnlyOnce("    Fatal: late");

@@ -17,7 +17,7 @@ import raft.RaftPeer;
 /** What {@link GuaranteeChecker} knows about the servers. Reading it runs none of their code. */
 final class ObservedGroup extends GroupProgress {
 
-  /** More than any rule waits. */
+  /** Enough for any rule, unless a follower has to backtrack over a long log. */
   private static final Duration TIME_FOR_A_CHECK = Duration.ofSeconds(20);
 
   /** One server, from its start to its next start. */

@@ -1,5 +1,7 @@
 package labkit.cluster.internal;
 
+import labkit.cluster.RunSettings;
+import labkit.TestName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,10 @@ public abstract sealed class ServerInstance extends ThreadOwner
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
+
+  /** MIT has no limit, but with three servers, a slower kill() would use up the test's time. */
+  private static final Duration KILL_LIMIT_IN_MIT_TESTS = RunSettings.LIMIT.dividedBy(3);
+
   private static final Duration RECHECK_INTERVAL = Duration.ofMillis(500);
 
   private final String name;
@@ -237,9 +243,15 @@ public abstract sealed class ServerInstance extends ThreadOwner
     run.crashPoints().onServerStopped(server);
   }
 
-  final Optional<CheckFailedError> callKill() {
+  final boolean isInMitTest() {
+    return TestName.of(run.name()).isMitTest();
+  }
+
+  final Optional<CheckFailedError> callKill(StopMode mode) {
+    // The other modes cost no points: a graded crash calls no kill(), and the end only warns.
+    Duration limit = mode == StopMode.SHUT_DOWN && isInMitTest() ? KILL_LIMIT_IN_MIT_TESTS : KILL_LIMIT;
     try {
-      callWithLimit("kill " + name, "kill() of " + name, kill, KILL_LIMIT);
+      callWithLimit("kill " + name, "kill() of " + name, kill, limit);
       return Optional.empty();
     } catch (CheckFailedError timeout) {
       return Optional.of(timeout);

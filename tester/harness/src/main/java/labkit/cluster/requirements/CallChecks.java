@@ -123,9 +123,8 @@ final class CallChecks {
       call.term = term;
     }
     if (!server.state.isLeader() || (call.term != UNKNOWN && call.term != term)) {
-      // The kit only polls, so it may be wrong about the server's role when the call began. If a
-      // plan
-      // has relaxed one of the two deadlines, the longer one therefore applies.
+      // The kit only polls, so it may be wrong about the server's role when the call began.
+      // If a plan has relaxed one of the two deadlines, the longer one therefore applies.
       int order = Requirement.DEPOSED_SUBMIT.limit().compareTo(Requirement.FOLLOWER_SUBMIT.limit());
       boolean isDeposed = order == 0 ? call.wasAtLeader : order > 0;
       deadlines.expect(

@@ -54,7 +54,7 @@ class AutogradersTest {
 
   private static final String GRADE_SH = "grade/tests/grade.sh";
   private static final Assignment ASSIGNMENT =
-      new Assignment("lab4", Set.of("raft"), 600, Visibility.AFTER_DUE_DATE, List.of());
+      new Assignment("lab4", Set.of("raft"), List.of("lab4"), 600, Visibility.AFTER_DUE_DATE, List.of());
 
   /** One export for each host, because each takes a second to copy and checksum the kit. */
   @TempDir private static Path exports;
@@ -225,13 +225,13 @@ class AutogradersTest {
     JsonObject grading = info.getAsJsonObject("externalGradingOptions");
     assertThat(grading.get("enabled").getAsBoolean()).as("older servers need it").isTrue();
     assertThat(grading.get("entrypoint").getAsString()).isEqualTo("/" + GRADE_SH);
-    assertThat(grading.get("image").getAsString()).isEqualTo("eclipse-temurin:25-jdk");
+    assertThat(grading.get("image").getAsString()).isEqualTo("eclipse-temurin:25-jdk-noble");
     assertThat(question.toFile().list())
         .as("secrets are only in tests")
         .containsOnly("info.json", "question.html", "tests", GeneratedFolder.CHECKSUMS);
     assertThat(grading.get("timeout").getAsInt()).isLessThanOrEqualTo(600);
     assertThat(new PrairieLearnQuestion(question).timeout()).hasValue(600);
-    assertThat(question.resolve("question.html")).content().contains(" <code>raft</code>.<");
+    assertThat(question.resolve("question.html")).content().contains(" <code>raft</code>.<", "make lab4", "5 MB");
   }
 
   @Test

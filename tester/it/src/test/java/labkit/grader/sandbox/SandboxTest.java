@@ -1,5 +1,6 @@
 package labkit.grader.sandbox;
 
+import java.nio.file.attribute.PosixFilePermission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -50,6 +51,16 @@ class SandboxTest {
 
   private static Output run(Sandbox sandbox, String line) throws Exception {
     return run(sandbox, ProcessLimits.forCompiler(), line);
+  }
+
+  /** They include the withheld tests and the compiled reference. */
+  @Test
+  void otherUsersOfTheMachineCannotReadItsCopies() throws Exception {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.UID)) {
+      assertThat(Files.getPosixFilePermissions(sandbox.home))
+          .doesNotContain(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_EXECUTE);
+      assertThat(run(sandbox, "cat " + KIT_FILE).status()).isZero();
+    }
   }
 
   // ---- What it can change

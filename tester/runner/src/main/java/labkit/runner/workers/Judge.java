@@ -1,5 +1,6 @@
 package labkit.runner.workers;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -197,9 +198,13 @@ final class Judge {
         .toList();
   }
 
+  /**
+   * The fix's own version has stricter checks too, so the fix is also tried alone. Earlier kits
+   * tried only that version, and a run that passed then must still pass.
+   */
   private static List<RunSettings> withMissingFix(RunSettings settings, TestOutcome outcome) {
     return outcome.log().flatMap(log -> log.details().missingFix()).stream()
-        .map(fix -> settings.with(fix.since()))
+        .flatMap(fix -> Stream.of(settings.with(fix.since()), settings.withFix(fix)))
         .toList();
   }
 

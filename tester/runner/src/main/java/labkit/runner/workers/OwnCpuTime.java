@@ -13,7 +13,7 @@ import org.apache.commons.lang3.ThreadUtils;
 /**
  * The CPU time of this JVM. On macOS, the JDK does not report it for any other process, so each JVM
  * that the kit starts measures its own. A worker sends it to its parent, and any other program runs
- * under {@link #limited}.
+ * under {@link #main}.
  */
 public final class OwnCpuTime {
   /** As if the process had died of SIGXCPU. */
@@ -28,12 +28,7 @@ public final class OwnCpuTime {
     return Duration.ofNanos(system.getProcessCpuTime());
   }
 
-  /** What to put before a main class, so that its JVM exits with {@link #EXIT_LIMIT_EXCEEDED}. */
-  public static List<String> limited(Duration limit) {
-    return List.of(OwnCpuTime.class.getName(), Long.toString(limit.toMillis()));
-  }
-
-  /** Takes the limit in milliseconds, a main class, and that class's arguments. */
+  /** Takes the limit in milliseconds, a main class, and that class's arguments. At the limit, the JVM exits with {@link #EXIT_LIMIT_EXCEEDED}. */
   public static void main(String[] arguments) throws Throwable {
     Duration limit = Duration.ofMillis(Long.parseLong(arguments[0]));
     Thread.ofPlatform().daemon().name("cpu-limit").start(() -> enforce(limit));
