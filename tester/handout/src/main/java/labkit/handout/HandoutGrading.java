@@ -1,5 +1,6 @@
 package labkit.handout;
 
+import labkit.WithheldTests;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -29,6 +30,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
@@ -61,7 +63,7 @@ final class HandoutGrading {
     this.labs = labs;
     testList = TestList.read(project);
     if (planFile.isPresent()) {
-      coursePlan = PlanFile.read(planFile.get(), testList);
+      coursePlan = PlanReview.read(planFile.get(), testList, System.err::println);
       testList.requireRunnable(coursePlan);
       requireGivenPackages(planFile.get());
     } else {
@@ -158,6 +160,7 @@ final class HandoutGrading {
     }
     new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
     PlanFile.write(PublishedTests.planFile(handout), plan);
+    WithheldTests.record(handout, withheld);
     Map<String, byte[]> entries = compiledTests(handout);
     for (String name : studentPackages) {
       Path skeletons = project.skeletons().resolve(name);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import labkit.DuplicateKey;
 import labkit.SourceText;
 import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.grader.grades.GraderFiles;
@@ -27,7 +28,10 @@ public record PrairieLearnQuestion(Path folder) {
   static final String INFO_FILE = "info.json";
   static final String PRIVATE_FOLDER = "tests";
 
-  private static final String IMAGE = "eclipse-temurin:25-jdk";
+  /** Names its release of Ubuntu, because later ones replace the GNU tools that the scripts use. */
+  private static final String IMAGE = "eclipse-temurin:25-jdk-noble";
+
+  private static final String UNPINNED_IMAGE = "eclipse-temurin:25-jdk";
   private static final String ENTRY_POINT = "/grade/tests/grade.sh";
 
   /** In the image that instructors built from the exports of version 1.5.0 or earlier. */
@@ -49,8 +53,13 @@ public record PrairieLearnQuestion(Path folder) {
   }
 
   private JsonObject readInfo() {
+    String text = SourceText.of(infoFile()).text();
+    DuplicateKey.firstConflict(text)
+        .ifPresent(key -> {
+          throw new UsageException(key.describe(infoFile()));
+        });
     try {
-      return JsonParser.parseString(SourceText.of(infoFile()).text()).getAsJsonObject();
+      return JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException _) {
       throw new UsageException(infoFile() + " is not a valid JSON object");
     }
@@ -106,6 +115,9 @@ public record PrairieLearnQuestion(Path folder) {
           infoFile(), IMAGE, GraderFiles.BACKUP_FOLDER);
     } else if (!entryPoint.contains(ENTRY_POINT)) {
       System.err.printf("warning: the entrypoint in %s must run %s%n", infoFile(), ENTRY_POINT);
+    }
+    if (new JsonPrimitive(UNPINNED_IMAGE).equals(options.get("image"))) {
+      System.err.printf("warning: set the image in %s to %s, because %s moves to untested releases of Ubuntu%n", infoFile(), IMAGE, UNPINNED_IMAGE);
     }
     if (timeout().isEmpty()) {
       System.err.printf(
