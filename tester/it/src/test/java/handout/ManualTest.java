@@ -59,6 +59,16 @@ class ManualTest {
     assertThat(missing).isEmpty();
   }
 
+  /** A handout may have only one lab, and then it lacks the others' assignments. */
+  @Test
+  void noAssignmentDependsOnAnother() {
+    for (int lab = 1; lab <= 6; lab++) {
+      assertThat(Path.of("docs", "lab" + lab + ".md"))
+          .content()
+          .doesNotContainPattern("\\]\\(lab\\d|\\bas\\s+in\\s+Lab \\d");
+    }
+  }
+
   @Test
   void theReadmeListsEveryPage() throws IOException {
     assertThat(README).content().contains(pages().stream().map(it -> "(" + it + ")").toList());

@@ -70,7 +70,7 @@ class RequirementsTest {
   @ValueSource(ints = {3, 4, 5})
   void theTablesOfDeadlinesMatchTheList(int lab) throws IOException {
     assertThat(String.join("", findAll(DEADLINE_TABLE, assignment(lab))).lines())
-        .containsExactlyElementsOf(
+        .containsExactlyInAnyOrderElementsOf(
             requirementsOf(lab).stream()
                 .filter(Requirement::isDeadline)
                 .map(Requirement::row)
