@@ -1,5 +1,6 @@
 # Runs the labs, builds handouts and grades them. `make` alone lists the targets and variables.
 #
+#   make demo                              plant a bug in the reference solution, and watch a test find it
 #   make rsm1                              run Lab 4A's tests in real time
 #   make SEEDS=1-20 RUN="-run 4B" kvraft1  simulate Lab 4B's tests, each with 20 seeds
 #   make handout PARTS=4 OUT=..            write a folder in which to do Lab 4 yourself
@@ -48,8 +49,13 @@ javadoc: target/kit.jar
 	@sh build/javadoc target
 	@echo 'wrote target/javadoc/index.html'
 
+# The failure that the README shows. A custom lab may have taken the name.
+$(filter-out $(LABS),demo): FORCE
+	@sh build/demo
+
 help::
 	@echo
+	@echo '  demo              plant a bug in a copy of the reference solution, and watch a test find it'
 	@echo '  handout           build the student folder and zip: PARTS="3 4" PLAN=FILE'
 	@echo '  grade             grade a class; see docs/instructors/grading.md'
 	@echo '  javadoc           document the API for writing your own lab'

@@ -199,9 +199,10 @@ class RsmTest {
       Increment increment = counters.tryInc();
       int value = increment.value();
       if (value != i + 1) {
-        // This is the course's message, which prints i although the test expects i + 1. So
-        // "expected 0 instead of 0" means that the first increment did not return 1.
-        fail("expected %d instead of %d%s".formatted(i, value, increment.wrong()));
+        // The first words are the course's, and give the counter's old value as the expected one.
+        fail(
+            "expected %d instead of %d, which means that incrementing the counter from %d did not return %d%s"
+                .formatted(i, value, i, i + 1, increment.wrong()));
       }
       counters.checkCounter(value, SERVERS);
     }
@@ -248,7 +249,7 @@ class RsmTest {
     if (result instanceof SubmitResult.Done) {
       CheckFailedError.fatal(
           healed.get()
-              ? "submit() call %d was made on a leader in the minority, but succeeded after the partition healed"
+              ? "the submit() on thread client-%d was made on a leader in the minority, but succeeded after the partition healed"
               : "Submit %d in minority completed",
           i);
     }

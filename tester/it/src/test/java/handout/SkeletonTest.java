@@ -75,7 +75,7 @@ class SkeletonTest {
   @CsvSource({
     "raft1, raft.RaftTest, expected one leader<comma> got none|one\\(\\d+\\) failed to reach agreement"
         + "|.* 40 s.* 0 commands.* 100 .*|at .* s<comma> there is still no leader.*",
-    "rsm1, rsm.RsmTest, expected 0 instead of 0|submit\\((Inc|Null)\\) returned Done\\(not executed\\).*"
+    "rsm1, rsm.RsmTest, expected 0 instead of 0<comma> .*|submit\\((Inc|Null)\\) returned Done\\(not executed\\).*"
         + "|no leader .* 10 s.*",
     "kvraft1, kvraft.KvRaftTest, Wrong error ErrWrongLeader.*|.*clerk.* ErrWrongLeader.*",
     "mr, mr.MrTest, .*isDone\\(\\) is false.*|.* 100 s: .*",

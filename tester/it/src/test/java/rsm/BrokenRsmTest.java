@@ -111,7 +111,7 @@ class BrokenRsmTest {
   @Test
   void reportsThatNoServerExecutedAnOperation() {
     assertFails(REJECTS_EVERY_SUBMIT, RsmTest::TestBasic4A)
-        .hasMessageStartingWith("expected 0 instead of 0\n")
+        .hasMessageStartingWith("expected 0 instead of 0, ")
         .satisfies(GOLDEN.entry("first submit rejected"));
   }
 
@@ -126,7 +126,7 @@ class BrokenRsmTest {
   void catchesAnRsmThatReturnsNull() {
     RsmPeer.Factory doneWithNull = withSubmit((_, _) -> new Done(null));
     assertFails(doneWithNull, RsmTest::TestBasic4A)
-        .hasMessageStartingWith("expected 0 instead of 0\n")
+        .hasMessageStartingWith("expected 0 instead of 0, ")
         .hasMessageContaining("Done(null)");
     assertFails(doneWithNull, RsmTest::TestConcurrent4A).satisfies(GOLDEN.entry("null result"));
     assertFails(withSubmit((_, _) -> null), RsmTest::TestConcurrent4A)
