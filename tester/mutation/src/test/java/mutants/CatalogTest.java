@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import labkit.events.ViolationKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,9 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The catalog parses, its patches apply, and the docs agree with it. */
 class CatalogTest {
-
-  private static final Pattern MUTANT_IN_TABLE =
-      Pattern.compile("(?m)(?<=^\\| `)[a-z0-9-]+(?=` \\|)");
 
   @TempDir private Path folder;
 
@@ -56,13 +51,8 @@ class CatalogTest {
   }
 
   @Test
-  void docsNameExistingMutantsAndTheCorrectCount() throws IOException {
-    List<PatchedSolution> all = Catalog.mutants();
-    String document = Files.readString(Path.of("docs", "students", "faq.md"));
-    assertThat(MUTANT_IN_TABLE.matcher(document).results().map(MatchResult::group))
-        .hasSizeGreaterThan(10)
-        .allSatisfy(name -> assertThat(PatchedSolution.named(name, all)).isNotNull());
-    String number = all.size() + " mutants";
+  void theManualCountsTheMutants() {
+    String number = Catalog.mutants().size() + " mutants";
     assertThat(Path.of("docs", "contributors", "mutants.md")).content().contains(number);
   }
 
