@@ -21,15 +21,24 @@ import ownlab.KitCopy;
 @Tag("long")
 class FirstStepsTest {
 
-  private static final int FIRST_SCREEN_LINES = 24;
+  private static final Path README = Path.of("README.md");
+
+  @Test
+  void theDemoPrintsWhatTheReadmeShows() throws IOException {
+    Transcript demo = Transcript.readAll(README).getFirst();
+
+    HandoutCopy.Output printed = HandoutCopy.run(Path.of(""), "COLUMNS=110 " + demo.command());
+
+    assertThat(demo.matches(printed.out())).as(printed.text()).isTrue();
+    assertThat(printed.status()).isZero();
+  }
 
   @Test
   @MoreOf("theFirstTestFailsAsDocumented")
   void theReadmeLeadsToAFailingTestAndNeverErasesTheWork(@TempDir Path parent)
       throws IOException, InterruptedException {
-    String screen =
-        String.join("\n", Files.readAllLines(Path.of("README.md")).subList(0, FIRST_SCREEN_LINES));
-    List<String> commands = firstCodeBlock(StringUtils.substringAfter(screen, "## Do Lab 4"));
+    List<String> commands =
+        firstCodeBlock(StringUtils.substringAfter(Files.readString(README), "## Do Lab 4"));
     KitCopy checkout = KitCopy.create(Files.createDirectory(parent.resolve("raft-labs")));
 
     ShellCommand.Result first = checkout.run("export AOT=; " + String.join(" && ", commands));

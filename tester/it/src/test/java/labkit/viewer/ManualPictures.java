@@ -15,6 +15,7 @@ final class ManualPictures {
 
   private static final Path PICTURES = Path.of("docs", "pictures");
   private static final Path PAGES = Path.of("target", "pictures");
+  private static final String DEMO = "stale-read";
   private static final String PLAY = "play";
   private static final String CLASS_REPORT = "class-report";
   private static final int WIDTH = 1366;
@@ -60,9 +61,7 @@ final class ManualPictures {
               makeArguments("TestSnapshotRecover4C", "kvraft1"),
               "code"),
           new Picture(
-              "story", "retry-not-maybe", makeArguments("DuplicatePut4B", "kvraft1"), CLUSTER),
-          new Picture(
-              "stale-read", "local-get", makeArguments("TestOnePartition4B", "kvraft1"), CLUSTER));
+              "story", "retry-not-maybe", makeArguments("DuplicatePut4B", "kvraft1"), CLUSTER));
 
   private ManualPictures() {}
 
@@ -84,6 +83,10 @@ final class ManualPictures {
           }
           save(browser, picture.name);
         }
+      }
+      if (isRequested.test(DEMO)) {
+        browser.open(writeTimeline(DEMO, "demo"), WIDTH, HEIGHT);
+        save(browser, DEMO);
       }
       if (isRequested.test(CLASS_REPORT)) {
         browser.open(classReport(), WIDTH, HEIGHT);
@@ -158,12 +161,17 @@ final class ManualPictures {
   }
 
   private static Path writeTimeline(Picture picture) throws IOException, InterruptedException {
-    Path page = Files.createDirectories(PAGES).resolve(picture.name + ".html");
+    return writeTimeline(
+        picture.name,
+        "SOLUTION=%s %s".formatted(writeMutant(picture.mutant), picture.makeArguments));
+  }
+
+  private static Path writeTimeline(String name, String makeArguments)
+      throws IOException, InterruptedException {
+    Path page = Files.createDirectories(PAGES).resolve(name + ".html");
     Files.deleteIfExists(page);
     ShellCommand.Result printed =
-        ShellCommand.run(
-            "make SOLUTION=%s VIS_FILE=%s %s"
-                .formatted(writeMutant(picture.mutant), page, picture.makeArguments));
+        ShellCommand.run("make VIS_FILE=%s %s".formatted(page, makeArguments));
     if (!Files.exists(page)) {
       throw new IOException("no page was written: " + printed.text());
     }
