@@ -60,7 +60,8 @@ class LimitsTest {
             Limit.quoted("rsm-kill", 2000, "lab4.md", "**`kill`** returns within 2 s"),
             Limit.quoted("constructor", 10_000, "students/threads.md", "a constructor within 10 s"),
             Limit.quoted("rsm-log-limit", 2000, "students/limits.md", "exceeds twice the limit"),
-            Limit.quoted("kv-log-limit", 8000, "students/limits.md", "exceeds eight times the limit")));
+            Limit.quoted(
+                "kv-log-limit", 8000, "students/limits.md", "exceeds eight times the limit")));
   }
 
   @Test
