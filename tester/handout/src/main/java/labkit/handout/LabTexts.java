@@ -73,7 +73,7 @@ record LabTexts(
   String addGraderTargets(String usage) {
     StringBuilder rows = new StringBuilder();
     graderTargets().forEach((name, purpose) -> rows.append("  %-18s%s\n".formatted(name, purpose)));
-    return usage.replace("@labs", rows + "\n@labs");
+    return usage.replace("\n  LAB ", "\n" + rows + "\n  LAB ");
   }
 
   private Map<String, String> graderTargets() {

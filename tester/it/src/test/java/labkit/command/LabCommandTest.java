@@ -29,14 +29,21 @@ class LabCommandTest {
     assertThat(printed.status()).isZero();
   }
 
-  /** The script prints the help itself, unless there are other arguments. */
   @Test
   @Tag("long")
-  void scriptAndProgramPrintTheSameHelpWithoutAliases() throws Exception {
-    String help = ShellCommand.run("./lab help").text();
+  void helpListsTheLabsWithoutAliases() throws Exception {
+    assertThat(ShellCommand.run("./lab").text())
+        .contains("--version", "  torture ", "  torture4 ")
+        .doesNotContain("torture3", "  LAB ");
+  }
 
-    assertThat(help).contains("--version", "  torture ", "  torture4 ").doesNotContain("torture3");
-    assertThat(ShellCommand.run("./lab V=1 help").text()).endsWith(help);
+  @Test
+  void helpNeedsNoBuild(@TempDir Path clone) throws Exception {
+    ShellCommand.run("tar -cf - lab build/usage | tar -xf - -C '%s'".formatted(clone));
+
+    assertThat(ShellCommand.runIn(clone, "sh lab help").text())
+        .startsWith("Usage: make")
+        .contains("build/labs lists the labs");
   }
 
   @ParameterizedTest

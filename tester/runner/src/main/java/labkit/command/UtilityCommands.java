@@ -45,12 +45,12 @@ record UtilityCommands(
     return 0;
   }
 
-  /** Prints build/usage, which the {@code lab} shell script also prints when there is no JDK. */
+  /** Prints build/usage, with a row for each lab in place of the row for {@code LAB}. */
   private void printHelp() throws IOException {
     // The tests of a precompiled package still run, but they are not the student's work.
     Set<String> given = GivenPackages.usedBy(project, variables.values()).keySet();
     for (String line : Files.readAllLines(project.buildFile("usage"))) {
-      if (line.equals("@labs")) {
+      if (line.startsWith("  LAB ")) {
         labs.stream()
             .filter(lab -> !isAlias(lab) && !given.contains(lab.testPackage()))
             .map(lab -> "  %-18s%s".formatted(lab.name(), lab.description()))
