@@ -20,11 +20,12 @@ import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.packaging.Archive;
 import labkit.solution.Compilation;
+import labkit.solution.KitFiles;
 
 /**
  * The build's last step: {@code CustomContracts JAR API_CLASSES CLASS_PATH} makes kit.jar hold
- * exactly the contracts that {@code build/kit-files} lists. The poms name only the kit's own, so
- * this does nothing unless an instructor has added a contract or withdrawn one.
+ * exactly the course's contracts. Maven compiles the kit's own, so this does nothing unless an
+ * instructor has added a contract or withdrawn one, through {@code build/kit-files}.
  */
 public final class CustomContracts {
 
@@ -81,7 +82,7 @@ public final class CustomContracts {
    * another contract uses. Any other is part of a solution, which students must not get.
    */
   private static Set<Path> contracts(ProjectLayout project) throws IOException {
-    List<String> lines = Files.readAllLines(project.buildFile("kit-files"));
+    List<String> lines = KitFiles.contractPatterns(project);
     Path root = project.mainSources();
     List<Path> sources = javaFiles(root);
     Predicate<Path> isNamed =
