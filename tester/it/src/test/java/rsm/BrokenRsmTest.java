@@ -53,7 +53,8 @@ class BrokenRsmTest {
   @Test
   void catchesAnRsmThatLosesASubmit() {
     assertFails(withDoOp(LosesThirdOp::new), RsmTest::TestBasic4A)
-        .hasMessage("expected 2 instead of 2");
+        .hasMessage(
+            "expected 2 instead of 2, which means that incrementing the counter from 2 did not return 3");
   }
 
   @Test
