@@ -20,6 +20,25 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Some of the labs' tests refer to those of a package that you got precompiled. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>lib/given-tests</source>
+              </sources>
+              <skipAddTestSourceIfMissing>true</skipAddTestSourceIfMissing>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>

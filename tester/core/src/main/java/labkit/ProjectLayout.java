@@ -1,6 +1,8 @@
 package labkit;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The paths in a project: the kit's repository, a student handout or an exported autograder. */
 public record ProjectLayout(Path root) {
@@ -14,7 +16,7 @@ public record ProjectLayout(Path root) {
   /** The solution's source root, unless the make variable SOLUTION names another. */
   public static final String DEFAULT_SOLUTION = "src/main/java";
 
-  /** The name of a handout's folder and zip. */
+  /** The name of a handout's folder and zip, unless the instructor chooses another. */
   public static final String HANDOUT_NAME = "raft-labs";
 
   /** The source root of the labs' interfaces and the default solution. */
@@ -26,8 +28,27 @@ public record ProjectLayout(Path root) {
     return root.resolve("src/test/java");
   }
 
+  /** Where a handout keeps the tests of the packages that it provides precompiled. */
+  public Path givenTestSources() {
+    return lib().resolve("given-tests");
+  }
+
+  /** {@link #testSources}, followed by {@link #givenTestSources} if there are any. */
+  public List<Path> testSourceRoots() {
+    return Files.isDirectory(givenTestSources())
+        ? List.of(testSources(), givenTestSources())
+        : List.of(testSources());
+  }
+
+  /** Finds a file by its path below a root of the tests. It need not exist. */
+  public Path testFile(Path relative) {
+    Path own = testSources().resolve(relative);
+    Path given = givenTestSources().resolve(relative);
+    return Files.notExists(own) && Files.exists(given) ? given : own;
+  }
+
   public Path testSource(String className) {
-    return testSources().resolve(className.replace('.', '/') + ".java");
+    return testFile(Path.of(className.replace('.', '/') + ".java"));
   }
 
   /** The source root of the starter code that students fill in. */

@@ -55,7 +55,7 @@ public record TargetFolder(ProjectLayout project) {
             .forEach(work::add);
       } else if (!generated.matches(name)
           && !labs.contains(name.toString())
-          && !holdsOnlyAnUntouchedHandout(entry)) {
+          && !holdsOnlyUntouchedHandouts(entry)) {
         work.add(entry);
       }
     }
@@ -73,18 +73,21 @@ public record TargetFolder(ProjectLayout project) {
     return work;
   }
 
-  private static boolean holdsOnlyAnUntouchedHandout(Path out) throws IOException {
-    Path handout = out.resolve(ProjectLayout.HANDOUT_NAME);
-    if (!Files.isDirectory(handout)) {
-      return false;
-    }
-    GeneratedFolder generated = GeneratedFolder.open(handout); // its checksums cover the zip too
-    for (Path entry : entriesOf(out)) {
-      if (!entry.equals(handout) && generated.isChanged(entry)) {
+  private static boolean holdsOnlyUntouchedHandouts(Path out) throws IOException {
+    List<Path> entries = entriesOf(out);
+    for (Path entry : entries) {
+      Path handout = out.resolve(entry.getFileName().toString().replaceFirst("\\.zip$", ""));
+      boolean isUntouched =
+          Files.isDirectory(handout, NOFOLLOW_LINKS)
+              && Files.exists(handout.resolve(GeneratedFolder.CHECKSUMS))
+              && (entry.equals(handout)
+                  ? workInHandout(handout).isEmpty()
+                  : !GeneratedFolder.open(handout).isChanged(entry)); // its checksums cover the zip
+      if (!isUntouched) {
         return false;
       }
     }
-    return workInHandout(handout).isEmpty();
+    return !entries.isEmpty();
   }
 
   /** Unlike {@link LabList}, this needs no library and accepts a list with errors. */

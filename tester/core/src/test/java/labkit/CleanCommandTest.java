@@ -29,6 +29,9 @@ class CleanCommandTest {
     GeneratedFolder handout = GeneratedFolder.open(root.resolve("target/handout/raft-labs"));
     handout.record(write("target/handout/raft-labs/Rsm.java", "generated"));
     handout.record(write("target/handout/raft-labs.zip", "generated"));
+    GeneratedFolder named = GeneratedFolder.open(root.resolve("target/handout/lab5"));
+    named.record(write("target/handout/lab5/Clerk.java", "generated"));
+    named.record(write("target/handout/lab5.zip", "generated"));
     GeneratedFolder.open(root.resolve("target/timeline"))
         .record(write("target/timeline/Test-1.play", "generated"));
     for (String name :
@@ -64,6 +67,8 @@ class CleanCommandTest {
         "timeline/notes.html",
         "handout/raft-labs.zip",
         "handout/renamed/Rsm.java",
+        "handout/lab5/Clerk.java",
+        "handout/lab5.zip",
         "handout/raft-labs/Rsm.java",
         "handout/raft-labs/.git/HEAD",
         "handout/raft-labs/target/drafts/rsm/a.play"

@@ -53,8 +53,10 @@ class EditorsTest {
                   project.toUri().toString(),
                   "{\"scope\":\"test\"}"));
       assertThat(HANDOUT.files())
-          .filteredOn(
-              file -> file.startsWith("lib") && !NOT_ON_CLASS_PATH.contains(file.toString()))
+          .filteredOn(file ->
+              file.startsWith("lib")
+                  && !file.startsWith("lib/given-tests")
+                  && !NOT_ON_CLASS_PATH.contains(file.toString()))
           .hasSizeGreaterThan(10)
           .allMatch(file -> classPath.contains(file.toString()));
     }

@@ -102,7 +102,7 @@ public record HandoutCopy(Path folder) {
     Path destination = ROOT.resolve(name);
     shell(
         "rm -rf '%s' && mkdir -p '%s' && cp -R '%s' '%s'"
-            .formatted(destination, destination, folder, destination));
+            .formatted(destination, destination, folder, at(name).folder));
     return at(name);
   }
 

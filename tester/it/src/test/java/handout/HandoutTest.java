@@ -252,6 +252,12 @@ class HandoutTest {
         .content()
         .contains("`raft` (Lab 3)")
         .doesNotContainPattern("lab[1235]\\.md");
+    assertThat(handout.folder().resolve("docs/students/faq.md"))
+        .content()
+        .contains("### Lab 4")
+        .doesNotContain("votedFor", "leaderCommit");
+    assertThat(handout.folder().resolve("src/test/java/raft")).doesNotExist();
+    assertThat(handout.folder().resolve("lib/given-tests/raft/RaftTest.java")).exists();
     assertLinksResolve(handout);
   }
 

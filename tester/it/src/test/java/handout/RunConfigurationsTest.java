@@ -35,10 +35,14 @@ class RunConfigurationsTest {
             .collect(Collectors.joining(":", "target/classes:", ""));
     for (String scope : List.of("main", "test")) {
       String output = scope.equals("main") ? "classes" : "test-classes";
+      String sources =
+          scope.equals("main")
+              ? "src/main"
+              : "src/test " + find("pom.xml", "<source>(.*)</").getFirst();
       Output compiled =
           HANDOUT.run(
-              "'%s/javac' -J-XX:TieredStopAtLevel=1 -proc:none -parameters -cp %s -d target/%s $(find src/%s -name '*.java')"
-                  .formatted(BIN, mainClassPath, output, scope));
+              "'%s/javac' -J-XX:TieredStopAtLevel=1 -proc:none -parameters -cp %s -d target/%s $(find %s -name '*.java')"
+                  .formatted(BIN, mainClassPath, output, sources));
       assertThat(compiled.status()).as(compiled.err()).isZero();
     }
   }

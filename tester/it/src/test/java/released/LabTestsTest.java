@@ -128,7 +128,7 @@ class LabTestsTest {
 
   private Optional<String> errors(List<Path> files) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
-    String sourcePath = KitFiles.testSourcePath(folder.resolve("none"));
+    String sourcePath = KitFiles.testSourcePath(List.of());
     return Compilation.compileSilently(
         files,
         List.of(),

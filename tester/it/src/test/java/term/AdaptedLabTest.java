@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static term.GradedClass.LATE;
 import static term.GradedClass.RIGHT;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
+import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
 import labkit.packaging.Archive;
 import labkit.runner.ShellCommand;
@@ -21,26 +23,58 @@ import org.junit.jupiter.api.Test;
 @PartOfTerm
 class AdaptedLabTest {
 
-  private static Path handout() {
-    return Instructor.handout().resolve("raft-labs");
-  }
-
   @Test
   void theAssignmentStatesTheRelaxedDeadline() {
-    assertThat(handout().resolve("docs/lab4.md"))
+    assertThat(Instructor.handout().resolve("docs/lab4.md"))
         .content()
         .contains("| its waiting submits return | 3 s |");
   }
 
   @Test
+  void theReadmeOpensWithTheCoursesIntroduction() {
+    assertThat(Instructor.handout().resolve("README.md"))
+        .content()
+        .startsWith(Instructor.INTRO)
+        .contains("make torture4")
+        .doesNotContain("# Raft labs");
+  }
+
+  @Test
+  void theAssignmentAndBothGradersAgreeOnThePoints() throws IOException {
+    String assignment = Files.readString(Instructor.handout().resolve("docs/lab4.md"));
+
+    for (JsonElement each :
+        Instructor.parse(Files.readString(Instructor.PLAN)).getAsJsonArray("parts")) {
+      JsonObject part = each.getAsJsonObject();
+      String name = part.get("name").getAsString();
+      double points =
+          part.getAsJsonArray("tests").asList().stream()
+              .mapToDouble(test -> test.getAsJsonObject().get("points").getAsDouble())
+              .sum();
+      String checked =
+          Student.firstTry().grade().rows().stream()
+              .filter(row -> row.matches(name + " .* of \\d.*"))
+              .map(row -> row.replaceFirst(".*? of ([\\d.]+).*", "$1"))
+              .findFirst()
+              .orElse("0");
+      assertThat(assignment)
+          .contains("| %s | %s | %s |".formatted(name, PlainText.formatNumber(points, 2), checked));
+    }
+    assertThat(GradedClass.get().result(RIGHT).tests())
+        .filteredOn(test -> test.name().equals("TestLeaderPartition4A"))
+        .singleElement()
+        .matches(test -> test.maxPoints() == Instructor.OWN_POINTS);
+  }
+
+  @Test
   void theHandoutHasNoWithheldTest() throws IOException {
     for (String folder : List.of("src", "build")) {
-      assertThat(FileTree.files(handout().resolve(folder)))
+      assertThat(FileTree.files(Instructor.handout().resolve(folder)))
           .allSatisfy(
               file -> assertThat(file).content().doesNotContain("LostOffice", "ContractMaybe"));
     }
-    assertThat(handout().resolve("scripts/rsm/lost-office.play")).doesNotExist();
-    assertThat(UnpackedFiles.below(handout().resolve("lib")).entries())
+    assertThat(Instructor.handout().resolve("scripts/rsm/lost-office.play")).doesNotExist();
+    assertThat(UnpackedFiles.below(Instructor.handout().resolve("lib")).entries())
         .filteredOn(file -> file.name().contains("!/"))
         .filteredOn(file -> new String(file.bytes(), ISO_8859_1).contains("TestContractMaybe4B"))
         .extracting(UnpackedFiles.Entry::name)

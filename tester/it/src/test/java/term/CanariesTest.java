@@ -27,7 +27,7 @@ class CanariesTest {
 
   @Test
   void theHandoutHasNone() throws IOException {
-    assertThat(Canaries.findIn(Instructor.handout())).isEmpty();
+    assertThat(Canaries.findIn(Instructor.handout().resolve(".."))).isEmpty();
   }
 
   @ParameterizedTest

@@ -19,7 +19,7 @@ class FullMarksTest {
 
   @Test
   void theCourseHasTheLatestRulesTheSandboxTheAuditAndExplorations() throws IOException {
-    assertThat(Files.readString(Instructor.handout().resolve("raft-labs/build/plan.json")))
+    assertThat(Files.readString(Instructor.handout().resolve("build/plan.json")))
         .containsIgnoringWhitespaces("\"rules\": \"" + Rules.LATEST + "\"")
         .contains("TestExploreSubmits4A", "TestExploreRequests4B", "TestExploreReplicas4C");
     assertThat(GradedClass.get().out().resolve("grades.csv"))

@@ -28,6 +28,12 @@ final class Instructor {
   static final Path PLAN = KIT.resolve("grading/plan.json");
   static final Path KEY = KIT.resolve("grading/plan.json.key");
 
+  static final String NAME = "cs451-lab4";
+  static final String INTRO = "# CS 451, Lab 4\n\nPart A is due on March 3. Work alone.\n";
+
+  /** What the course awards for TestLeaderPartition4A, which no default plan does. */
+  static final double OWN_POINTS = 7.25;
+
   private static final String PLAN_EDITS =
       """
       {"name": "course", "allowed": {"ada": ["TestSecret4A"]},
@@ -143,6 +149,9 @@ final class Instructor {
     run("build/grade plan --labs 4 --given --seeds 1");
     JsonObject plan = parse(Files.readString(PLAN));
     parse(PLAN_EDITS).asMap().forEach(plan::add);
+    testsOf(plan.getAsJsonArray("parts").get(0)).stream()
+        .filter(test -> nameOf(test).equals("TestLeaderPartition4A"))
+        .forEach(test -> test.getAsJsonObject().addProperty("points", OWN_POINTS));
     // The private test always fails, so it gets a part of its own.
     plan.getAsJsonArray("parts")
         .forEach(part -> testsOf(part).removeIf(test -> nameOf(test).equals("TestSecret4A")));
@@ -153,9 +162,11 @@ final class Instructor {
 
   private static Path buildHandout() throws Exception {
     ADAPTED_PLAN.get();
-    assertThat(run("make handout PARTS=4 PLAN=grading/plan.json OUT=../handout"))
-        .contains("raft-labs.zip");
-    return TERM.resolve("handout");
+    append("../our course.md", INTRO);
+    String variables =
+        "PLAN=grading/plan.json OUT=../handout INTRO='../our course.md' NAME=" + NAME;
+    assertThat(run("make handout PARTS=4 " + variables)).contains(NAME + ".zip");
+    return TERM.resolve("handout").resolve(NAME);
   }
 
   /** Their first {@code make handout}, before they have declared one of their messages private. */
@@ -163,7 +174,7 @@ final class Instructor {
     return FIRST_TRY.get();
   }
 
-  /** The folder that holds the handout and its zip. */
+  /** The handout's folder, which has its zip beside it. */
   static Path handout() {
     return HANDOUT.get();
   }

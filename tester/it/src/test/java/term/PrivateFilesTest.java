@@ -36,7 +36,7 @@ class PrivateFilesTest {
 
   @Test
   void excludesThemFromLab4sHandoutAndItsJars() throws IOException {
-    assertThat(namesIn(Instructor.handout().resolve("raft-labs")))
+    assertThat(namesIn(Instructor.handout()))
         .contains("kvraft/rpc/PutArgs.class")
         .noneMatch(name -> name.contains("Secret"));
   }

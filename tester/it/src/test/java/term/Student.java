@@ -27,10 +27,10 @@ final class Student {
   private Student() {}
 
   private static HandoutCopy unpack() throws IOException {
-    Path zip = Instructor.handout().resolve("raft-labs.zip");
+    Path zip = Instructor.handout().resolveSibling(Instructor.NAME + ".zip");
     Path laptop = Instructor.newFolder("student");
     Zips.extract(zip, laptop);
-    return new HandoutCopy(laptop.resolve("raft-labs")).withJvmCaches().withReference();
+    return new HandoutCopy(laptop.resolve(Instructor.NAME)).withJvmCaches().withReference();
   }
 
   private static Failure failAndReplay() throws IOException {

@@ -126,7 +126,7 @@ public record Compilation(
     // A solution written for an earlier release may use deprecated APIs; don't nag about them.
     options.add("-XDsuppressNotes");
     options.addAll(List.of("-d", folder.toString(), "-cp", classPath(classes)));
-    options.addAll(List.of("-sourcepath", KitFiles.testSourcePath(project.testSources())));
+    options.addAll(List.of("-sourcepath", KitFiles.testSourcePath(project.testSourceRoots())));
     return options;
   }
 

@@ -65,11 +65,13 @@ public final class EarlierTests {
 
   /** Tests use the kit's own copy of a table of choices, so editing a handout's has no effect. */
   private Optional<String> read(String name) {
-    return Optional.of(project.root().resolve(name))
-        .filter(file -> file.startsWith(project.testSources()) || !KitJar.isInHandout())
+    Path file = project.root().resolve(name);
+    boolean isTest = file.startsWith(project.testSources());
+    return Optional.of(isTest ? project.testFile(project.testSources().relativize(file)) : file)
+        .filter(_ -> isTest || !KitJar.isInHandout())
         .filter(Files::isRegularFile)
         // No change can be undone in an empty file, so each becomes a conflict.
-        .map(file -> broken.contains(file) ? "" : SourceText.of(file).text());
+        .map(found -> broken.contains(file) ? "" : SourceText.of(found).text());
   }
 
   /** Says which later changes stay in effect, because someone has edited their lines. */
@@ -115,7 +117,8 @@ public final class EarlierTests {
         new ArrayList<>(
             List.of("-g", "-parameters", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
     options.addAll(List.of("-d", Files.createDirectories(classFolder).toString(), "-sourcepath"));
-    options.add(sourceFolder + File.pathSeparator + KitFiles.testSourcePath(project.testSources()));
+    options.add(
+        sourceFolder + File.pathSeparator + KitFiles.testSourcePath(project.testSourceRoots()));
     Optional<String> errors = Compilation.compileSilently(roots, classPath, options);
     for (Path file : FileTree.files(classFolder)) {
       Path todays = todaysClasses.resolve(classFolder.relativize(file));
@@ -172,11 +175,13 @@ public final class EarlierTests {
                     .collect(joining("|", "\\b(", ")\\b")))
             .asPredicate();
     Map<Path, String> users = new TreeMap<>();
-    for (Path file : SourceFolder.read(project.testSources()).files()) {
-      if (isCompiled(file, todaysClasses)) {
-        Optional.of(SourceText.of(project.testSources().resolve(file)).text())
-            .filter(namesOne)
-            .ifPresent(text -> users.put(file, text));
+    for (Path root : project.testSourceRoots()) {
+      for (Path file : SourceFolder.read(root).files()) {
+        if (isCompiled(file, todaysClasses)) {
+          Optional.of(SourceText.of(project.testFile(file)).text())
+              .filter(namesOne)
+              .ifPresent(text -> users.put(file, text));
+        }
       }
     }
     return users;

@@ -34,7 +34,7 @@ public final class InputFiles {
   /** What a {@link SolutionBuild} reads, given the make variables SOLUTION, RAFT and LIBS. */
   public static InputFiles ofBuild(Lab lab, Map<String, String> variables) {
     ProjectLayout project = lab.project();
-    List<Path> roots = new ArrayList<>(List.of(project.testSources()));
+    List<Path> roots = new ArrayList<>(project.testSourceRoots());
     roots.add(Path.of(variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION)));
     lab.separateSolution().ifPresent(roots::add);
     List<Path> jars = new ArrayList<>();

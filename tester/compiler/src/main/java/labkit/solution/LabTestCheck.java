@@ -36,7 +36,10 @@ public final class LabTestCheck {
 
   public static void run(String[] arguments, PrintStream out) {
     List<String> args = List.of(arguments);
-    problems(args.subList(2, args.size()), Path.of(args.get(0)), List.of(Path.of(args.get(1))))
+    problems(
+            args.subList(2, args.size()),
+            List.of(Path.of(args.get(0))),
+            List.of(Path.of(args.get(1))))
         .forEach((testClass, reason) -> out.println(testClass + " " + reason));
   }
 
@@ -81,7 +84,7 @@ public final class LabTestCheck {
     classPath.add(classes);
     List<Lab> labs = implementedLabs(request.project(), classes);
     List<String> tests = labs.stream().map(Lab::testClass).toList();
-    Map<String, String> problems = problems(tests, request.project().testSources(), classPath);
+    Map<String, String> problems = problems(tests, request.project().testSourceRoots(), classPath);
     if (!problems.isEmpty()) {
       throw new SolutionRejectedException(describeProblems(problems, labs));
     }
@@ -105,7 +108,7 @@ public final class LabTestCheck {
 
   /** Maps each test class under {@code sources} that does not compile to the reason. */
   private static Map<String, String> problems(
-      List<String> tests, Path sources, List<Path> classPath) {
+      List<String> tests, List<Path> sources, List<Path> classPath) {
     Map<String, String> problems = new LinkedHashMap<>();
     // Compiling the tests together is faster, so compile each one alone only if that fails.
     if (!tests.isEmpty() && errors(tests, sources, classPath).isPresent()) {
@@ -117,17 +120,26 @@ public final class LabTestCheck {
   }
 
   /** Why these test classes do not compile; empty if they do. */
-  private static Optional<String> errors(List<String> tests, Path sources, List<Path> classPath) {
+  private static Optional<String> errors(
+      List<String> tests, List<Path> sources, List<Path> classPath) {
     List<String> options = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
     options.add("-XDshould-stop.ifNoError=FLOW"); // writes no classes
     options.addAll(List.of("-sourcepath", KitFiles.testSourcePath(sources)));
     List<Path> files =
-        tests.stream().map(test -> sources.resolve(test.replace('.', '/') + ".java")).toList();
+        tests.stream().map(test -> find(test.replace('.', '/') + ".java", sources)).toList();
     Locale userLocale = Locale.getDefault();
     Locale.setDefault(Locale.ENGLISH); // CompilerErrors parses only English
     Optional<String> errors = Compilation.compileSilently(files, classPath, options);
     Locale.setDefault(userLocale);
-    return errors.map(
-        text -> CompilerErrors.summarizeForTests(text.replace(sources + File.separator, "")));
+    for (Path root : sources) {
+      errors = errors.map(text -> text.replace(root + File.separator, ""));
+    }
+    return errors.map(CompilerErrors::summarizeForTests);
+  }
+
+  /** The file below the first root that has it, or else below the first root. */
+  private static Path find(String file, List<Path> roots) {
+    List<Path> candidates = roots.stream().map(root -> root.resolve(file)).toList();
+    return candidates.stream().filter(Files::exists).findFirst().orElse(candidates.getFirst());
   }
 }

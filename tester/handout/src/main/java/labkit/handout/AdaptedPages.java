@@ -5,28 +5,51 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.Lab;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.Requirement;
 import labkit.SourceText;
 import labkit.events.Plurals;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
+import org.apache.commons.lang3.StringUtils;
 
-/** Makes a handout's assignments agree with the course's plan. */
-record AdaptedPages(Plan plan, TestList testList) {
+/**
+ * Makes a handout's assignments agree with the course's plan.
+ *
+ * @param isPublished whether the students' {@code make grade} has the test with this name
+ */
+record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList) {
 
-  void rewriteIn(Path handout) throws IOException {
-    for (String lab : plan.labs(testList).stream().map(Lab::part).distinct().toList()) {
-      Path file = handout.resolve("docs", "lab" + lab + ".md");
-      if (Files.exists(file) && !describeChanges(lab).isEmpty()) {
-        Files.writeString(file, adapt(lab, SourceText.of(file).text()));
+  /** Where an assignment shows its points. An instructor's own assignment need not have it. */
+  private static final String POINTS = "<!-- points -->";
+
+  private static final String ONLY_A_NOTE = "gets only a note, which costs no points";
+  private static final String CODE = "(?s:```.*?```)|`[^`]*`|\\]\\([^)]*\\)";
+  private static final Pattern SENTENCE_START = Pattern.compile("(\\A|[.?!]\\s+|\n\n|\n\\* )\\z");
+
+  /** Adapts the assignments of these labs, each of which is a number or a custom lab's name. */
+  void rewriteIn(Path handout, List<String> labs) throws IOException {
+    for (String lab : labs) {
+      Path file = handout.resolve(LabPages.pageOf(lab));
+      if (Files.exists(file)) {
+        String page = SourceText.of(file).text();
+        String adapted = adapt(lab, page);
+        if (!adapted.equals(page)) {
+          Files.writeString(file, adapted);
+        }
       }
     }
     for (Path page : HandoutWriter.markdownFilesIn(handout)) {
       plan.adaptations().withheldTests().stream()
-          .filter(SourceText.of(page).text()::contains)
+          .filter(test -> mention(test).matcher(SourceText.of(page).text()).find())
           .forEach(test ->
               HandoutWriter.printNote(
                   "%s mentions %s, which the plan withholds"
@@ -34,39 +57,82 @@ record AdaptedPages(Plan plan, TestList testList) {
     }
   }
 
-  /** Updates the tables of deadlines, and lists all changes before the first section. */
-  private String adapt(String lab, String assignment) {
+  /** Changes each requirement where it stands. What has no such place follows the points. */
+  String adapt(String lab, String assignment) {
     String page = assignment;
+    List<String> remarks = remarksOnGrading(lab);
     for (Requirement requirement : changedRequirements(lab)) {
-      if (requirement.isDeadline()) {
-        String row = requirement.row();
-        int cell = row.lastIndexOf(requirement.describeLimit());
-        String limit =
-            plan.adaptations()
-                .limitOf(requirement)
-                .map(Requirement::describe)
-                .orElse("a note after " + requirement.describeLimit());
-        if (!page.contains(row)) {
-          HandoutWriter.printNote(
-              "the row for %s in docs/lab%s.md has been edited, so check its deadline yourself"
-                  .formatted(requirement, lab));
-        }
-        page =
-            page.replace(
-                row,
-                row.substring(0, cell)
-                    + limit
-                    + row.substring(cell + requirement.describeLimit().length()));
+      Optional<String> changed =
+          requirement.isDeadline() ? changeRow(requirement, page) : markAsNote(requirement, page);
+      if (changed.isEmpty()) {
+        HandoutWriter.printNote(
+            "the words for %s in %s have been edited, so the change is stated at the top instead"
+                .formatted(requirement, LabPages.pageOf(lab)));
+        remarks.add(describe(requirement));
       }
+      page = changed.orElse(page);
     }
+    if (!page.contains(POINTS)) {
+      return remarks.isEmpty() ? page : withSectionOfChanges(page, remarks);
+    }
+    for (String test : plan.adaptations().withheldTests()) {
+      page = withoutName(test, page);
+    }
+    String points = new PointsTable(partsOf(lab), isPublished).toMarkdown();
+    return page.replace(POINTS, (points + "\n\n" + String.join("\n", remarks)).strip());
+  }
+
+  private static String withSectionOfChanges(String page, List<String> changes) {
     String section =
         "\n## Your course's changes\n\nThese take precedence over the rest of this handout.\n\n* "
-            + String.join("\n* ", describeChanges(lab))
+            + String.join("\n* ", changes)
             + "\n";
     int firstSection = page.indexOf("\n## ");
     return new StringBuilder(page)
         .insert(firstSection < 0 ? page.length() : firstSection, section)
         .toString();
+  }
+
+  private Optional<String> changeRow(Requirement deadline, String page) {
+    String row = deadline.row();
+    String changed =
+        plan.adaptations()
+            .limitOf(deadline)
+            .map(limit ->
+                StringUtils.substringBeforeLast(row, deadline.describeLimit())
+                    + Requirement.describe(limit)
+                    + StringUtils.substringAfterLast(row, deadline.describeLimit()))
+            .orElse(row.replaceFirst(" \\|$", " (missing it " + ONLY_A_NOTE + ") |"));
+    return Optional.of(page).filter(it -> it.contains(row)).map(it -> it.replace(row, changed));
+  }
+
+  /** Adds a sentence after the one that states the requirement, however that is wrapped. */
+  private static Optional<String> markAsNote(Requirement requirement, String page) {
+    String words =
+        Stream.of(StringUtils.split(requirement.text()))
+            .map(Pattern::quote)
+            .collect(Collectors.joining("\\s+"));
+    Matcher sentence = Pattern.compile(words + "(?s:.*?)\\.(?=\\s)").matcher(page);
+    return sentence.find()
+        ? Optional.of(sentence.replaceFirst("$0 In your course, a violation " + ONLY_A_NOTE + "."))
+        : Optional.empty();
+  }
+
+  /** Students cannot run or read a withheld test. Commands, output and links stay as they are. */
+  private static String withoutName(String test, String page) {
+    return Pattern.compile(CODE + "|(" + mention(test) + ")")
+        .matcher(page)
+        .replaceAll(found -> {
+          if (found.group(1) == null) {
+            return "$0";
+          }
+          boolean startsSentence = SENTENCE_START.matcher(page).region(0, found.start()).find();
+          return startsSentence ? "A withheld test" : "a withheld test";
+        });
+  }
+
+  private static Pattern mention(String test) {
+    return Pattern.compile("\\b" + Pattern.quote(TestList.methodName(test)) + "\\b");
   }
 
   private List<Requirement> changedRequirements(String lab) {
@@ -76,31 +142,38 @@ record AdaptedPages(Plan plan, TestList testList) {
         .toList();
   }
 
-  private List<String> describeChanges(String lab) {
-    List<String> changes = new ArrayList<>();
-    List<String> tests =
-        plan.tests()
-            .map(PlannedTest::name)
-            .filter(it -> testList.lab(it).part().equals(lab))
-            .toList();
+  private List<LabPart> partsOf(String lab) {
+    return plan.parts().stream()
+        .filter(part -> part.tests().stream().anyMatch(test -> isIn(lab, test)))
+        .toList();
+  }
+
+  private boolean isIn(String lab, PlannedTest test) {
+    return testList.lab(test.name()).part().equals(lab);
+  }
+
+  private List<String> remarksOnGrading(String lab) {
+    List<String> remarks = new ArrayList<>();
+    List<String> tests = plan.tests().filter(it -> isIn(lab, it)).map(PlannedTest::name).toList();
+    if (tests.isEmpty()) {
+      return remarks;
+    }
     if (tests.stream().noneMatch(TestList::isScenario)
         && DefaultPlan.of(testList, List.of(lab))
             .tests()
             .anyMatch(it -> TestList.isScenario(it.name()))) {
-      changes.add("The kit's extra tests are not graded. They can still help you find bugs.");
+      remarks.add("The kit's extra tests are not graded. They can still help you find bugs.");
     }
-    changedRequirements(lab).forEach(it -> changes.add(describe(it)));
-    int withheld =
-        (int) tests.stream().filter(plan.adaptations().withheldTests()::contains).count();
+    int withheld = (int) tests.stream().filter(isPublished.negate()).count();
     if (withheld > 0) {
-      changes.add(
+      remarks.add(
           "The course also grades %s that this handout does not include."
               .formatted(Plurals.of(withheld, "test", "tests")));
     }
     if (!plan.adaptations().showsSuspectLines()) {
-      changes.add("Failure reports do not list suspect lines in your code.");
+      remarks.add("Failure reports do not list suspect lines in your code.");
     }
-    return changes;
+    return remarks;
   }
 
   private String describe(Requirement requirement) {
@@ -113,6 +186,6 @@ record AdaptedPages(Plan plan, TestList testList) {
         .map(limit ->
             "%s within **%s**, instead of %s."
                 .formatted(rule, Requirement.describe(limit), requirement.describeLimit()))
-        .orElse("This requirement gets only a note, and costs no points: \"%s\".".formatted(rule));
+        .orElse("Violating this requirement %s: \"%s\".".formatted(ONLY_A_NOTE, rule));
   }
 }

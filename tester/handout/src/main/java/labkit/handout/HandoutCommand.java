@@ -22,12 +22,13 @@ import labkit.solution.PrivateTests;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * {@code make handout}: writes what students receive, as the folder {@code raft-labs} and as a zip.
- * It replaces an earlier handout only if nobody has changed it.
+ * {@code make handout}: writes what students receive, as a folder and as a zip. It replaces an
+ * earlier handout only if nobody has changed it.
  *
- * <p>Arguments: the output folder, the labs to include (such as {@code "3 4"}), and optionally the
- * course's grading plan. Packages that they need from other labs are included precompiled, and so
- * is the Raft implementation in the folder that the variable {@code RAFT} names, if it is set.
+ * <p>Arguments: the output folder, the labs to include (such as {@code "3 4"}), and then the
+ * course's grading plan, the handout's name and its introduction, each of which may be blank or
+ * left out. Packages that the labs need from other labs are included precompiled, and so is the
+ * Raft implementation in the folder that the variable {@code RAFT} names, if it is set.
  */
 public final class HandoutCommand {
 
@@ -39,19 +40,20 @@ public final class HandoutCommand {
     ProjectLayout project = ProjectLayout.CURRENT;
     Path out = Path.of(HomeFolder.expand(arguments[0]));
     try {
-      Optional<Path> plan =
-          Stream.of(arguments)
-              .skip(2)
-              .filter(name -> !name.isBlank())
-              .findFirst()
-              .map(HomeFolder::expand)
-              .map(Path::of);
-      run(project, selectLabs(project, arguments[1]), plan, new HandoutFolder(out));
+      Optional<Path> plan = optional(arguments, 2).map(HomeFolder::expand).map(Path::of);
+      String name = optional(arguments, 3).orElse(ProjectLayout.HANDOUT_NAME);
+      Optional<CourseIntro> intro =
+          optional(arguments, 4).map(HomeFolder::expand).map(Path::of).map(CourseIntro::read);
+      run(project, selectLabs(project, arguments[1]), plan, intro, new HandoutFolder(out, name));
     } catch (UsageException | SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       exitWithError("Cannot write the handout to %s: %s".formatted(out, describe(e)));
     }
+  }
+
+  private static Optional<String> optional(String[] arguments, int index) {
+    return Stream.of(arguments).skip(index).findFirst().filter(value -> !value.isBlank());
   }
 
   // Here a part is a lab number, such as 3. A Lab is one test target, such as raft1.
@@ -75,7 +77,11 @@ public final class HandoutCommand {
   }
 
   private static void run(
-      ProjectLayout project, List<Lab> chosen, Optional<Path> plan, HandoutFolder destination)
+      ProjectLayout project,
+      List<Lab> chosen,
+      Optional<Path> plan,
+      Optional<CourseIntro> intro,
+      HandoutFolder destination)
       throws IOException, SolutionRejectedException {
     requireNoWork(destination);
     try {
@@ -98,9 +104,10 @@ public final class HandoutCommand {
 
     // Build it elsewhere first, so that a failure leaves the previous handout intact.
     HandoutFolder staging =
-        new HandoutFolder(Files.createTempDirectory(project.target(), "staging-"));
+        new HandoutFolder(
+            Files.createTempDirectory(project.target(), "staging-"), destination.name());
     try {
-      new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading);
+      new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
       staging.seal();
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);

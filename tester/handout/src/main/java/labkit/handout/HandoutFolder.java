@@ -8,22 +8,34 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import labkit.AtomicFile;
 import labkit.FileTree;
 import labkit.GeneratedFolder;
-import labkit.ProjectLayout;
 import labkit.TargetFolder;
 import labkit.packaging.Archive;
+import labkit.runner.UsageException;
 
 /** Where a handout goes: a folder and its zip, side by side in {@code out}. */
-record HandoutFolder(Path out) {
+record HandoutFolder(Path out, String name) {
+
+  /** A name that works on every student's system, and needs no quotes in a command. */
+  private static final Pattern NAME = Pattern.compile("(?!.*\\.(zip)?$)\\w[\\w.-]{0,63}");
+
+  HandoutFolder {
+    if (!NAME.matcher(name).matches()) {
+      throw new UsageException(
+          "NAME must be a short folder name such as cs451-lab4, made of ASCII letters, digits, -, _"
+              + " and dots, without .zip; a title goes in the first line of INTRO");
+    }
+  }
 
   Path folder() {
-    return out.resolve(ProjectLayout.HANDOUT_NAME);
+    return out.resolve(name);
   }
 
   Path zip() {
-    return out.resolve(ProjectLayout.HANDOUT_NAME + ".zip");
+    return out.resolve(name + ".zip");
   }
 
   /** A file that someone has made or edited, and that a new handout would destroy. */

@@ -111,7 +111,7 @@ final class HandoutGrading {
     }
   }
 
-  private List<String> labNumbers() {
+  List<String> labNumbers() {
     return labs.stream().map(Lab::part).distinct().toList();
   }
 
@@ -137,8 +137,12 @@ final class HandoutGrading {
         + (Lab.precompiledPackages(labs).isEmpty() ? "" : " --given");
   }
 
-  /** Call this once the handout has its tests' sources and its list of labs. */
-  void write(ProjectLayout handout, Set<String> studentPackages) throws IOException {
+  /**
+   * Call this once the handout has its tests' sources and its list of labs.
+   *
+   * @return the plan of the students' {@code make grade}
+   */
+  Plan write(ProjectLayout handout, Set<String> studentPackages) throws IOException {
     Map<String, List<Found>> tests = new TreeMap<>();
     for (Lab lab : Lab.all(handout)) {
       tests.put(
@@ -175,6 +179,7 @@ final class HandoutGrading {
         String.join("\n", kit.usedSignatures()).getBytes(StandardCharsets.UTF_8));
     entries.put(PublishedTests.ENTRY, new PublishedTests(labNumbers(), tests, withheld).toBytes());
     Archive.write(PublishedTests.archive(handout), entries);
+    return plan;
   }
 
   private Map<String, byte[]> compiledTests(ProjectLayout handout) throws IOException {

@@ -22,6 +22,7 @@ import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
 import labkit.SourceText;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
 import labkit.solution.KitFiles;
 import labkit.solution.PrivateTests;
@@ -89,7 +90,8 @@ final class HandoutWriter {
     System.err.println("note: " + message);
   }
 
-  void write(Optional<HandoutGrading> grading) throws IOException, SolutionRejectedException {
+  void write(Optional<HandoutGrading> grading, Optional<CourseIntro> intro)
+      throws IOException, SolutionRejectedException {
     copyTests();
     if (grading.isPresent()) {
       grading.get().redactSources(new ProjectLayout(folder));
@@ -117,11 +119,7 @@ final class HandoutWriter {
 
     copyImportedContracts();
     if (grading.isPresent()) {
-      grading.get().write(new ProjectLayout(folder), studentPackages);
-      if (!environment.getOrDefault("RAFT", "").isBlank()) {
-        printNote(
-            "students' make grade uses RAFT, but the grader's given Raft is the one in src/main/java");
-      }
+      writeGrading(grading.get());
     }
     LabTexts texts = new LabTexts(project, folder, labs, precompiledPackages, grading.isPresent());
     Path usage = project.buildFile("usage");
@@ -131,11 +129,34 @@ final class HandoutWriter {
     for (Path file : templateFiles()) {
       fillPlaceholders(file, replacements);
     }
-    if (grading.isPresent()) {
-      new AdaptedPages(grading.get().coursePlan(), TestList.read(project)).rewriteIn(folder);
-    }
     adaptLinks();
+    if (intro.isPresent()) {
+      intro.get().addTo(folder.resolve("README.md"));
+    }
     copyLinkedPictures();
+    setAsideGivenTests();
+  }
+
+  private void writeGrading(HandoutGrading grading) throws IOException {
+    Plan published = grading.write(new ProjectLayout(folder), studentPackages);
+    new AdaptedPages(
+            grading.coursePlan(), test -> published.test(test).isPresent(), TestList.read(project))
+        .rewriteIn(folder, grading.labNumbers());
+    if (!environment.getOrDefault("RAFT", "").isBlank()) {
+      printNote(
+          "students' make grade uses RAFT, but the grader's given Raft is the one in src/main/java");
+    }
+  }
+
+  /** Students need not read the tests of a package that they do not write, but can run them. */
+  private void setAsideGivenTests() throws IOException {
+    ProjectLayout handout = new ProjectLayout(folder);
+    for (String name : precompiledPackages) {
+      Path tests = handout.testSources().resolve(name);
+      if (!studentPackages.contains(name) && Files.isDirectory(tests)) {
+        Files.move(tests, FileTree.withParents(handout.givenTestSources().resolve(name)));
+      }
+    }
   }
 
   /** The files in src/handout that belong in this handout, as relative paths. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Lab;
 
-/** Decides which labs' Markdown pages belong in a handout, and removes links to the others. */
+/** Decides which labs' Markdown pages belong in a handout, and removes what concerns the others. */
 final class LabPages {
 
   private static final Pattern NUMBERED_LAB_PAGE = Pattern.compile("docs/lab\\d+\\.md");
@@ -17,12 +17,28 @@ final class LabPages {
       Pattern.compile("\\[([^\\[\\]]*)\\]\\(([\\w./-]+\\.md)(?:#[^)]*)?\\)");
   private static final Pattern TABLE_ROW = Pattern.compile("(?md)^\\|.*\\n?");
 
+  /** A section whose heading is just a lab's number, up to the next heading of any level. */
+  private static final Pattern LAB_SECTION =
+      Pattern.compile("(?md)^#+ Lab (\\d+)\\n(?:(?!#).*\\n)*+");
+
+  private static final Path STUDENTS_PAGES = Path.of("docs", "students");
+
   private final Set<Path> includedPages;
   private final Set<Path> allPages;
+
+  /** The labs whose code students write, or extend as in Lab 6. */
+  private final Set<String> labsWorkedOn;
 
   LabPages(Collection<Lab> labsInHandout, Collection<Lab> allLabs) {
     includedPages = pages(labsInHandout);
     allPages = pages(allLabs);
+    labsWorkedOn =
+        allLabs.stream()
+            .filter(lab ->
+                labsInHandout.stream()
+                    .anyMatch(own -> own.studentPackages().contains(lab.testPackage())))
+            .map(Lab::part)
+            .collect(Collectors.toSet());
   }
 
   private static Set<Path> pages(Collection<Lab> labs) {
@@ -45,16 +61,25 @@ final class LabPages {
 
   /**
    * Adapts a page to the handout. A table row that links only to omitted labs is dropped, and any
-   * other link to such a lab becomes plain text.
+   * other link to such a lab becomes plain text. The students' pages also lose their sections on
+   * code that the students do not write.
    */
   String adapt(Path pathInHandout, String markdown) {
     String kept =
         TABLE_ROW
-            .matcher(markdown)
+            .matcher(withoutOtherLabsSections(pathInHandout, markdown))
             .replaceAll(row -> isAboutOmittedLabs(pathInHandout, row.group()) ? "" : "$0");
     return LINK.matcher(kept)
         .replaceAll(link ->
             isOmittedTarget(pathInHandout, link) ? Matcher.quoteReplacement(label(link)) : "$0");
+  }
+
+  private String withoutOtherLabsSections(Path file, String markdown) {
+    return file.startsWith(STUDENTS_PAGES)
+        ? LAB_SECTION
+            .matcher(markdown)
+            .replaceAll(section -> labsWorkedOn.contains(section.group(1)) ? "$0" : "")
+        : markdown;
   }
 
   private boolean isAboutOmittedLabs(Path file, String row) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,12 +91,13 @@ record LabTexts(
     return targets;
   }
 
-  /** The README's make commands, without the torture tests, which hunt for rare bugs. */
+  /** The README's make commands, without aliases. */
   private List<String> commands() {
     List<String> commands = new ArrayList<>();
     graderTargets().forEach((name, purpose) -> commands.add(command(name, purpose)));
+    Set<String> testClasses = new HashSet<>();
     labs.stream()
-        .filter(lab -> !lab.isTorture())
+        .filter(lab -> testClasses.add(lab.testClass()) || !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));
     labs.stream()
         .filter(lab -> lab.withScriptTestClass().isPresent())
@@ -132,7 +134,8 @@ record LabTexts(
       lines.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
       lines.add(
           "  You can build on this code without doing the lab it comes from; the interfaces you call are in `src/main/java`.");
-      lines.add("  To use your own implementation instead, copy it into `src/main/java`.");
+      lines.add(
+          "  To use your own implementation instead, copy it into `src/main/java`. Its tests are in `lib/given-tests`.");
     }
     return lines;
   }

@@ -1,6 +1,7 @@
 package labkit.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -19,10 +20,10 @@ class HandoutFolderTest {
   @TempDir private Path root;
 
   private HandoutFolder build() throws IOException {
-    HandoutFolder staging = new HandoutFolder(root.resolve("staging"));
+    HandoutFolder staging = new HandoutFolder(root.resolve("staging"), "lab4");
     write(staging, "src/Rsm.java", "skeleton");
     staging.seal();
-    HandoutFolder handout = new HandoutFolder(root.resolve("out"));
+    HandoutFolder handout = new HandoutFolder(root.resolve("out"), "lab4");
     assertThat(handout.findWork()).isEmpty();
     handout.replaceWith(staging);
     return handout;
@@ -30,6 +31,12 @@ class HandoutFolderTest {
 
   private static Path write(HandoutFolder handout, String name, String text) throws IOException {
     return Files.writeString(FileTree.withParents(handout.folder().resolve(name)), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"..", "../src", "a/b", "CS 451", "-rf", ".git", "lab4.zip", "lab4."})
+  void refusesANameThatIsNotAPlainFolderName(String name) {
+    assertThatThrownBy(() -> new HandoutFolder(root, name)).hasMessageStartingWith("NAME must");
   }
 
   @ParameterizedTest

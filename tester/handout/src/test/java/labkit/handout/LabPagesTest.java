@@ -15,7 +15,8 @@ class LabPagesTest {
       new LabPages(List.of(lab("4")), List.of(lab("3"), lab("4"), lab("backup")));
 
   private static Lab lab(String part) {
-    return new Lab(ProjectLayout.CURRENT, part, part, "p.PTest", Set.of("p"), Set.of(), "");
+    return new Lab(
+        ProjectLayout.CURRENT, part, part, "p" + part + ".PTest", Set.of("p"), Set.of(), "");
   }
 
   @Test
@@ -32,6 +33,15 @@ class LabPagesTest {
             pages.adapt(
                 Path.of("docs/rpc.md"), "[your\n$Raft](lab3.md#part-b), [lab3.md](lab3.md)" + kept))
         .isEqualTo("your\n$Raft, Lab 3" + kept);
+  }
+
+  @Test
+  void dropsTheStudentsSectionsOnOtherLabs() {
+    String kept = "### Lab 4\n\nsubmit\n\n## Lab 3 and beyond\n";
+    String page = "# FAQ\n\n### Lab 3\n\nvotes\n\n" + kept;
+
+    assertThat(pages.adapt(Path.of("docs/students/faq.md"), page)).isEqualTo("# FAQ\n\n" + kept);
+    assertThat(pages.adapt(Path.of("docs/syllabus.md"), page)).isEqualTo(page);
   }
 
   @Test

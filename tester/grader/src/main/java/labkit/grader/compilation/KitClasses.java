@@ -244,7 +244,7 @@ public final class KitClasses {
   private void compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
     List<String> options = new ArrayList<>(SandboxedCompiler.OPTIONS);
     options.remove("-implicit:none"); // a custom lab may need a former helper from kit.jar
-    String sourcePath = KitFiles.testSourcePath(project.testSources());
+    String sourcePath = KitFiles.testSourcePath(project.testSourceRoots());
     options.addAll(List.of("-d", classes.toString(), "-sourcepath", sourcePath));
     Optional<String> errors = Compilation.compileSilently(sources, libraries, options);
     if (errors.isPresent()) {
