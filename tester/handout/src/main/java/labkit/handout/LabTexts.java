@@ -134,8 +134,7 @@ record LabTexts(
       lines.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
       lines.add(
           "  You can build on this code without doing the lab it comes from; the interfaces you call are in `src/main/java`.");
-      lines.add(
-          "  To use your own implementation instead, copy it into `src/main/java`. Its tests are in `lib/given-tests`.");
+      lines.add("  To use your own implementation instead, copy it into `src/main/java`.");
     }
     return lines;
   }
