@@ -59,6 +59,7 @@ public final class InterruptChecks {
       caller.join().interrupt();
     }
     String when = isAlreadyInterrupted ? "before it called submit()" : "in submit()";
+    // SUBMIT_RETURNS is 5 s by default.
     if (!Await.until(Requirement.SUBMIT_RETURNS.limit(), isStillInterrupted::isDone)) {
       return Optional.of(
           "a thread that was interrupted %s kept waiting; return WrongLeader".formatted(when));

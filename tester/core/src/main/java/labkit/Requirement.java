@@ -127,7 +127,7 @@ public enum Requirement {
   OWN_RESULT(4, MIT, "this operation was committed and executed on this replica"),
   OVERWRITTEN_SUBMIT(4, MIT, "a different operation was executed at this operation's log index"),
   COVERED_SUBMIT(4, KIT, "Submits that are waiting at indexes it covers return `WrongLeader`"),
-  RESULT_KEPT(4, KIT, "fails if it loses the result of an operation that its replica has executed"),
+  RESULT_KEPT(4, KIT, "never loses the result of an operation that the server has executed"),
   UNIQUE_IDS(4, MIT, "an ID that is unique across replicas and restarts"),
   VERSIONS(4, MIT, "A Put succeeds only if it names the current version"),
   LOGGED_GETS(4, MIT, "submits every request to `Rsm`, including Gets"),

@@ -122,7 +122,11 @@ class SelfGradingTest {
 
     String suspects = "suspect lines in your code";
     assertThat(graded.text()).contains(suspects);
-    edit(handout, "build/plan.json", "\"audit\"", "\"changes\": {\"suspectLines\": false}, \"audit\"");
+    edit(
+        handout,
+        "build/plan.json",
+        "\"audit\"",
+        "\"changes\": {\"suspectLines\": false}, \"audit\"");
     assertThat(handout.run("./lab J=1 grade").text()).contains("Fatal").doesNotContain(suspects);
 
     Files.writeString(timeline, "my notes");

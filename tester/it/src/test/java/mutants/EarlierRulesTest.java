@@ -160,16 +160,25 @@ class EarlierRulesTest {
   @Test
   void theRetryWithAFixBringsNoStricterCheck() {
     String method = "public StartResult start(Object command) {";
-    Patch slowStart = new Patch("raft/Raft.java", method, method + """
-        if (log.lastIndex() == 0) {
-          new java.util.concurrent.CompletableFuture<>()
-              .completeOnTimeout(0, 1500, java.util.concurrent.TimeUnit.MILLISECONDS).join();
-        }
-        """);
-    Path classes = PatchedSolution.ofReference("refuses-copies-slowly", List.of(refusesCopies(), slowStart)).compile();
+    Patch slowStart =
+        new Patch(
+            "raft/Raft.java",
+            method,
+            method
+                + """
+                if (log.lastIndex() == 0) {
+                  new java.util.concurrent.CompletableFuture<>()
+                      .completeOnTimeout(0, 1500, java.util.concurrent.TimeUnit.MILLISECONDS).join();
+                }
+                """);
+    Path classes =
+        PatchedSolution.ofReference("refuses-copies-slowly", List.of(refusesCopies(), slowStart))
+            .compile();
 
-    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest", Rules.V1_4_0)) {
-      assertThat(worker.run("TestTortureLag3B", SEED_WITH_DUPLICATES).kind()).isEqualTo(Kind.PASSED);
+    try (SimulationWorker worker =
+        new SimulationWorker(Optional.of(classes), "raft.TortureTest", Rules.V1_4_0)) {
+      assertThat(worker.run("TestTortureLag3B", SEED_WITH_DUPLICATES).kind())
+          .isEqualTo(Kind.PASSED);
     }
   }
 
@@ -208,7 +217,8 @@ class EarlierRulesTest {
 
   @Test
   void duplicatesInAStreamFailNoRunUnderAnyRules() {
-    Path classes = PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies())).compile();
+    Path classes =
+        PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies())).compile();
 
     try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
       assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
@@ -219,19 +229,18 @@ class EarlierRulesTest {
 
   private static Patch refusesCopies() {
     String handler = "public AppendEntriesReply appendEntries(AppendEntriesArgs args) {";
-    return
-        new Patch(
-            "raft/Raft.java",
-            handler,
-            """
-            private final java.util.Set<Integer> seen = java.util.concurrent.ConcurrentHashMap.newKeySet();
-            %s
-              if (args.prevLogIndex() / 1000 == 1 && !args.entries().isEmpty()
-                  && args.leaderCommit() < 2000 && !seen.add(args.hashCode())) {
-                throw new IllegalStateException("a copy");
-              }
-            """
-                .formatted(handler));
+    return new Patch(
+        "raft/Raft.java",
+        handler,
+        """
+        private final java.util.Set<Integer> seen = java.util.concurrent.ConcurrentHashMap.newKeySet();
+        %s
+          if (args.prevLogIndex() / 1000 == 1 && !args.entries().isEmpty()
+              && args.leaderCommit() < 2000 && !seen.add(args.hashCode())) {
+            throw new IllegalStateException("a copy");
+          }
+        """
+            .formatted(handler));
   }
 
   /** A new leader has to backtrack over 120 entries. */

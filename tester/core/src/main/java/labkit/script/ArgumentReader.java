@@ -20,7 +20,7 @@ final class ArgumentReader {
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,9})?");
 
   /** Server 1 of group 2 is S201; see {@link labkit.events.ServerId}. */
-  private static final int IDS_PER_GROUP = 100;
+  static final int IDS_PER_GROUP = 100;
 
   static final int SHARD_GROUP_SIZE = 3;
   private static final Duration MAX_LATENCY = Duration.ofMillis(20);

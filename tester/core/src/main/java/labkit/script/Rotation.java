@@ -1,5 +1,7 @@
 package labkit.script;
 
+import static labkit.script.ArgumentReader.IDS_PER_GROUP;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.events.ServerId;
 import labkit.script.ChoiceTable.Option;
 import org.apache.commons.lang3.Validate;
 
@@ -53,7 +54,7 @@ final class Rotation {
   private record Roles(int first, boolean isReversed, int servers) {
 
     int serverFor(int id) {
-      int role = ServerId.numberOf(id);
+      int role = id % IDS_PER_GROUP;
       return id - role + Math.floorMod(isReversed ? first - role : first + role, servers);
     }
   }
@@ -89,8 +90,7 @@ final class Rotation {
             .toList();
     Roles roles = next(all, scenario, chosen);
     boolean hasStore = scenario.setting("groups").isPresent();
-    return scenario.withServers(
-        id -> hasStore && ServerId.groupOf(id) == 0 ? id : roles.serverFor(id));
+    return scenario.withServers(id -> hasStore && id < IDS_PER_GROUP ? id : roles.serverFor(id));
   }
 
   private Scenario rotateLimit(Scenario scenario, List<Option> chosen) {

@@ -1,5 +1,6 @@
 package labkit.script;
 
+import static labkit.script.ArgumentReader.IDS_PER_GROUP;
 import static labkit.script.ArgumentReader.SHARD_GROUP_SIZE;
 
 import java.math.BigDecimal;
@@ -20,7 +21,6 @@ import java.util.stream.Stream;
 import labkit.Requirement;
 import labkit.Rules;
 import labkit.TestName;
-import labkit.events.ServerId;
 import labkit.script.ChoiceTable.Option;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
@@ -144,7 +144,7 @@ public record Scenario(
       return Optional.empty();
     }
     Stream<String> rest =
-        withServers(server -> ServerId.of(1, server)).lines.stream()
+        withServers(server -> IDS_PER_GROUP + server).lines.stream()
             .filter(line -> !line.startsWith("servers "))
             .map(line -> line.startsWith("connect ") ? line + " S0" : line);
     return Optional.of(withLines(Stream.concat(Stream.of("groups 1"), rest).toList()));
