@@ -89,6 +89,15 @@ public record SourceFolder(List<Path> files, List<String> rejections) {
       return FileVisitResult.CONTINUE;
     }
 
+    /** Finder, iCloud and Dropbox name a copy like {@code Rsm 2.java} or {@code Rsm (1).java}. */
+    private static String whyUnsafe(Path file) {
+      String original = String.valueOf(file.getFileName()).replaceFirst("[ (-].*", ".java");
+      return !file.endsWith(original) && Files.isRegularFile(file.resolveSibling(original))
+          ? "it looks like a copy of %s; compare the two, then delete it or move it elsewhere"
+              .formatted(original)
+          : "names may contain only letters, digits, _ and $";
+    }
+
     @Override
     public FileVisitResult visitFile(Path visited, BasicFileAttributes attributes) {
       if (isHidden(visited) || !isSourceOrLostPackage(visited, attributes)) {
@@ -96,7 +105,7 @@ public record SourceFolder(List<Path> files, List<String> rejections) {
       }
       Path file = folder.relativize(visited);
       if (!SourceNames.isSafePath(file.toString())) {
-        reject(visited, "names may contain only letters, digits, _ and $");
+        reject(visited, whyUnsafe(visited));
       } else if (isBrokenOrOutsideLink(visited)) {
         reject(
             visited,

@@ -328,6 +328,8 @@ class SolutionSourcesTest {
     write("labrpc/ClientEnd.java", "package labrpc;");
     List<String> lines = new ArrayList<>(sources(folder).notes());
     write("raft/a b.java", "");
+    write("raft/Log.java", "package raft;");
+    write("raft/Log 2.java", "package raft;");
     write("module-info.java", "");
     Files.createSymbolicLink(folder.resolve("raft/Gone.java"), Path.of("nowhere"));
     Files.createSymbolicLink(folder.resolve("raft/circle"), Path.of("."));
