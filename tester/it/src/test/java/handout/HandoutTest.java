@@ -86,11 +86,18 @@ class HandoutTest {
     assertThat(sources).contains("labkit/runner/Main.java", "labrpc/ClientEnd.java");
     List<String> classes = jarEntries("kit.jar");
     assertThat(classes).contains("labkit/runner/Main.class", "raft/ApplyMsg.class");
+    assertThat(classes)
+        .as("what an editor shows for the API")
+        .contains(
+            "api-sources/labrpc/ClientEnd.java",
+            "api-sources/codec/Codec.java",
+            "api-sources/trace/Trace.java",
+            "api-sources/labkit/cluster/LabTest.java");
     for (String entry : Stream.concat(sources.stream(), classes.stream()).toList()) {
       assertThat(entry)
           .doesNotStartWith("labkit/course/")
           .doesNotStartWith("labkit/handout/")
-          .doesNotMatch("(raft/Raft|rsm/Rsm|kvraft/(KvServer|Clerk))\\W.*");
+          .doesNotMatch("(api-sources/)?(raft/Raft|rsm/Rsm|kvraft/(KvServer|Clerk))\\W.*");
     }
   }
 
@@ -146,6 +153,7 @@ class HandoutTest {
         """
         README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
         .checksums .gitattributes .gitignore .github/workflows/ci.yml
+        .devcontainer/devcontainer.json
         .run/attach-to-make.run.xml .run/simulated-test.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.EarlierFiles;
 import labkit.KitJar;
@@ -55,6 +56,14 @@ final class HandoutLibraries {
           entry("junit-platform-launcher", "org.junit.platform"),
           entry("opentest4j", "org.opentest4j"),
           entry("picocli", "info.picocli"));
+
+  /**
+   * A pom cannot attach sources to a jar in {@code lib}, but VS Code finds them inside the jar.
+   * They have their own folder, because the jar is also on the source path of the labs' tests.
+   */
+  private static final String API_SOURCES = "api-sources/";
+
+  private static final Pattern PUBLIC_API = Pattern.compile("@API\\(status = (STABLE|MAINTAINED)");
 
   private final ProjectLayout project;
   private final Path folder;
@@ -106,8 +115,9 @@ final class HandoutLibraries {
     ThirdPartyNotices.write(libraries, folder.resolve(".."));
     Path hooks = KitJar.path().resolveSibling("hooks.jar");
     Archive.write(folder.resolve("hooks.jar"), Archive.read(hooks, _ -> true));
-    writeKit();
-    writeSources();
+    Map<String, byte[]> sources = readSources();
+    Archive.write(folder.resolve("kit-sources.jar"), sources);
+    writeKit(sources);
     for (String name : precompiled) {
       Path jar = folder.resolve(project.givenJar(name).getFileName());
       Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
@@ -116,7 +126,7 @@ final class HandoutLibraries {
   }
 
   /** Writes the kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
-  private void writeKit() throws IOException {
+  private void writeKit(Map<String, byte[]> sources) throws IOException {
     Map<String, byte[]> entries = Archive.read(KitJar.path(), this::isForStudents);
     entries.replaceAll((name, bytes) ->
         name.endsWith(".patch")
@@ -131,6 +141,11 @@ final class HandoutLibraries {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     manifest.write(text);
     entries.put(JarFile.MANIFEST_NAME, text.toByteArray());
+    sources.forEach((name, bytes) -> {
+      if (!name.startsWith("labkit/") || PUBLIC_API.matcher(new String(bytes, UTF_8)).find()) {
+        entries.put(API_SOURCES + name, bytes);
+      }
+    });
     Archive.write(folder.resolve("kit.jar"), entries);
   }
 
@@ -142,13 +157,13 @@ final class HandoutLibraries {
     return instructorModules.stream().noneMatch(root -> Files.isRegularFile(root.resolve(source)));
   }
 
-  private void writeSources() throws IOException {
+  private Map<String, byte[]> readSources() throws IOException {
     Map<String, byte[]> entries = new TreeMap<>();
     for (Path root : TesterSources.roots()) {
       addSources(root, _ -> true, entries);
     }
     addSources(project.mainSources(), KitFiles::isContract, entries); // what students code against
-    Archive.write(folder.resolve("kit-sources.jar"), entries);
+    return entries;
   }
 
   private void addSources(Path root, Predicate<Path> isWanted, Map<String, byte[]> entries)
