@@ -26,6 +26,26 @@ jobs:
           cache: maven
       - run: .ci/run ${{ matrix.stage }}
 
+  # A seed must give the same run everywhere. The expected runs were recorded with JDK 25 on x86.
+  same-runs:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, java: '27' }
+          - { os: ubuntu-24.04-arm, java: '25' }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: make TEST=JdkVersionsTest MODULE=simulator kit-tests
+      - run: make SAMPLE=${{ github.sha }} TEST=RunsTest MODULE=it kit-tests
+
   # The jobs below use a handout as a student does: the skeleton fails, and the reference solution is graded and packed.
   handout:
     runs-on: ubuntu-latest

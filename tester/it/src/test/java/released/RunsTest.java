@@ -89,19 +89,15 @@ class RunsTest {
     List<Run> actual =
         RunHashes.run(Optional.of(classes), testClass, frozen.rules(), tests::contains, 1);
 
-    // A schedule also depends on the JDK's own code, but a verdict must not.
-    boolean comparesHashes = frozen.jdk() == Runtime.version().feature();
-    assertThat(describe(frozen, actual, comparesHashes))
+    assertThat(describe(frozen, actual))
         .as(
             "add the change to the next rules as in CONTRIBUTING.md, or add the new lines and the reason to %s",
             FrozenRuns.CHANGES)
-        .containsExactlyInAnyOrderElementsOf(describe(frozen, frozen.runs(), comparesHashes));
+        .containsExactlyInAnyOrderElementsOf(describe(frozen, frozen.runs()));
   }
 
-  private static List<String> describe(FrozenRuns frozen, List<Run> runs, boolean withHashes) {
-    return runs.stream()
-        .map(run -> frozen + " " + (withHashes ? run : run.name() + ": " + run.kind()))
-        .toList();
+  private static List<String> describe(FrozenRuns frozen, List<Run> runs) {
+    return runs.stream().map(run -> frozen + " " + run).toList();
   }
 
   @Test

@@ -1,6 +1,11 @@
 package labkit.simulator.hooks;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.TypeDescriptor;
 import java.lang.ref.WeakReference;
+import java.lang.runtime.ObjectMethods;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,6 +95,38 @@ public final class IdentityHashes {
   public static int identityHashCode(@Nullable Object object) {
     beforeIdentityHash(object);
     return System.identityHashCode(object);
+  }
+
+  /** Like {@link ObjectMethods#bootstrap}, but each component passes {@link #beforeHashCode}. */
+  public static Object linkRecordHashCode(
+      MethodHandles.Lookup lookup,
+      String name,
+      TypeDescriptor type,
+      Class<?> recordClass,
+      String names,
+      MethodHandle... getters)
+      throws Throwable {
+    MethodHandle hook =
+        MethodHandles.lookup()
+            .findStatic(
+                IdentityHashes.class,
+                "withHash",
+                MethodType.methodType(Object.class, Object.class));
+    MethodHandle[] hooked = getters.clone();
+    for (int i = 0; i < hooked.length; i++) {
+      Class<?> component = hooked[i].type().returnType();
+      if (!component.isPrimitive()) {
+        hooked[i] =
+            MethodHandles.filterReturnValue(
+                hooked[i], hook.asType(MethodType.methodType(component, component)));
+      }
+    }
+    return ObjectMethods.bootstrap(lookup, name, type, recordClass, names, hooked);
+  }
+
+  static @Nullable Object withHash(@Nullable Object component) {
+    beforeHashCode(component);
+    return component;
   }
 
   /** Derives a non-JDK enum constant's hash from its name, because it outlives the run. */

@@ -58,6 +58,9 @@ public final class JdkInternals {
   private static final Object MATH_RANDOM =
       staticValue(loadClass("java.lang.Math$RandomNumberGeneratorHolder"), "randomNumberGenerator");
   private static final Field SHUFFLE_RANDOM = field(Collections.class, "r");
+  private static final Field HAS_SPARE_GAUSSIAN = field(Random.class, "haveNextNextGaussian");
+  private static final Object THREAD_LOCAL_RANDOM =
+      staticValue(loadClass("java.util.concurrent.ThreadLocalRandom"), "instance");
   private static final Field THREAD_NUMBER =
       field(loadClass("java.lang.Thread$ThreadNumbering"), "next");
   private static final Object POOL_NUMBER =
@@ -136,6 +139,7 @@ public final class JdkInternals {
     // ThreadLocalRandom's probe outlives a run, so reset it. Zero would mean uninitialized.
     set(RANDOM_PROBE, Thread.currentThread(), 1);
     set(SHUFFLE_RANDOM, null, null); // recreated on demand
+    set(HAS_SPARE_GAUSSIAN, THREAD_LOCAL_RANDOM, false); // all threads share this instance
   }
 
   /** Resets the counters in the default names of threads, pools and timers. */

@@ -37,6 +37,9 @@ import labkit.simulator.rewriting.HookEmitter.Hook;
  */
 final class InstructionRewriter implements CodeTransform {
 
+  private static final int LAST_JDK_WITH_HOOKED_RECORDS = 25;
+
+  private static final ClassDesc OBJECT_METHODS = ClassDesc.of("java.lang.runtime.ObjectMethods");
   private static final ClassDesc SECURE_RANDOM = ClassDesc.of("java.security.SecureRandom");
   private static final ClassDesc SEEDED_SECURE_RANDOM =
       RandomHooks.SeededSecureRandom.class.describeConstable().orElseThrow();
@@ -221,10 +224,19 @@ final class InstructionRewriter implements CodeTransform {
     }
     DynamicCallSiteDesc site =
         DynamicCallSiteDesc.of(
-            lambda.bootstrapMethod(), lambda.name().stringValue(), lambda.typeSymbol(), arguments);
+            bootstrapOf(lambda), lambda.name().stringValue(), lambda.typeSymbol(), arguments);
     InvokeDynamicInstruction hooked =
         InvokeDynamicInstruction.of(code.constantPool().invokeDynamicEntry(site));
     references.emitRedirected(code, hooked, line, this::yieldingBody);
+  }
+
+  /** After JDK 25, a record hashes its components in generated code, which has no hooks. */
+  private static DirectMethodHandleDesc bootstrapOf(InvokeDynamicInstruction call) {
+    return Runtime.version().feature() > LAST_JDK_WITH_HOOKED_RECORDS
+            && call.name().equalsString("hashCode")
+            && call.bootstrapMethod().owner().equals(OBJECT_METHODS)
+        ? HookEmitter.hook("linkRecordHashCode").asHandle()
+        : call.bootstrapMethod();
   }
 
   /** Wraps a method reference, which the JVM would otherwise call without a preemption point. */

@@ -27,6 +27,7 @@ import labkit.Standalone;
 public final class JdkRewriter {
 
   private static final String REFERENCE_QUEUE = "java/lang/ref/ReferenceQueue";
+  private static final String DEQUE = "java/util/concurrent/LinkedBlockingDeque.";
 
   /** Only {@code @SimulatedTest} supports shutdown hooks and weak references; labs forbid them. */
   private static final String STANDALONE_ONLY_CLASSES =
@@ -63,6 +64,10 @@ public final class JdkRewriter {
 
   private static final Set<String> CLOCKS =
       Set.of("java/lang/System.currentTimeMillis", "java/lang/System.nanoTime");
+
+  /** On JDK 25, these notice an interrupt only if they must wait. Later JDKs check first. */
+  private static final Set<String> LOCKING_DESPITE_INTERRUPT =
+      Set.of(DEQUE + "putFirst", DEQUE + "putLast", DEQUE + "takeFirst", DEQUE + "takeLast");
 
   private static RaceInstrumentation instrumentation = RaceInstrumentation.NONE;
 
@@ -112,8 +117,18 @@ public final class JdkRewriter {
         owner.startsWith("java/util/Timer")
             || (owner.equals(REFERENCE_QUEUE) && method.methodName().equalsString("remove"));
     JdkMonitorRewriter monitors = new JdkMonitorRewriter(original, callsWait);
+    boolean ignoresInterrupt =
+        LOCKING_DESPITE_INTERRUPT.contains(owner + "." + method.methodName());
     CodeTransform base =
-        (builder, element) -> rewriteInstruction(builder, owner, monitors, element);
+        (builder, element) -> {
+          if (ignoresInterrupt
+              && element instanceof InvokeInstruction call
+              && call.name().equalsString("lockInterruptibly")) {
+            builder.invokevirtual(call.owner().asSymbol(), "lock", call.typeSymbol());
+          } else {
+            rewriteInstruction(builder, owner, monitors, element);
+          }
+        };
     boolean detectsRaces = instrumentation != RaceInstrumentation.NONE;
     code.transform(
         original, detectsRaces ? ConcurrencyRewriter.withEdges(base, owner, original) : base);

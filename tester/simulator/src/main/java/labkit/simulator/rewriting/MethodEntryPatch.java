@@ -17,6 +17,7 @@ import labkit.simulator.rewriting.HookEmitter.Hook;
 final class MethodEntryPatch {
 
   private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
+  private static final ClassDesc RANDOM = ClassDesc.of("java.util.Random");
   private static final String JUC = "java/util/concurrent/";
 
   /** Only one overload of these is patched, so their cases below include a descriptor. */
@@ -64,6 +65,9 @@ final class MethodEntryPatch {
       case "java/security/SecureRandom.nextBytes" -> emitHook("tryFill", 1);
       case "java/security/SecureRandom.generateSeed" -> emitHook("randomBytes", 1);
       case "java/security/SecureRandom.getSeed" -> emitHook("randomBytes", 0);
+      // JDKs after 25 override these with other algorithms.
+      case "java/security/SecureRandom.nextLong", JUC + "ThreadLocalRandom.nextGaussian" ->
+          useRandomsOwn();
       // The garbage collector would run the action at an unpredictable time.
       case "java/lang/ref/Cleaner.register" -> emitHook("newCleanable", 2);
       case "java/lang/ref/PhantomReference.<init>",
@@ -85,6 +89,16 @@ final class MethodEntryPatch {
       case JUC + "locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread" ->
           emitHook("onOwnerChanged", 0);
       default -> {}
+    }
+  }
+
+  /** Emits {@code if (isActive()) return super.method();} in a subclass of Random. */
+  private void useRandomsOwn() {
+    if (type.parameterCount() == 0) {
+      Label real = code.newLabel();
+      HookEmitter.call(code, "isActive");
+      code.ifeq(real).aload(0).invokespecial(RANDOM, name, type);
+      code.return_(TypeKind.from(type.returnType())).labelBinding(real);
     }
   }
 
