@@ -104,7 +104,15 @@ public enum RuleChange {
 
   /** A plan is refused, not just warned of, for a change without effect or a repeated key. */
   INEFFECTIVE_CHANGES_REFUSED(
-      Rules.V1_7_0, "PlanReviewTest.refusesAChangeWithoutEffectOnlyUnderTheNewerRules");
+      Rules.V1_7_0, "PlanReviewTest.refusesAChangeWithoutEffectOnlyUnderTheNewerRules"),
+
+  /**
+   * A simulating JVM hides its build, its number of cores and its CPU's floating-point routines.
+   */
+  PORTABLE_JVM(Rules.V1_7_0, "WorkerCommandTest.hidesTheMachineOnlyUnderTheNewerRules"),
+
+  /** The class grader's replay commands have {@code HASH=}, which earlier handouts would reject. */
+  REPLAYS_HAVE_HASH(Rules.V1_7_0, "RunResultConverterTest.onlyTheNewerRulesReplayWithAHash");
 
   private final Rules since;
   private final String test;

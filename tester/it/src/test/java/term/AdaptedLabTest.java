@@ -87,7 +87,7 @@ class AdaptedLabTest {
     assertThat(GradedClass.get().feedback(LATE)).content().contains("Suspect lines");
     assertThat(graded.feedback(LATE))
         .content()
-        .contains("make SIM=1")
+        .containsPattern("make HASH=\\w{6} SIM=1")
         .doesNotContain("Suspect lines");
     assertThat(graded.out().resolve(LATE).resolve(ReplaysFile.NAME))
         .content()

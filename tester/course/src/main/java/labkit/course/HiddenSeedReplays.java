@@ -14,6 +14,7 @@ import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SeedKey;
 import labkit.grader.compilation.StoredCode;
+import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
@@ -89,11 +90,11 @@ record HiddenSeedReplays(ResultCalculator stored, SeedKey key) {
           "the upload or the plan has changed since %s was graded; finish grading first"
               .formatted(submissionId));
     }
-    boolean usesKitRaft =
-        usesKitRaft(test, stored.journal(submissionId, intake.get().submissionHash()));
+    RunJournal journal = stored.journal(submissionId, intake.get().submissionHash());
+    boolean usesKitRaft = usesKitRaft(test, journal);
     String solution = "SOLUTION=" + ShellWord.quote(source.toString()) + " ";
     String raft = usesKitRaft ? "RAFT=" + ShellWord.quote(code.kitRaft().toString()) + " " : "";
-    String command = commandWithSeed(solution + raft, test, seedNumber);
+    String command = commandWithSeed(solution + raft, test, seedNumber, journal);
     return MakeVariables.invokedInKit()
         ? command
         : "cd %s && %s"
@@ -109,9 +110,17 @@ record HiddenSeedReplays(ResultCalculator stored, SeedKey key) {
         .anyMatch(RaftImplementation.GIVEN::equals);
   }
 
-  private String commandWithSeed(String variables, String test, int seedNumber) {
+  private String commandWithSeed(
+      String variables, String test, int seedNumber, RunJournal journal) {
+    RaftImplementation raft =
+        usesKitRaft(test, journal) ? RaftImplementation.GIVEN : RaftImplementation.OWN;
+    String hash =
+        journal
+            .find(new RunKey(test, raft, seedNumber))
+            .map(it -> it.hashVariable(plan().rules()))
+            .orElse("");
     long seed = key.seed(plan().name(), test, seedNumber);
-    return stored.scorer().testList().replayCommand(plan().rules(), variables, test, seed);
+    return stored.scorer().testList().replayCommand(plan().rules(), variables + hash, test, seed);
   }
 
   /** Adds a replay command for each group of failures, and returns the number of submissions. */
@@ -144,7 +153,7 @@ record HiddenSeedReplays(ResultCalculator stored, SeedKey key) {
           usesKitRaft(test.name(), journal) ? kitRaftVariable(plan(), folder) : Optional.of("");
       for (FailureGroup failure : test.failures()) {
         variables
-            .map(it -> commandWithSeed(it, test.name(), failure.run()))
+            .map(it -> commandWithSeed(it, test.name(), failure.run(), journal))
             .map(command -> new Replay(test.name(), failure.run(), SeedSource.REVEALED, command))
             .ifPresent(replays::add);
       }

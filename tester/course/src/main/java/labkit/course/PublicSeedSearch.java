@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.Lab;
@@ -81,6 +82,9 @@ final class PublicSeedSearch {
   private final GradingProgress progress;
   private final SubmissionResult result;
   private final Path folder;
+
+  /** See {@link CompletedRun#hashVariable}. */
+  private final Map<RunKey, String> hashVariables = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final List<Replay> replays = new ArrayList<>();
@@ -287,6 +291,7 @@ final class PublicSeedSearch {
       for (String seen : groupingKeys(run)) {
         Function<Optional<Integer>, Replay> reproduced = unreproduced.remove(seen);
         if (reproduced != null) {
+          hashVariables.put(key, run.hashVariable(settings.plan().rules()));
           found.add(reproduced.apply(Optional.of(seed)));
         }
       }
@@ -303,7 +308,9 @@ final class PublicSeedSearch {
   }
 
   private String command(TestResult test, int seed) {
-    return settings.testList().replayCommand(settings.plan().rules(), raft(), test.name(), seed);
+    RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);
+    String variables = raft() + hashVariables.getOrDefault(key, "");
+    return settings.testList().replayCommand(settings.plan().rules(), variables, test.name(), seed);
   }
 
   private String command(NotedRuns noted, int seed) {

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+import labkit.Rules;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.Isolation;
@@ -18,6 +20,7 @@ import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerHolder;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * A worker that is started on demand, and reused for as long as the code stays the same. Runs are
  * retried if the machine, rather than the submission, ends them.
  *
- * <p>Not thread-safe, except for {@link #stop} and {@link #activity}.
+ * <p>Not thread-safe, except for {@link #stop} and the queries about the running worker.
  */
 @InvalidatesStoredRunsIfChanged
 final class CachedWorker implements AutoCloseable {
@@ -56,13 +59,53 @@ final class CachedWorker implements AutoCloseable {
     DIED
   }
 
+  /**
+   * Follows the attempts at graded runs, on their thread. {@link #duringAttempt} and {@link
+   * #onKilled} may throw a {@link CancellationException}, which abandons the run.
+   */
+  interface Supervisor {
+
+    Supervisor NONE = new Supervisor() {};
+
+    /** Called every few seconds. */
+    default void duringAttempt(long heapMb) {}
+
+    default void onSlow(String test, List<String> note) {}
+
+    default void afterAttempt(long heapMb) {}
+
+    /** The system has ended the worker, probably for lack of memory. */
+    default void onKilled() {}
+  }
+
+  /** Passes on what the worker says during a graded run. */
+  private final class Relay implements Worker.Listener {
+
+    @Override
+    public void stillRunning(String activity) {
+      if (gradedTest != null) {
+        heapMb().ifPresent(supervisor::duringAttempt);
+      }
+    }
+
+    @Override
+    public void slowRun(Worker.SlowRun run) {
+      if (gradedTest != null) {
+        supervisor.onSlow(gradedTest, run.note());
+      }
+    }
+  }
+
   private final Machine machine;
   private final RunLimits limits;
   private final Isolation isolation;
+  private final Rules rules;
   private final String referenceClassPath;
   private final WorkerHolder holder = new WorkerHolder();
   private FailableFunction<Path, Optional<Process>, IOException> spare = _ -> Optional.empty();
 
+  private Supervisor supervisor = Supervisor.NONE;
+  private @Nullable String gradedTest; // the test of the attempt in progress
   private Tracing tracing = Tracing.FOR_VERDICTS;
   private RaceDetection races = RaceDetection.OFF;
   private Jit jit = Jit.QUICK; // for the next start
@@ -74,7 +117,13 @@ final class CachedWorker implements AutoCloseable {
   private Ending ending = Ending.REPORTED; // of the latest run
   private Optional<TaskResult> lastResult = Optional.empty();
 
-  CachedWorker(Machine machine, RunLimits limits, Isolation isolation, String referenceClassPath) {
+  CachedWorker(
+      Machine machine,
+      RunLimits limits,
+      Isolation isolation,
+      Rules rules,
+      String referenceClassPath) {
+    this.rules = rules;
     this.machine = machine;
     this.limits = limits;
     this.isolation = isolation;
@@ -91,6 +140,10 @@ final class CachedWorker implements AutoCloseable {
     tracing = wanted;
   }
 
+  void superviseWith(Supervisor wanted) {
+    supervisor = wanted;
+  }
+
   /** Whether a worker is running, and these settings optimize more than its own. */
   boolean isOutdoneBy(Jit other) {
     return holder.current().isPresent() && other.compareTo(jitInUse) > 0;
@@ -105,6 +158,15 @@ final class CachedWorker implements AutoCloseable {
 
   Optional<String> activity() {
     return holder.current().map(Worker::activity).filter(it -> !it.isEmpty());
+  }
+
+  double shareDone() {
+    return holder.current().map(Worker::shareDone).orElse(0.0);
+  }
+
+  /** Empty if no worker is running. */
+  Optional<Long> heapMb() {
+    return holder.current().map(Worker::heapMb);
   }
 
   Ending ending() {
@@ -132,7 +194,7 @@ final class CachedWorker implements AutoCloseable {
       Duration cpuBefore = current.cpuTime();
       runs++;
       Machine.Alarm limit = machine.schedule(request.maxTime(), current::close);
-      Optional<TaskResult> result = current.run(request.task());
+      Optional<TaskResult> result = attempt(current, request, limit);
       boolean hasTimedOut = !limit.cancel();
       Duration cpu = current.cpuTime().minus(cpuBefore);
       if (result.isPresent()) {
@@ -145,7 +207,7 @@ final class CachedWorker implements AutoCloseable {
         return request.converter().convert(result.get(), cpu);
       }
       Failure failure = hasTimedOut ? timeoutFailure(request.maxTime()) : current.causeOfDeath();
-      boolean wasKilled = !hasTimedOut && current.wasKilled();
+      boolean wasKilled = !hasTimedOut && wasEndedBySystem(current);
       // The sandbox also kills a worker that has used up its CPU time.
       if ((hasTimedOut || wasKilled)
           && cpu.toMillis() >= MIN_CPU_SHARE_OF_LIMIT * request.maxTime().toMillis()) {
@@ -154,17 +216,38 @@ final class CachedWorker implements AutoCloseable {
         ending = Ending.UNRESPONSIVE;
       } else if (current.ranOutOfMemory()) {
         ending = Ending.OUT_OF_MEMORY;
+        supervisor.afterAttempt(limits.heapMb()); // it may have died before it could report that
       }
       discard();
       throwIfStopped();
       if (!wasKilled || ending == Ending.TOO_LONG) {
         return request.converter().convertDeadWorker(failure, cpu);
       }
+      supervisor.onKilled();
       if (retries == MAX_WORKER_RETRIES) {
         throw request.inconclusive(
             "the machine keeps killing the test process, perhaps for lack of memory");
       }
     }
+  }
+
+  private Optional<TaskResult> attempt(Worker worker, RunRequest request, Machine.Alarm limit) {
+    gradedTest = request.converter().key().test();
+    try {
+      return worker.run(request.task());
+    } catch (CancellationException e) {
+      limit.cancel();
+      discard();
+      throw e;
+    } finally {
+      gradedTest = null;
+      supervisor.afterAttempt(worker.heapMb());
+    }
+  }
+
+  /** Only a supervised worker runs code whose word can be taken for a lack of memory. */
+  private boolean wasEndedBySystem(Worker worker) {
+    return worker.wasKilled() || (supervisor != Supervisor.NONE && worker.wasRefusedMemory());
   }
 
   /**
@@ -318,8 +401,9 @@ final class CachedWorker implements AutoCloseable {
       Process process =
           booted.isPresent()
               ? booted.get()
-              : machine.startWorker(opened, program.classPath(), limits, races, jit.options());
-      SandboxedWorker started = SandboxedWorker.connect(opened, process, setup, limits);
+              : machine.startWorker(opened, program.classPath(), limits, races, jvmOptions());
+      SandboxedWorker started =
+          SandboxedWorker.connect(opened, process, setup, limits, new Relay());
       loaded = program;
       jitInUse = jit;
       runs = 0;
@@ -327,6 +411,10 @@ final class CachedWorker implements AutoCloseable {
     } catch (IOException e) {
       throw new MachineException(e);
     }
+  }
+
+  private List<String> jvmOptions() {
+    return Stream.concat(WorkerCommand.optionsFor(rules).stream(), jit.options().stream()).toList();
   }
 
   void discard() {

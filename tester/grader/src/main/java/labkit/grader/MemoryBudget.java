@@ -38,7 +38,7 @@ public record MemoryBudget(long totalMb, RunLimits limits) {
     return workersThatFit() < 2;
   }
 
-  private long workersThatFit() {
+  long workersThatFit() {
     return totalMb * 3 / 4 / (limits.heapMb() + JVM_OVERHEAD_MB);
   }
 }

@@ -52,9 +52,19 @@ public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
   static SandboxedWorker connect(
       Sandbox sandbox, Process process, WorkerSetup setup, RunLimits limits)
       throws IOException, Worker.NotStartedException {
+    return connect(sandbox, process, setup, limits, NO_OP_LISTENER);
+  }
+
+  static SandboxedWorker connect(
+      Sandbox sandbox,
+      Process process,
+      WorkerSetup setup,
+      RunLimits limits,
+      Worker.Listener listener)
+      throws IOException, Worker.NotStartedException {
     try {
       return new SandboxedWorker(
-          sandbox, process, new Worker(process, setup, NO_OP_LISTENER, limits.maxSilence()));
+          sandbox, process, new Worker(process, setup, listener, limits.maxSilence()));
     } catch (Worker.NotStartedException e) {
       sandbox.terminate(process);
       throw e;

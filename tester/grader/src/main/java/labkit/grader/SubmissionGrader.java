@@ -160,6 +160,11 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     return scheduler.progress();
   }
 
+  /** Call this if the {@link RunOrder} has changed for a reason other than a finished run. */
+  public synchronized void reorder() {
+    scheduler.updateRanks();
+  }
+
   @Override
   public synchronized Optional<Job> claimJob() {
     return scheduler.claimBatch().map(this::jobFor);
@@ -199,13 +204,23 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     runner.tune(turn.jit(), turn.laterJit(), initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     while (seedNumber.isPresent()) {
-      runSeed(batch, seedNumber.getAsInt(), runner);
+      try {
+        runSeed(batch, seedNumber.getAsInt(), runner);
+      } catch (WorkerTeam.RetiredException e) {
+        leaveToOtherThreads(batch, seedNumber.getAsInt());
+        throw e;
+      }
       onRunFinished.accept(runner);
       seedNumber = nextSeedNumber(turn, yieldAtFailedTime);
     }
     synchronized (this) {
       scheduler.leaveBatch(batch);
     }
+  }
+
+  private synchronized void leaveToOtherThreads(SeedBatch batch, int seedNumber) {
+    scheduler.finishRun(batch, seedNumber, Optional.empty());
+    scheduler.leaveBatch(batch);
   }
 
   private void runSeed(SeedBatch batch, int seedNumber, SubmissionRunner runner)

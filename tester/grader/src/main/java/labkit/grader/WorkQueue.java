@@ -3,7 +3,6 @@ package labkit.grader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +31,7 @@ public final class WorkQueue {
   private final Supplier<SubmissionRunner> newRunner;
   private final Consumer<Exception> onError;
   private final List<SubmissionRunner> runners = new CopyOnWriteArrayList<>();
+  private final Queue<Thread> unjoined = new ConcurrentLinkedQueue<>();
 
   // Guarded by this.
   private final Queue<Job> initialJobs = new ArrayDeque<>();
@@ -71,13 +72,23 @@ public final class WorkQueue {
     synchronized (this) {
       initialJobs.addAll(jobs);
     }
-    List<Thread> started = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
-      started.add(Thread.ofPlatform().name("grader-" + i).start(this::work));
+      addThread();
     }
-    for (Thread thread : started) {
+    for (Thread thread = unjoined.poll(); thread != null; thread = unjoined.poll()) {
       thread.join();
     }
+  }
+
+  /** A running job may call this, and {@link #run} then also waits for the new thread. */
+  public void addThread() {
+    unjoined.add(Thread.ofPlatform().name("grader").start(this::work));
+  }
+
+  /** A running job may call this, to leave some work to whichever thread is free. */
+  public synchronized void submit(Job job) {
+    initialJobs.add(job);
+    notifyAll();
   }
 
   /** Starts handing out a source's jobs. The final job runs once the source is done. */

@@ -37,5 +37,14 @@ public sealed interface Reply {
   /** Keeps a core busy for a whole number of seconds first. */
   record Computes(Duration time, Reply then) implements Reply {}
 
+  /** First sends a keep-alive that reports a heap of this size. */
+  record Grows(long heapMb, Reply then) implements Reply {}
+
+  /** First says that the run is unusually costly. */
+  record IsSlow(Reply then) implements Reply {}
+
+  /** First prints a line that is not a message. */
+  record Prints(String line, Reply then) implements Reply {}
+
   record Hangs() implements Reply {}
 }

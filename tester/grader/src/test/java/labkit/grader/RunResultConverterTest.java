@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Rules;
 import labkit.events.Notice;
 import labkit.events.Violation;
 import labkit.grader.grades.CompletedRun;
@@ -44,6 +45,35 @@ class RunResultConverterTest {
     TaskResult explained =
         passed.failedWith(vacuous.requireFailure().explainedBy(List.of(violation)));
     assertThat(converter.convert(explained, Duration.ZERO).violationKind()).isEqualTo("CUSTOM");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "V1_7_0, TestBasic4A, 1f2e3d4c5b, 'HASH=1f2e3d '",
+    "V1_6_0, TestBasic4A, 1f2e3d4c5b, ''",
+    "V1_7_0, TestExploreCalls4A, 1f2e3d4c5b, ''",
+    "V1_7_0, TestBasic4A, 1;ls, ''"
+  })
+  void onlyTheNewerRulesReplayWithAHash(Rules rules, String test, String hash, String variable) {
+    RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
+    CompletedRun run =
+        new CompletedRun(
+            RunFixtures.IDENTITY,
+            key,
+            Isolation.NONE,
+            CompletedRun.Outcome.FAILED,
+            "",
+            "",
+            "",
+            null,
+            hash,
+            0,
+            0,
+            0,
+            0,
+            null);
+
+    assertThat(run.hashVariable(rules)).isEqualTo(variable);
   }
 
   @ParameterizedTest

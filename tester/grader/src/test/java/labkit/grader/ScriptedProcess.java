@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
@@ -22,6 +23,7 @@ import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.Details;
 import labkit.runner.workers.TaskResult.Kind;
+import labkit.runner.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,9 @@ final class ScriptedProcess extends Process {
   private static final Gson GSON = new Gson();
   private static final int SIGKILL_STATUS = 137;
 
+  /** The key of a line that is to be printed as it is. */
+  private static final String STRAY = "stray";
+
   private final ManualClock clock;
   private final BiFunction<Task, Integer, Reply> script;
   private final ByteArrayOutputStream requests = new ByteArrayOutputStream();
@@ -41,6 +46,7 @@ final class ScriptedProcess extends Process {
   private String token = "";
   private int taskCount;
   private long cpuMs;
+  private @Nullable Supplier<Map<String, ?>> restOfReply;
 
   /** The script gets each task and its number, counting from 1. */
   ScriptedProcess(ManualClock clock, BiFunction<Task, Integer, Reply> script) {
@@ -64,13 +70,18 @@ final class ScriptedProcess extends Process {
     private ByteArrayInputStream refilled() {
       if (unread.available() == 0 && isAlive()) {
         Map<String, ?> message = answer();
-        unread = new ByteArrayInputStream((token + GSON.toJson(message) + "\n").getBytes(UTF_8));
+        String line =
+            message.get(STRAY) instanceof String text ? text : token + GSON.toJson(message);
+        unread = new ByteArrayInputStream((line + "\n").getBytes(UTF_8));
       }
       return unread;
     }
   }
 
   private Map<String, ?> answer() {
+    if (restOfReply != null) {
+      return restOfReply.get();
+    }
     List<String> lines = requests.toString(UTF_8).lines().toList();
     requests.reset();
     boolean isStarting = token.isEmpty();
@@ -87,20 +98,22 @@ final class ScriptedProcess extends Process {
     }
     Task task = GSON.fromJson(json, Task.class);
     taskCount++;
-    TaskResult result = perform(script.apply(task, taskCount), task);
-    return result != null && isAlive()
-        ? Map.of("result", result, "cpuMs", cpuMs)
-        : Map.of("cpuMs", cpuMs);
+    return perform(script.apply(task, taskCount), task);
   }
 
-  /** Null if the process has ended instead. */
-  private @Nullable TaskResult perform(Reply reply, Task task) {
+  /** Returns the next message. */
+  private Map<String, ?> perform(Reply reply, Task task) {
+    restOfReply = null;
     return switch (reply) {
-      case Reply.Passes(String hash) -> result(task, Kind.PASSED, null, hash);
-      case Reply.Fails(Failure failure) -> result(task, Kind.FAILED, failure, "failed");
+      case Reply.Passes(String hash) -> finish(result(task, Kind.PASSED, null, hash));
+      case Reply.Fails(Failure failure) -> finish(result(task, Kind.FAILED, failure, "failed"));
+      case Reply.Grows(long heapMb, Reply then) -> before(then, task, Map.of("heapMb", heapMb));
+      case Reply.IsSlow(Reply then) ->
+          before(then, task, Map.of("slowRun", new Worker.SlowRun(task.test(), List.of("slow"))));
+      case Reply.Prints(String line, Reply then) -> before(then, task, Map.of(STRAY, line));
       case Reply.Exits(int status) -> {
         exitStatus.complete(status);
-        yield null;
+        yield Map.of("cpuMs", cpuMs);
       }
       case Reply.Computes computes -> {
         for (long i = 0; i < computes.time().toSeconds() && isAlive(); i++) {
@@ -113,9 +126,18 @@ final class ScriptedProcess extends Process {
         while (isAlive()) {
           clock.tick();
         }
-        yield null;
+        yield Map.of("cpuMs", cpuMs);
       }
     };
+  }
+
+  private Map<String, ?> before(Reply rest, Task task, Map<String, ?> message) {
+    restOfReply = () -> perform(rest, task);
+    return message;
+  }
+
+  private Map<String, ?> finish(TaskResult result) {
+    return isAlive() ? Map.of("result", result, "cpuMs", cpuMs) : Map.of("cpuMs", cpuMs);
   }
 
   private static TaskResult result(Task task, Kind kind, @Nullable Failure failure, String hash) {

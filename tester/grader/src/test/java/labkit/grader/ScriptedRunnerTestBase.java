@@ -38,7 +38,10 @@ public abstract class ScriptedRunnerTestBase {
   protected SubmissionRunner runner = newRunner(16_384);
 
   final SubmissionRunner newRunner(long totalMb) {
-    MemoryBudget memory = new MemoryBudget(totalMb, LIMITS);
+    return newRunner(new MemoryBudget(totalMb, LIMITS));
+  }
+
+  final SubmissionRunner newRunner(MemoryBudget memory) {
     return new SubmissionRunner(
         machine, memory, Isolation.NONE, Rules.LATEST, REFERENCE_CLASS_PATH);
   }

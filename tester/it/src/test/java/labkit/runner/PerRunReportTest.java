@@ -46,6 +46,19 @@ class PerRunReportTest {
         .containsExactly(commands.split(" "));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1f2e3d4c5b, false", "9f2e3d4c5b, true"})
+  void aReplaySaysIfItIsNotTheGradedRun(String hash, boolean differs) {
+    progress = progress("-sim", "-hash=1f2e3d");
+    TaskResult.Details none = new TaskResult.Details(List.of(), null, List.of(), List.of(), false);
+    end(
+        "TestA",
+        new TaskResult(
+            1, TaskResult.Kind.PASSED, null, null, 0, hash, List.of(), WorkDone.NONE, none));
+
+    assertThat(printed().contains("not the same run")).isEqualTo(differs);
+  }
+
   @Test
   void noSimulationIsOfferedForATestThatCannotBeSimulated() {
     Launch launch = new Launch(ProjectLayout.CURRENT, "make", "", false, true, 0, List.of());

@@ -68,7 +68,7 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
     }
     int status = HandoutGrader.load().grade(request);
     if (status != HandoutGrader.EXIT_INTERRUPTED) {
-      JvmCaches.recordInBackground(variables);
+      JvmCaches.recordInBackground(variables, shell);
     }
     return status;
   }
@@ -97,6 +97,6 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
     if (jobs < 1) {
       throw new UsageException("J must be a number, at least 1");
     }
-    return Math.min(jobs, cores);
+    return jobs;
   }
 }

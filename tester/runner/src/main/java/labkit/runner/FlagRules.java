@@ -105,6 +105,7 @@ record FlagRules(Flags flags) {
     String inSweep = " has no effect with SEEDS; use it with SIM=1 and one SEED";
     boolean isSweep = flags.isSweep();
     noteIf.accept(isSweep && flags.timelines == TimelinePolicy.ALL, "VIS_ENABLE" + inSweep);
+    noteIf.accept(isSweep && !flags.simulation.gradedHash.isEmpty(), "HASH" + inSweep);
     noteIf.accept(isSweep && flags.visFile != null, "VIS_FILE" + inSweep);
     noteIf.accept(isSweep && !flags.trace.isBlank(), "TRACE" + inSweep);
     noteIf.accept(isSweep && !flags.simulation.fields.isEmpty(), "FIELD" + inSweep);

@@ -32,6 +32,9 @@ final class PerRunReport extends Reporter {
   private static final String OVERLOAD_NOTE =
       "    note: the machine was overloaded, which can make correct code fail this check; replay"
           + " the test on its own, or use a smaller J";
+  private static final String OTHER_RUN_NOTE =
+      "    note: this is not the same run as the grader's. That is expected if you have changed the"
+          + " code or the command; otherwise your JDK or your handout differs from the grader's";
   private static final String SLOW_CPU_NOTE =
       "    note: the test used at least half a core, and simulations do not model CPU time;"
           + " press Ctrl-C during a replay to see where your code spends its time";
@@ -218,6 +221,9 @@ final class PerRunReport extends Reporter {
             yield "FAIL";
           }
         };
+    if (flags.simulation.differsFromGradedRun(result.hash())) {
+      fitted(List.of(OTHER_RUN_NOTE)).forEach(console::println);
+    }
     if (flags.verbose || result.isFailure()) {
       console.println(
           String.format(Locale.ROOT, "--- %s: %s (%.2fs)", verdict, endedRun.test(), seconds));

@@ -1,7 +1,9 @@
 package labkit.runner;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import labkit.events.Screen;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
@@ -23,6 +25,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   long startNanos = System.nanoTime();
   boolean hasFailed;
   boolean hasPassedRun;
+  private final Set<String> slowTests = new HashSet<>();
 
   /** Whether a test skipped itself because it does not apply to this solution. */
   boolean hasInapplicableRun;
@@ -78,6 +81,15 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   public synchronized void failedOutsideTests(Failure failure) {
     hasFailed = true;
     failure.lines().forEach(this::println);
+  }
+
+  /** Goes to stderr, because it depends on the machine. A test's other seeds would say the same. */
+  @Override
+  public synchronized void slowRun(Worker.SlowRun run) {
+    if (slowTests.add(run.test())) {
+      progressLine.clear();
+      fitted(run.note()).forEach(System.err::println);
+    }
   }
 
   /** May change until {@link #commandEnded}, which can fail a command whose tests did not run. */

@@ -32,6 +32,10 @@ final class SimulationFlags {
   @Option(names = "-twice")
   boolean twice;
 
+  /** The start of the hash that the run had when it was graded; empty if that is unknown. */
+  @Option(names = "-hash", paramLabel = "HASH")
+  String gradedHash = "";
+
   /** Faults that the simulator injects in addition to the tests' own. */
   @Option(names = "-faults", paramLabel = "NAME,...", split = ",")
   List<Fault> faults = List.of();
@@ -67,6 +71,7 @@ final class SimulationFlags {
     rejectIf(isRealTime && race, "-race requires simulation: add SIM=1 or SEEDS=1-20");
     rejectIf(
         isRealTime && !faults.isEmpty(), "-faults requires simulation: add SIM=1 or SEEDS=1-20");
+    rejectIf(isRealTime && !gradedHash.isEmpty(), "HASH requires simulation: add SIM=1");
     rejectIf(stale && !race, "-stale requires race detection: add RACE=1");
     rejectIf(isRealTime && why, "-why requires simulation: add SIM=1");
     rejectIf(isRealTime && !allowedInjections.isEmpty(), "-only requires simulation: add SIM=1");
@@ -80,6 +85,11 @@ final class SimulationFlags {
   /** Whether these flags add or remove faults and delays. */
   boolean changesRuns() {
     return stale || !faults.isEmpty() || !allowedInjections.isEmpty();
+  }
+
+  /** Whether a run with this hash is known not to be the graded one. -twice has other hashes. */
+  boolean differsFromGradedRun(@Nullable String hash) {
+    return hash != null && !twice && !hash.startsWith(gradedHash);
   }
 
   /** The make variables of a replay command. A script's command needs no SIM=1. */

@@ -165,6 +165,11 @@ public final class WatchRound {
     }
 
     @Override
+    public void slowRun(Worker.SlowRun run) {
+      screen.showSlowRun(run.note());
+    }
+
+    @Override
     public void failedOutsideTests(Failure failure) {
       screen.showError(String.join("\n", failure.lines()));
     }

@@ -73,6 +73,11 @@ public final class WatchScreen {
     print(text);
   }
 
+  synchronized void showSlowRun(List<String> note) {
+    showStatus("");
+    showNotes(String.join("\n", note) + "\n");
+  }
+
   public void showCompileErrors(String problems) {
     show(problems.lines().toList(), Optional.empty());
     showStatus("Compilation failed. Waiting for the next save.\n");

@@ -48,7 +48,10 @@ final class WorkerSlot implements AutoCloseable {
 
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
     this.suggestions = new SuggestedCommands(flags);
-    this.command = command;
+    this.command =
+        setup.simulation() == null
+            ? command
+            : WorkerCommand.withOptions(WorkerCommand.optionsFor(flags.rules), command);
     this.rules = flags.rules;
     this.timeout =
         flags.launch.isWorkerDebugged() && !flags.isSweep() ? DEBUGGER_TIMEOUT : KEEP_ALIVE_TIMEOUT;

@@ -4,8 +4,12 @@ import com.google.gson.annotations.SerializedName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import labkit.RuleChange;
+import labkit.Rules;
+import labkit.TestName;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.runner.execution.Failure;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +78,8 @@ public record CompletedRun(
     SKIPPED
   }
 
+  private static final int REPLAY_HASH_LENGTH = 6;
+
   /** The failure kind for a seed that produced different runs. */
   public static final String NOT_DETERMINISTIC = "NOT_DETERMINISTIC";
 
@@ -130,6 +136,18 @@ public record CompletedRun(
     return outcome == other.outcome
         && hash.equals(other.hash)
         && (outcome != Outcome.CRASHED || groupingKey().equals(other.groupingKey()));
+  }
+
+  /**
+   * The make variable, followed by a space, with which a replay notices that it is another run.
+   * Empty for an exploration, whose replay searches further, and for a run that has no valid hash.
+   */
+  public String hashVariable(Rules rules) {
+    return rules.has(RuleChange.REPLAYS_HAVE_HASH)
+            && !TestName.of(key.test()).isExploration()
+            && hash.matches("[0-9a-f]+") // a worker supplies it, and it goes into a shell command
+        ? "HASH=" + StringUtils.left(hash, REPLAY_HASH_LENGTH) + " "
+        : "";
   }
 
   public CompletedRun asNondeterministic(String why) {

@@ -39,7 +39,9 @@ final class LikeliestFirst implements RunOrder {
     FIRST_SEED,
     /** Before the seeds, which threads can share, so that all threads finish together. */
     EXPLORATION,
-    MORE_SEEDS
+    MORE_SEEDS,
+    /** One of the test's runs has been so costly that the others would hold up every result. */
+    SLOW
   }
 
   private final PartSelection selection;
@@ -53,6 +55,8 @@ final class LikeliestFirst implements RunOrder {
 
   /** The explorations that have passed their {@link #previewOf preview}. */
   private final Set<String> previewed = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> slowTests = ConcurrentHashMap.newKeySet();
 
   /**
    * Orders the runs of the selected parts.
@@ -132,6 +136,9 @@ final class LikeliestFirst implements RunOrder {
   }
 
   private Step stepOf(TestProgress test, PartProgress part) {
+    if (slowTests.contains(test.name())) {
+      return Step.SLOW;
+    }
     boolean needsOtherRaft =
         test.failure().isEmpty() && test.runs().stream().anyMatch(CompletedRun::hasFailed);
     if (suspectFor(test.name()).isPresent()) {
@@ -165,6 +172,11 @@ final class LikeliestFirst implements RunOrder {
 
   void onPreviewPassed(String test) {
     previewed.add(test);
+  }
+
+  /** Puts the test's other runs last. Returns false if it was already known to be slow. */
+  boolean markSlow(String test) {
+    return slowTests.add(test);
   }
 
   /** The parts that need more runs. */

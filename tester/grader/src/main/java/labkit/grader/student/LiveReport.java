@@ -93,16 +93,8 @@ final class LiveReport {
     return compileErrors.stream().anyMatch(message::contains);
   }
 
-  /** Counts the runs, and says so once what failed last time has passed. */
+  /** Says so once what failed last time has passed. */
   synchronized void update(List<PartProgress> parts) {
-    List<TestProgress> tests =
-        order.unfinished(parts).stream().flatMap(part -> part.tests().stream()).toList();
-    int runsLeft =
-        tests.stream()
-            .filter(test -> !test.isFinished())
-            .mapToInt(test -> Math.max(1, test.test().seeds() - test.runs().size()))
-            .sum();
-    status.summarize(Plurals.of(runsLeft, "run", "runs") + " left");
     if (!hasReportedSuspect) {
       order.suspectTests(parts).stream()
           .findFirst()

@@ -13,7 +13,7 @@ import labkit.grader.sandbox.MachineException;
 import labkit.runner.workers.Search;
 
 /** Makes a student's runs. An exploration first gets a preview: only its likeliest scenarios. */
-record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status)
+record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, WorkShare work)
     implements RunStore {
 
   @Override
@@ -31,9 +31,11 @@ record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status)
       throws IOException, MachineException {
     Optional<Search> preview = order.previewOf(key.test());
     RunRequest request = preview.map(whole::searching).orElse(whole);
+    work.onRunStarted(key.test(), preview.isPresent() ? () -> 0 : runner::shareDone);
     CompletedRun run =
         status.whileDoing(
             () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
+    work.onRunEnded(key.test());
     if (preview.isPresent() && !run.hasFailed()) {
       order.onPreviewPassed(key.test());
       return Optional.empty();

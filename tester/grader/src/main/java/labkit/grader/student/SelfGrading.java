@@ -15,11 +15,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import labkit.SourceText;
 import labkit.command.HandoutGrader.Request;
+import labkit.events.Plurals;
+import labkit.events.Screen;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
 import labkit.grader.Machine;
 import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
+import labkit.grader.RunCosts;
 import labkit.grader.SeedKey;
 import labkit.grader.Signals;
 import labkit.grader.SubmissionAudit;
@@ -27,6 +30,7 @@ import labkit.grader.SubmissionGrader;
 import labkit.grader.SubmissionRunner;
 import labkit.grader.WorkQueue;
 import labkit.grader.WorkQueue.Job;
+import labkit.grader.WorkerTeam;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.CompletedRun;
@@ -47,6 +51,7 @@ import labkit.runner.UsageException;
 import labkit.runner.workers.TaskResult;
 import labkit.solution.InputFiles;
 import labkit.solution.SourceFingerprint;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +76,8 @@ final class SelfGrading {
   private final Path historyFile;
   private final GradingHistory history;
   private final LikeliestFirst order;
-  private final int threads;
+  private final WorkerTeam team;
+  private final WorkShare work;
   private final RunCache cache;
   private final SubmissionGrader grader;
   private final RaceCheck races;
@@ -132,9 +138,12 @@ final class SelfGrading {
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
     code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
-    threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
+    team = new WorkerTeam(MemoryBudget.of(plan.limits()), request.jobs(), new TeamListener());
+    work = new WorkShare(test -> RunCosts.elapsedSeconds(test, settings.lab(test.name())));
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
-    grader = new SubmissionGrader(settings, submission, Optional.of(order), this::report, threads);
+    grader =
+        new SubmissionGrader(
+            settings, submission, Optional.of(order), this::report, team.threads());
     races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
     live =
@@ -145,7 +154,7 @@ final class SelfGrading {
             status,
             System.out::println,
             System.err::println);
-    runQueue = new WorkQueue(this::newRunner, this::abort);
+    runQueue = new WorkQueue(() -> newRunner().joining(team), this::abort);
     auditQueue = new WorkQueue(this::newRunner, this::abort);
   }
 
@@ -247,7 +256,9 @@ final class SelfGrading {
         || (order.stopsEarly() && !history.failures().isEmpty())) {
       startSpareWorker();
     }
-    runQueue.run(List.of(this::compileAndQueueRuns), threads);
+    try (team) {
+      runQueue.run(List.of(this::compileAndQueueRuns), team.threads());
+    }
     if (auditQueue.isStopped()) {
       return;
     }
@@ -270,22 +281,63 @@ final class SelfGrading {
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
     }
-    grader.prepare(build().intake(), new PreviewingStore(cache, order, status));
+    grader.prepare(build().intake(), new PreviewingStore(cache, order, status, work));
+    if (team.threads() < request.jobs() && !grader.isDone()) {
+      remark(
+          "note: running %s at a time instead of %d, because this machine has only %.1f GB of memory"
+              .formatted(
+                  Plurals.of(team.threads(), "test", "tests"),
+                  request.jobs(),
+                  MemoryBudget.of(settings.plan().limits()).totalMb() / 1024.0));
+    }
     report(runner);
     // A JVM that is warming up keeps two cores busy, so the verdict on the last failure comes
     // sooner if the other workers wait for it.
-    if (!order.suspectTests(grader.progress()).isEmpty()) {
-      Optional<Job> first = grader.claimJob();
+    Optional<Job> first =
+        order.suspectTests(grader.progress()).isEmpty() ? Optional.empty() : grader.claimJob();
+    try {
       if (first.isPresent()) {
         first.get().run(runner);
       }
+    } finally { // even if the team has retired this thread
+      runQueue.add(grader, _ -> {});
     }
-    runQueue.add(grader, _ -> {});
+  }
+
+  private final class TeamListener implements WorkerTeam.Listener {
+
+    @Override
+    public void onShrunk(int threads) {
+      remark(
+          "note: now running %s at a time, because memory is short"
+              .formatted(Plurals.of(threads, "test", "tests")));
+    }
+
+    @Override
+    public void onSlowRun(String test, List<String> note) {
+      if (order.markSlow(test)) {
+        grader.reorder();
+        status.print(System.err::println, Screen.fit(note, FailureLines.columns()));
+      }
+      runQueue.add(grader, _ -> {}); // in case the other threads are waiting for this run
+      runQueue.submit(SelfGrading.this::report); // or a failure is
+      if (team.needsAnotherThread()) {
+        runQueue.addThread();
+      }
+    }
+  }
+
+  private void remark(String line) {
+    status.print(System.err::println, FailureLines.wrapHanging(line));
   }
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */
   private void report(SubmissionRunner runner) throws MachineException {
-    live.update(grader.progress());
+    List<PartProgress> parts = grader.progress();
+    List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
+    List<PartProgress> unfinished = order.unfinished(parts);
+    status.summarize(() -> work.describe(selected, unfinished));
+    live.update(parts);
     for (Optional<CompletedRun> due = live.announce(grader.progress());
         due.isPresent();
         due = live.announce(grader.progress())) {
@@ -341,6 +393,12 @@ final class SelfGrading {
     if (!raceChecks.isEmpty()) {
       status.begin("looking for data races and shared static fields");
     }
+    // These runs cannot be handed to another thread, and an audit needs real cores.
+    int threads =
+        NumberUtils.min(
+            team.threads(),
+            MemoryBudget.of(settings.plan().limits()).maxParallelRuns(),
+            Runtime.getRuntime().availableProcessors());
     if (audit.pendingTests().isEmpty()) {
       auditQueue.run(raceChecks, threads);
     } else {

@@ -3,6 +3,7 @@ package labkit.grader.student;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.FileTree;
@@ -14,6 +15,7 @@ import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.sandbox.Sandbox;
+import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerPreloader;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +45,9 @@ final class SpareWorker implements AutoCloseable {
         Files.createDirectories(KitClasses.classesFolder(folder, RaftImplementation.OWN));
     RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
     String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
-    Process process =
-        SandboxedWorker.boot(
-            sandbox, classPath, limits, RaceDetection.OFF, List.of(WorkerPreloader.JVM_OPTION));
+    List<String> options = new ArrayList<>(WorkerCommand.optionsFor(settings.plan().rules()));
+    options.add(WorkerPreloader.JVM_OPTION);
+    Process process = SandboxedWorker.boot(sandbox, classPath, limits, RaceDetection.OFF, options);
     booted = new Booted(sandbox, process, classes, identityOf(settings));
     isTaken = false;
   }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import labkit.runner.ProgressLine;
+import labkit.runner.workers.AwakeClock;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.FailableSupplier;
 
@@ -21,13 +22,13 @@ final class StatusLine implements AutoCloseable {
   /** A line that wraps cannot be redrawn, and this fits the narrowest common terminal. */
   private static final int MAX_LENGTH = 79;
 
-  private final long startNanos = System.nanoTime();
+  private final Duration start = AwakeClock.SYSTEM.now();
   private final Thread ticker = Thread.ofPlatform().daemon().name("status").unstarted(this::tick);
 
   // Guarded by this.
   private final ProgressLine line;
   private final List<Supplier<String>> activities = new ArrayList<>();
-  private String summary = "";
+  private Supplier<String> summary = () -> "";
 
   StatusLine(ProgressLine line) {
     this.line = line;
@@ -51,11 +52,12 @@ final class StatusLine implements AutoCloseable {
 
   /** Shows the start of a phase at once, even if the output is not a terminal. */
   synchronized void begin(String phase) {
-    summary = phase;
+    summary = () -> phase;
     line.showNow(phase);
   }
 
-  synchronized void summarize(String text) {
+  /** The text is computed for each redraw, while this object is locked. */
+  synchronized void summarize(Supplier<String> text) {
     summary = text;
   }
 
@@ -75,10 +77,11 @@ final class StatusLine implements AutoCloseable {
   }
 
   private synchronized void redraw() {
-    if (!summary.isEmpty()) {
-      long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+    String state = summary.get();
+    if (!state.isEmpty()) {
+      long seconds = AwakeClock.SYSTEM.now().minus(start).toSeconds();
       String doing = activities.stream().map(Supplier::get).collect(Collectors.joining(", "));
-      String text = "%d s, %s%s".formatted(seconds, summary, doing.isEmpty() ? "" : ": " + doing);
+      String text = "%d s, %s%s".formatted(seconds, state, doing.isEmpty() ? "" : ": " + doing);
       line.show(StringUtils.abbreviate(text, MAX_LENGTH));
     }
   }
@@ -91,7 +94,7 @@ final class StatusLine implements AutoCloseable {
   @Override
   public synchronized void close() {
     ticker.interrupt();
-    summary = "";
+    summary = () -> "";
     line.clear();
   }
 }

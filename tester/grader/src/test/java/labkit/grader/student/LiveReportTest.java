@@ -119,14 +119,37 @@ class LiveReportTest {
   }
 
   @Test
+  void aSlowTestOfAnEarlierPartHoldsUpNoFailure() throws IOException {
+    LikeliestFirst order = orderAfter();
+    LiveReport live = report(order);
+    journal.add(FAILS_4B);
+    assertThat(live.announce(parts())).isEmpty();
+
+    order.markSlow("TestBasic4A");
+
+    assertThat(live.announce(parts())).contains(FAILS_4B);
+  }
+
+  @Test
+  void progressWeighsEachRunAndCountsPartOfAnExploration() throws IOException {
+    WorkShare work = new WorkShare(test -> test.name().contains("Explore") ? 8 : 1);
+    journal.add(RunFixtures.passed("TestBasic4A", 1));
+    assertThat(work.describe(parts(), parts())).isEqualTo("5% done");
+
+    work.onRunStarted("TestExploreCalls4A", () -> 0.5);
+    assertThat(work.describe(parts(), parts())).isEqualTo("45% done");
+    assertThat(work.describe(parts(), List.of())).isEqualTo("99% done");
+  }
+
+  @Test
   void theStatusLineMovesWhileARunDoesNot() {
     try (status) {
       status.start();
-      status.begin("3 runs left");
+      status.begin("40% done");
       status.whileDoing(
           () -> "TestA 7/9",
           () -> {
-            await().until(() -> terminal.toString(UTF_8).contains(" s, 3 runs left: TestA 7/9"));
+            await().until(() -> terminal.toString(UTF_8).contains(" s, 40% done: TestA 7/9"));
             return true;
           });
     }

@@ -88,6 +88,16 @@ class RunOrderTest {
   }
 
   @Test
+  void aSlowTestsRunsComeLast() throws IOException {
+    LikeliestFirst order = student(GradingHistory.EMPTY);
+    order.markSlow("TestBasic4A");
+
+    assertThat(runs(order, RunFixtures::passed))
+        .startsWith("Concurrent4A Basic4B")
+        .endsWith("TorturePuts4B Basic4A Basic4A");
+  }
+
+  @Test
   void aPartThatHasPassedTakesEachStepAfterThoseThatHaveNot() throws IOException {
     assertThat(runs(student(passedBefore("4A")), RunFixtures::passed))
         .isEqualTo(
@@ -199,7 +209,7 @@ class RunOrderTest {
     assertThat(yields.stringPropertyNames()).isNotEmpty().allMatch(scorer().testList()::has);
   }
 
-  private static RunOrder student(GradingHistory history) {
+  private static LikeliestFirst student(GradingHistory history) {
     return new LikeliestFirst(PLAN.parts(), ALL, history, /* stopsEarly= */ true, _ -> true);
   }
 

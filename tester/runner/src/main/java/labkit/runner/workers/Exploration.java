@@ -63,7 +63,7 @@ final class Exploration {
   private final List<Scenario> scenarios;
   private final Rules rules;
   private final Function<Task, Trial> runner;
-  private final Consumer<String> progress;
+  private final Consumer<WorkerMessage> progress;
 
   private final SequencedMap<String, Failure> distinctFailures = new LinkedHashMap<>();
   private final ExplorationNotices allNotices = new ExplorationNotices();
@@ -86,7 +86,7 @@ final class Exploration {
       Task task,
       List<Scenario> scenarios,
       Function<Task, Trial> runner,
-      Consumer<String> progress) {
+      Consumer<WorkerMessage> progress) {
     this.task = task;
     this.scenarios = scenarios;
     rules = task.rules();
@@ -232,7 +232,11 @@ final class Exploration {
     nanos += result.nanos();
     hash = 31 * hash + Objects.hashCode(result.hash());
     work = work.plus(result.work());
-    progress.accept("%s %d/%d".formatted(task.test(), passed + unreachable + failed, planned));
+    int done = passed + unreachable + failed;
+    progress.accept(
+        WorkerMessage.explored(
+            "%s %d/%d".formatted(task.test(), done, planned),
+            Math.min(1, (double) done / planned)));
     return trial;
   }
 

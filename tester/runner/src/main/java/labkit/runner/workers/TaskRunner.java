@@ -16,6 +16,7 @@ import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.workers.Judge.Judgment;
 import labkit.script.Scenario;
+import labkit.simulator.CostWatch;
 import labkit.simulator.ThreadStall;
 import labkit.simulator.rewriting.StaticState;
 import org.apache.commons.lang3.ClassUtils;
@@ -82,12 +83,12 @@ final class TaskRunner {
 
   TaskResult run(Task task) {
     List<Scenario> scenarios = scenariosOf(task);
+    CostWatch cost =
+        SlowRunNote.watchFor(task, setup, run -> toParent.accept(WorkerMessage.slowRun(run)));
     if (scenarios.isEmpty()) {
-      return runOnce(task).result();
+      return runOnce(task, cost).result();
     }
-    Exploration search =
-        new Exploration(
-            task, scenarios, this::runOnce, line -> toParent.accept(WorkerMessage.activity(line)));
+    Exploration search = new Exploration(task, scenarios, next -> runOnce(next, cost), toParent);
     exploration = search;
     TaskResult result = search.run();
     exploration = null;
@@ -102,13 +103,13 @@ final class TaskRunner {
         : List.of();
   }
 
-  private Trial runOnce(Task task) {
+  private Trial runOnce(Task task, CostWatch cost) {
     RecordedRun.forget(); // in case this test records nothing
     captureOutput(); // again: an earlier test may have replaced the streams
     output.resetLimit();
     TaskReport report = new TaskReport(setup, task);
     running = report;
-    Judgment judgment = judge.judge(task, report);
+    Judgment judgment = cost.during(() -> judge.judge(task, report));
     List<Violation> violations = judgment.outcome().evidence().foundedViolations();
     explainer.explain(task, judgment, report);
     TaskResult result = report.result(judgment.outcome());

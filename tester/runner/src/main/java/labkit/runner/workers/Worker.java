@@ -63,6 +63,9 @@ public final class Worker implements AutoCloseable {
      * @param activity a progress line while it analyzes a failure; empty while the test runs
      */
     default void stillRunning(String activity) {}
+
+    /** The running test has used far more CPU time than it should. Called once for a task. */
+    default void slowRun(SlowRun run) {}
   }
 
   /**
@@ -75,6 +78,9 @@ public final class Worker implements AutoCloseable {
       this(line, isCostly, List.of());
     }
   }
+
+  /** A test that is still running, and the lines of a note on where it spends its time. */
+  public record SlowRun(String test, List<String> note) {}
 
   /** A line of JSON with at most one field set. With none, it asks for the initializer order. */
   record Request(@Nullable Task task, @Nullable Stop stop, @Nullable Switch switchTo) {}
@@ -99,6 +105,9 @@ public final class Worker implements AutoCloseable {
   private static final int SIGKILL_STATUS = 137;
   private static final int OUT_OF_MEMORY_STATUS = 3; // set by -XX:+ExitOnOutOfMemoryError
 
+  private static final String NO_SYSTEM_MEMORY =
+      "insufficient memory for the Java Runtime Environment";
+
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
   private final Process process;
@@ -115,9 +124,11 @@ public final class Worker implements AutoCloseable {
 
   private List<TestMethod> tests;
   private volatile Duration cpuTime = Duration.ZERO;
+  private volatile long heapMb;
   private boolean hasEnded;
 
   private volatile String activity = "";
+  private volatile double shareDone;
 
   /**
    * Waits until the worker is ready for a task. The process must have stderr redirected to stdout,
@@ -241,6 +252,21 @@ public final class Worker implements AutoCloseable {
     return activity;
   }
 
+  /** How far the latest exploration has got, from 0 to 1. Any thread may call this. */
+  public double shareDone() {
+    return shareDone;
+  }
+
+  /** The size of its heap, which it reports with its CPU time. Any thread may call this. */
+  public long heapMb() {
+    return heapMb;
+  }
+
+  /** Whether its JVM says that the system refused it memory. The code under test can say so too. */
+  public boolean wasRefusedMemory() {
+    return strayLines.stream().anyMatch(line -> line.contains(NO_SYSTEM_MEMORY));
+  }
+
   /** Whether a user or the kernel sent the worker SIGKILL. */
   public boolean wasKilled() {
     return !watchdog.hasTimedOut && awaitExitStatus() == SIGKILL_STATUS;
@@ -260,6 +286,7 @@ public final class Worker implements AutoCloseable {
   public Optional<TaskResult> run(Task task, Duration cpuDeadline) {
     strayLines.clear();
     activity = "";
+    shareDone = 0;
     output.resetLimit();
     watchdog.resume();
     send(GSON.toJson(new Request(task, null, null)));
@@ -315,10 +342,7 @@ public final class Worker implements AutoCloseable {
           recordStrayLine(line);
           continue;
         }
-        if (message.cpuMs() != null) {
-          // Two threads report it, so the readings may arrive out of order.
-          cpuTime = ObjectUtils.max(cpuTime, Duration.ofMillis(message.cpuMs()));
-        }
+        updateFigures(message);
         if (message.printed() != null) {
           listener.printed(message.printed());
         }
@@ -328,8 +352,8 @@ public final class Worker implements AutoCloseable {
         if (message.verdict() != null) {
           listener.failed(message.verdict());
         }
-        if (message.activity() != null) {
-          activity = message.activity();
+        if (message.slowRun() != null) {
+          listener.slowRun(message.slowRun());
         }
         if (message.isKeepAlive()) {
           listener.stillRunning(activity);
@@ -340,6 +364,22 @@ public final class Worker implements AutoCloseable {
       // The process ended or closed its output.
     }
     return null;
+  }
+
+  private void updateFigures(WorkerMessage message) {
+    if (message.cpuMs() != null) {
+      // Two threads report it, so the readings may arrive out of order.
+      cpuTime = ObjectUtils.max(cpuTime, Duration.ofMillis(message.cpuMs()));
+    }
+    if (message.heapMb() != null) {
+      heapMb = message.heapMb();
+    }
+    if (message.activity() != null) {
+      activity = message.activity();
+    }
+    if (message.shareDone() != null) {
+      shareDone = message.shareDone();
+    }
   }
 
   // Stray lines come from the JVM itself, a debugger, or code that writes to the file descriptor.

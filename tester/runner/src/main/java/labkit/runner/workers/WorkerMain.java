@@ -100,7 +100,7 @@ public final class WorkerMain implements ExitDetector.Listener {
       }
       Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
       Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
-      sendUnlessEnding(withCpuTime(WorkerMessage.ready(tests(setup))));
+      sendUnlessEnding(withUsage(WorkerMessage.ready(tests(setup))));
       serveRequests();
     } catch (RefusedException e) {
       sendUnlessEnding(WorkerMessage.refused(String.valueOf(e.getMessage())));
@@ -127,11 +127,11 @@ public final class WorkerMain implements ExitDetector.Listener {
       while (true) {
         Worker.Request request = requests.take();
         if (request.task() != null) {
-          sendUnlessEnding(withCpuTime(WorkerMessage.result(runner().run(request.task()))));
+          sendUnlessEnding(withUsage(WorkerMessage.result(runner().run(request.task()))));
         } else if (request.switchTo() != null) {
           switchTo(request.switchTo());
         } else {
-          sendUnlessEnding(withCpuTime(WorkerMessage.initializerOrder(initializerOrder())));
+          sendUnlessEnding(withUsage(WorkerMessage.initializerOrder(initializerOrder())));
         }
       }
     } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
@@ -156,7 +156,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         || runner().staticState().filter(it -> it.tryAdoptOrder(next.freshOrder())).isEmpty()) {
       throw new RefusedException("the earlier tests could affect these");
     }
-    sendUnlessEnding(withCpuTime(WorkerMessage.ready(tests(next.setup()))));
+    sendUnlessEnding(withUsage(WorkerMessage.ready(tests(next.setup()))));
   }
 
   private static TestExecutor executor(Class<?> testClass, @Nullable SimulationSetup simulation)
@@ -233,13 +233,14 @@ public final class WorkerMain implements ExitDetector.Listener {
     while (true) {
       LockSupport.parkNanos(KEEP_ALIVE_INTERVAL_NANOS);
       Thread.interrupted(); // some solutions interrupt all threads that they find
-      sendUnlessEnding(withCpuTime(WorkerMessage.KEEP_ALIVE));
+      sendUnlessEnding(withUsage(WorkerMessage.KEEP_ALIVE));
     }
   }
 
   /** Not for the messages that a test's own threads send, which must not measure anything. */
-  private static WorkerMessage withCpuTime(WorkerMessage message) {
-    return message.withCpuMs(OwnCpuTime.used().toMillis());
+  private static WorkerMessage withUsage(WorkerMessage message) {
+    return message.withUsage(
+        OwnCpuTime.used().toMillis(), Runtime.getRuntime().totalMemory() >> 20);
   }
 
   private synchronized void sendUnlessEnding(WorkerMessage message) {
@@ -292,7 +293,7 @@ public final class WorkerMain implements ExitDetector.Listener {
                 ? TaskResult.workerExited(/* task= */ 0, stop.reason())
                 : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
-      send(withCpuTime(WorkerMessage.result(result)));
+      send(withUsage(WorkerMessage.result(result)));
       exit.accept(EXIT_ABORTED);
     }
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message from a worker, the process that runs the tests. It is sent as one line: a random token
  * that distinguishes it from other output, then JSON with at most one field set besides {@code
- * cpuMs}. A message with none is a keep-alive.
+ * cpuMs}, {@code heapMb} and {@code shareDone}. A message with none is a keep-alive.
  *
  * @param tests the list of tests, which means that the worker is ready
  * @param refusal why the worker cannot run these tests
@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param initializerOrder the classes under test, in the order in which simulated runs repeat their
  *     static initializers
  * @param verdict the running test's failure, ahead of its result
+ * @param slowRun says that the running test is unusually costly
+ * @param shareDone how far the running exploration has got, from 0 to 1
  * @param cpuMs the CPU time that the worker has used so far
+ * @param heapMb the current size of the worker's heap
  */
 record WorkerMessage(
     @Nullable List<TestMethod> tests,
@@ -31,52 +34,83 @@ record WorkerMessage(
     @Nullable TaskResult result,
     @Nullable List<String> initializerOrder,
     Worker.@Nullable Verdict verdict,
-    @Nullable Long cpuMs) {
+    Worker.@Nullable SlowRun slowRun,
+    @Nullable Double shareDone,
+    @Nullable Long cpuMs,
+    @Nullable Long heapMb) {
 
   private static final Gson GSON = new Gson();
 
   static final WorkerMessage KEEP_ALIVE =
-      new WorkerMessage(null, null, null, null, null, null, null, null, null);
+      new WorkerMessage(null, null, null, null, null, null, null, null, null, null, null, null);
 
   static WorkerMessage ready(List<TestMethod> tests) {
-    return new WorkerMessage(tests, null, null, null, null, null, null, null, null);
+    return new WorkerMessage(
+        tests, null, null, null, null, null, null, null, null, null, null, null);
   }
 
   static WorkerMessage refused(String reason) {
-    return new WorkerMessage(null, reason, null, null, null, null, null, null, null);
+    return new WorkerMessage(
+        null, reason, null, null, null, null, null, null, null, null, null, null);
   }
 
   static WorkerMessage printed(String line) {
-    return new WorkerMessage(null, null, line, null, null, null, null, null, null);
+    return new WorkerMessage(
+        null, null, line, null, null, null, null, null, null, null, null, null);
   }
 
   static WorkerMessage failedOutsideTests(Failure failure) {
-    return new WorkerMessage(null, null, null, failure, null, null, null, null, null);
+    return new WorkerMessage(
+        null, null, null, failure, null, null, null, null, null, null, null, null);
   }
 
   static WorkerMessage result(TaskResult result) {
-    return new WorkerMessage(null, null, null, null, null, result, null, null, null);
+    return new WorkerMessage(
+        null, null, null, null, null, result, null, null, null, null, null, null);
   }
 
   static WorkerMessage activity(String activity) {
-    return new WorkerMessage(null, null, null, null, activity, null, null, null, null);
+    return new WorkerMessage(
+        null, null, null, null, activity, null, null, null, null, null, null, null);
   }
 
   static WorkerMessage verdict(Worker.Verdict verdict) {
-    return new WorkerMessage(null, null, null, null, null, null, null, verdict, null);
+    return new WorkerMessage(
+        null, null, null, null, null, null, null, verdict, null, null, null, null);
   }
 
   static WorkerMessage initializerOrder(List<String> classes) {
-    return new WorkerMessage(null, null, null, null, null, null, classes, null, null);
+    return new WorkerMessage(
+        null, null, null, null, null, null, classes, null, null, null, null, null);
   }
 
-  WorkerMessage withCpuMs(@Nullable Long used) {
+  static WorkerMessage slowRun(Worker.SlowRun run) {
+    return new WorkerMessage(null, null, null, null, null, null, null, null, run, null, null, null);
+  }
+
+  static WorkerMessage explored(String activity, double share) {
     return new WorkerMessage(
-        tests, refusal, printed, failure, activity, result, initializerOrder, verdict, used);
+        null, null, null, null, activity, null, null, null, null, share, null, null);
+  }
+
+  WorkerMessage withUsage(@Nullable Long cpu, @Nullable Long heap) {
+    return new WorkerMessage(
+        tests,
+        refusal,
+        printed,
+        failure,
+        activity,
+        result,
+        initializerOrder,
+        verdict,
+        slowRun,
+        shareDone,
+        cpu,
+        heap);
   }
 
   boolean isKeepAlive() {
-    return withCpuMs(null).equals(KEEP_ALIVE);
+    return withUsage(null, null).equals(KEEP_ALIVE);
   }
 
   String toJson() {

@@ -2,11 +2,19 @@ package labkit.runner.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import labkit.Rules;
 import labkit.cluster.ProcessMode.Which;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkerCommandTest {
+
+  @Test
+  void hidesTheMachineOnlyUnderTheNewerRules() {
+    assertThat(WorkerCommand.optionsFor(Rules.V1_6_0)).isEmpty();
+    assertThat(WorkerCommand.optionsFor(Rules.V1_7_0)).contains("-Xshare:off");
+  }
 
   @ParameterizedTest
   @CsvSource({

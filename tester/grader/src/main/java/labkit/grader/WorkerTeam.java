@@ -1,0 +1,200 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Decides how many threads grade a student's own code, from the memory that their workers really
+ * use. A {@link MemoryBudget} reserves every worker's whole heap, about five times what a correct
+ * solution needs. A team starts with more threads than that, and retires some if a worker grows or
+ * the system kills one. The heap limit stays the same, so no verdict changes.
+ *
+ * <p>It trusts what workers report, so it is not for grading other people's code. Thread-safe.
+ */
+public final class WorkerTeam implements AutoCloseable {
+
+  /** What a JVM uses besides its heap. */
+  private static final int NON_HEAP_MB = 128;
+
+  /** What a worker is assumed to use, until one reports more. */
+  private static final int TYPICAL_WORKER_MB = 256;
+
+  /** Of this many workers, one is reserved for determinism checks. */
+  private static final int WORKERS_PER_CHECK_WORKER = 5;
+
+  /** While every thread is busy with a slow run, up to this many more do the other runs. */
+  private static final int MAX_EXTRA_THREADS = 4;
+
+  /** Ends a thread that the team has no room for. Another thread repeats its run. */
+  static final class RetiredException extends CancellationException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** Called on the graders' threads. */
+  public interface Listener {
+
+    /** There is memory for only this many threads, fewer than before. */
+    void onShrunk(int threads);
+
+    /** A run is unusually costly. {@link #needsAnotherThread} may have become true. */
+    void onSlowRun(String test, List<String> note);
+  }
+
+  private final MemoryBudget budget;
+  private final int wantedThreads;
+  private final Listener listener;
+  private final CheckWorkers checkWorkers = new CheckWorkers(this::maxCheckWorkers);
+  private final List<CachedWorker> workers = new CopyOnWriteArrayList<>();
+
+  // Guarded by this.
+  private final Set<Member> members = new HashSet<>();
+  private final Set<Member> slowMembers = new HashSet<>();
+  private long maxWorkers;
+
+  public WorkerTeam(MemoryBudget budget, int wantedThreads, Listener listener) {
+    this.budget = budget;
+    this.wantedThreads = wantedThreads;
+    this.listener = listener;
+    maxWorkers = workersThatFit(TYPICAL_WORKER_MB);
+  }
+
+  /** A laptop also runs an editor and a browser, so the workers get half of its memory. */
+  private long usableMb() {
+    return budget.totalMb() / 2;
+  }
+
+  private long workersThatFit(long workerMb) {
+    return Math.max(usableMb() / workerMb, budget.workersThatFit());
+  }
+
+  /** How many threads should be grading, slow runs aside. */
+  public synchronized int threads() {
+    return Math.min(wantedThreads, threadsThatFit());
+  }
+
+  private synchronized int threadsThatFit() {
+    long mainWorkers = maxWorkers - Math.ceilDiv(maxWorkers, WORKERS_PER_CHECK_WORKER);
+    return Math.clamp(mainWorkers, 1, Integer.MAX_VALUE);
+  }
+
+  private synchronized int maxThreads() {
+    int extra = Math.clamp(slowMembers.size() + 1L - wantedThreads, 0, MAX_EXTRA_THREADS);
+    return Math.min(wantedThreads + extra, threadsThatFit());
+  }
+
+  /** Whether slow runs occupy every thread, and there is room for one more. */
+  public synchronized boolean needsAnotherThread() {
+    return slowMembers.size() == members.size() && members.size() < maxThreads();
+  }
+
+  private synchronized int maxCheckWorkers() {
+    return Math.clamp(maxWorkers - Math.min(members.size(), maxThreads()), 0, Integer.MAX_VALUE);
+  }
+
+  CheckWorkers checkWorkers() {
+    return checkWorkers;
+  }
+
+  synchronized boolean fitsOnlyOneWorker() {
+    return maxWorkers < 2;
+  }
+
+  /** Counts a worker's memory from now on. */
+  void add(CachedWorker worker) {
+    workers.add(worker);
+  }
+
+  synchronized Member join() {
+    Member member = new Member();
+    members.add(member);
+    return member;
+  }
+
+  private void limitWorkersTo(long count) {
+    int before;
+    int after;
+    synchronized (this) {
+      before = threads();
+      maxWorkers = Math.min(maxWorkers, count);
+      after = threads();
+    }
+    checkWorkers.trim();
+    if (after < before) {
+      listener.onShrunk(after);
+    }
+  }
+
+  private long usedMb() {
+    return workers.stream().flatMap(it -> it.heapMb().stream()).mapToLong(WorkerTeam::sizeOf).sum();
+  }
+
+  private static long sizeOf(long heapMb) {
+    return heapMb + NON_HEAP_MB;
+  }
+
+  @Override
+  public void close() throws IOException {
+    checkWorkers.close();
+  }
+
+  /** One thread's place in the team. The last member is never retired. */
+  final class Member implements CachedWorker.Supervisor {
+
+    /** Call this between runs, where no work is lost. */
+    void retireIfSurplus() {
+      synchronized (WorkerTeam.this) {
+        if (members.size() > maxThreads()) {
+          leave();
+          throw new RetiredException();
+        }
+      }
+    }
+
+    /** Gives up a run only if the workers use too much right now. */
+    @Override
+    public void duringAttempt(long heapMb) {
+      limitWorkersTo(workersThatFit(sizeOf(heapMb)));
+      if (usedMb() > usableMb()) {
+        retireIfSurplus();
+      }
+    }
+
+    @Override
+    public void onSlow(String test, List<String> note) {
+      synchronized (WorkerTeam.this) {
+        slowMembers.add(this);
+      }
+      listener.onSlowRun(test, note);
+    }
+
+    @Override
+    public void afterAttempt(long heapMb) {
+      synchronized (WorkerTeam.this) {
+        slowMembers.remove(this);
+      }
+      limitWorkersTo(workersThatFit(sizeOf(heapMb)));
+    }
+
+    /** Other programs evidently need more of the memory than was left for them. */
+    @Override
+    public void onKilled() {
+      int threads;
+      synchronized (WorkerTeam.this) {
+        threads = members.size();
+      }
+      limitWorkersTo(threads / 2 + 1);
+      retireIfSurplus();
+    }
+
+    void leave() {
+      synchronized (WorkerTeam.this) {
+        members.remove(this);
+        slowMembers.remove(this);
+      }
+    }
+  }
+}
