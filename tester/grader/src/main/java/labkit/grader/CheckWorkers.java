@@ -1,11 +1,9 @@
 package labkit.grader;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -15,36 +13,22 @@ import java.util.function.Supplier;
  */
 final class CheckWorkers implements AutoCloseable {
 
-  /** With this many, waiting for one is usually quicker than warming up another. */
-  private static final int USUAL_COUNT = 2;
-
-  /** After this long, they are probably all busy with slow runs. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
-
   private final IntSupplier maxCount;
 
   // Guarded by this.
   private final Deque<CachedWorker> idle = new ArrayDeque<>();
   private int lent;
 
-  /** Takes the number of workers that there is memory for, which may change. */
+  /** Takes the number of workers that may run. Call {@link #resize} when it changes. */
   CheckWorkers(IntSupplier maxCount) {
     this.maxCount = maxCount;
   }
 
   /** Prefers the worker that was used last, because it is the warmest. */
   synchronized CachedWorker borrow(Supplier<CachedWorker> newWorker) {
-    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     try {
-      while (idle.isEmpty() && lent > 0) {
-        long nanosLeft = deadline - System.nanoTime();
-        if (lent >= maxCount.getAsInt()) {
-          wait();
-        } else if (lent >= USUAL_COUNT && nanosLeft > 0) {
-          TimeUnit.NANOSECONDS.timedWait(this, nanosLeft);
-        } else {
-          break;
-        }
+      while (idle.isEmpty() && lent > 0 && lent >= maxCount.getAsInt()) {
+        wait();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -58,12 +42,12 @@ final class CheckWorkers implements AutoCloseable {
   synchronized void giveBack(CachedWorker worker) {
     lent--;
     idle.push(worker);
-    notifyAll();
-    trim();
+    resize();
   }
 
-  /** Ends the idle workers' processes that there is no longer memory for. */
-  synchronized void trim() {
+  /** Lets waiting threads start a worker, or ends the processes of surplus idle workers. */
+  synchronized void resize() {
+    notifyAll();
     idle.stream().skip(Math.max(0, maxCount.getAsInt() - lent)).forEach(CachedWorker::discard);
   }
 

@@ -39,11 +39,6 @@ public final class RunCosts {
         * (lab.packages().contains("shardkv") ? SECONDS_PER_SHARDED_COST : SECONDS_PER_COST);
   }
 
-  /** For showing progress, where an exploration must count in full. */
-  public static double elapsedSeconds(PlannedTest test, Lab lab) {
-    return seconds(test, lab) * (TestName.of(test.name()).isExploration() ? 2 : 1);
-  }
-
   static boolean isWorthDividing(double seconds, int threads) {
     return threads > 1 && seconds <= threads * MAX_SECONDS_PER_THREAD_TO_DIVIDE;
   }

@@ -26,6 +26,9 @@ public final class WorkerTeam implements AutoCloseable {
   /** Of this many workers, one is reserved for determinism checks. */
   private static final int WORKERS_PER_CHECK_WORKER = 5;
 
+  private static final int THREADS_PER_CHECK_WORKER = 3;
+  private static final int MIN_CHECK_WORKERS = 2;
+
   /** While every thread is busy with a slow run, up to this many more do the other runs. */
   private static final int MAX_EXTRA_THREADS = 4;
 
@@ -91,8 +94,11 @@ public final class WorkerTeam implements AutoCloseable {
     return slowMembers.size() == members.size() && members.size() < maxThreads();
   }
 
+  /** Waiting for a warm one is quicker than starting another, unless it is busy with a slow run. */
   private synchronized int maxCheckWorkers() {
-    return Math.clamp(maxWorkers - Math.min(members.size(), maxThreads()), 0, Integer.MAX_VALUE);
+    int wanted = Math.max(MIN_CHECK_WORKERS, Math.ceilDiv(wantedThreads, THREADS_PER_CHECK_WORKER));
+    long room = maxWorkers - Math.min(members.size(), maxThreads());
+    return Math.clamp(room, 0, wanted + slowMembers.size());
   }
 
   CheckWorkers checkWorkers() {
@@ -122,7 +128,7 @@ public final class WorkerTeam implements AutoCloseable {
       maxWorkers = Math.min(maxWorkers, count);
       after = threads();
     }
-    checkWorkers.trim();
+    checkWorkers.resize();
     if (after < before) {
       listener.onShrunk(after);
     }
@@ -168,6 +174,7 @@ public final class WorkerTeam implements AutoCloseable {
       synchronized (WorkerTeam.this) {
         slowMembers.add(this);
       }
+      checkWorkers.resize();
       listener.onSlowRun(test, note);
     }
 

@@ -139,7 +139,7 @@ final class SelfGrading {
     code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
     team = new WorkerTeam(MemoryBudget.of(plan.limits()), request.jobs(), new TeamListener());
-    work = new WorkShare(test -> RunCosts.elapsedSeconds(test, settings.lab(test.name())));
+    work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
     grader =
         new SubmissionGrader(

@@ -12,7 +12,7 @@ import labkit.grader.grades.Plan.PlannedTest;
 
 /**
  * Estimates how much of a grade's work is done. Counting runs would mislead, because an exploration
- * is one run but takes as long as a hundred others. Thread-safe.
+ * is one run but takes as long as dozens of others. Thread-safe.
  */
 final class WorkShare {
 
