@@ -97,6 +97,11 @@ public final class SubmissionAudit {
     return finding.hasPassed() && record(file -> file.withFinding(finding));
   }
 
+  /** Audits a test once, without recording anything. */
+  public boolean passes(SubmissionRunner runner, String test) throws IOException, MachineException {
+    return attempt(runner, test, classPaths(test)).run(1).hasPassed();
+  }
+
   /** Takes over a pass from an earlier audit of the same code. */
   public void recordPass(String test) throws IOException {
     record(file -> file.withFinding(new Finding(test, "")));

@@ -35,6 +35,7 @@ public final class WorkQueue {
 
   // Guarded by this.
   private final Queue<Job> initialJobs = new ArrayDeque<>();
+  private final Queue<Job> urgentJobs = new ArrayDeque<>();
   // Each active source, with the job to run once it is done.
   private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>();
   // The source that each thread last worked on or added. Its worker is warm for that submission.
@@ -85,9 +86,9 @@ public final class WorkQueue {
     unjoined.add(Thread.ofPlatform().name("grader").start(this::work));
   }
 
-  /** A running job may call this, to leave some work to whichever thread is free. */
+  /** A running job may call this, to have the next free thread do some work first. */
   public synchronized void submit(Job job) {
-    initialJobs.add(job);
+    urgentJobs.add(job);
     notifyAll();
   }
 
@@ -152,7 +153,7 @@ public final class WorkQueue {
   }
 
   /**
-   * Prefers final jobs, then this thread's own submission, then the initial jobs. A thread joins
+   * Prefers final and submitted jobs, then this thread's own submission, then the initial jobs. A thread joins
    * another's submission only after that, because it must start and warm up JVMs of its own.
    * Submissions with slow failures come last, so that they do not delay the rest.
    */
@@ -162,6 +163,7 @@ public final class WorkQueue {
     JobSource own = sourceByThread.get(Thread.currentThread());
     return firstJob(
             JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
+        .or(() -> Optional.ofNullable(urgentJobs.poll()))
         .or(() -> firstJob(isQuick.and(source -> source.equals(own)), JobSource::claimJob))
         .or(() -> Optional.ofNullable(initialJobs.poll()))
         .or(() -> join(isQuick, JobSource::claimJob))

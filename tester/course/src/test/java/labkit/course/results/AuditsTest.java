@@ -68,6 +68,17 @@ class AuditsTest {
   }
 
   @Test
+  void theProbesOfAPassingSubmissionAreKnownInAdvance() throws IOException {
+    for (TestList.Part part : testList.parts()) {
+        String test = testList.tests(part).getFirst();
+        Audits audits = audits(RaftSetting.OWN, runs.test(test, "P"), runs.test("TestContractVersions4C", "P"));
+
+        assertThat(Audits.expectedTests(audits.plan(), testList))
+            .containsExactlyInAnyOrderElementsOf(audits.pendingTests());
+    }
+  }
+
+  @Test
   void everyProbeExists() {
     assertThat(AuditCheck.ALL).flatMap(AuditCheck::probes).allMatch(testList::has);
     assertThat(AuditCheck.ALL).flatMap(AuditCheck::standIns).allMatch(testList::has);

@@ -39,6 +39,23 @@ public record Audits(Plan plan, TestList testList, SubmissionResult result, Audi
         .toList();
   }
 
+  /** The probes that will be pending if every run of the plan passes. */
+  public static List<String> expectedTests(Plan plan, TestList testList) {
+    return plan.tests()
+        .filter(test -> plan.audit() != AuditMode.NONE && test.points() > 0)
+        .flatMap(test ->
+            AuditCheck.of(test.name(), testList).stream()
+                .flatMap(check ->
+                    Stream.concat(
+                            check.standIns().stream()
+                                .filter(probe -> plan.test(probe).isPresent())
+                                .filter(probe -> suits(plan, testList, probe, test.name())),
+                            check.probes().stream().filter(testList::has))
+                        .limit(1)))
+        .distinct()
+        .toList();
+  }
+
   /** Whether the plan has this test, and it passed on every seed. */
   public boolean alwaysPassed(String test) {
     return resultOf(test).filter(TestResult::hasPassed).isPresent();
@@ -118,10 +135,13 @@ public record Audits(Plan plan, TestList testList, SubmissionResult result, Audi
   }
 
   private boolean canStandIn(String probe, String test) {
+    return alwaysPassed(probe) && suits(plan, testList, probe, test);
+  }
+
+  private static boolean suits(Plan plan, TestList testList, String probe, String test) {
     return testList.has(probe)
         && (plan.rules().has(RuleChange.STAND_IN_FOR_5C)
             || !testList.part(test).name().equals("5C"))
-        && alwaysPassed(probe)
         && plan.rafts(testList.lab(probe)).equals(plan.rafts(testList.lab(test)));
   }
 

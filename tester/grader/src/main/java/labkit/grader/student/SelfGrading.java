@@ -3,6 +3,7 @@ package labkit.grader.student;
 import labkit.grader.grades.SubmissionResult.Status;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
+import labkit.grader.grades.Audits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,6 @@ import labkit.runner.UsageException;
 import labkit.runner.workers.TaskResult;
 import labkit.solution.InputFiles;
 import labkit.solution.SourceFingerprint;
-import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +78,7 @@ final class SelfGrading {
   private final LikeliestFirst order;
   private final WorkerTeam team;
   private final WorkShare work;
+  private final HeadStart headStart = new HeadStart();
   private final RunCache cache;
   private final SubmissionGrader grader;
   private final RaceCheck races;
@@ -266,7 +267,7 @@ final class SelfGrading {
     if (standing.isRunnable() && standing.firstPartNotPassed().isEmpty()) {
       audit(
           new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited),
-          raceChecks());
+          raceChecks(races));
     }
   }
 
@@ -332,11 +333,14 @@ final class SelfGrading {
   }
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */
-  private void report(SubmissionRunner runner) throws MachineException {
+  private void report(SubmissionRunner runner) throws IOException, MachineException {
     List<PartProgress> parts = grader.progress();
     List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
     List<PartProgress> unfinished = order.unfinished(parts);
-    status.summarize(() -> work.describe(selected, unfinished));
+    status.summarize(() ->
+        unfinished.isEmpty() && headStart.isWorthFinishing(parts)
+            ? "finishing the audit and the search for data races"
+            : work.describe(selected, unfinished));
     live.update(parts);
     for (Optional<CompletedRun> due = live.announce(grader.progress());
         due.isPresent();
@@ -344,9 +348,30 @@ final class SelfGrading {
       addTraces(due.get(), runner);
       live.explain(grader.progress());
     }
-    if (live.isSettled(grader.progress())) {
+    if (live.isSettled(grader.progress()) && !headStart.isWorthFinishing(grader.progress())) {
       runQueue.stop(); // another thread may be running a test that no longer matters
+    } else if (headStart.tryBegin(cores(), selected, work.shareDone(selected, unfinished))) {
+      auditEarly(selected);
     }
+  }
+
+  private int cores() {
+    return Math.min(team.threads(), Runtime.getRuntime().availableProcessors());
+  }
+
+  /** See {@link HeadStart}. */
+  private void auditEarly(List<PartProgress> selected) throws IOException {
+    Plan plan = Standing.planOf(settings, selected.stream());
+    SubmissionAudit audit =
+        new SubmissionAudit(settings, build().intake(), standing().audits(), _ -> {});
+    for (String test : Audits.expectedTests(plan, settings.testList())) {
+      runQueue.submit(runner -> {
+        if (!cache.hasPassedAudit(test) && audit.passes(runner, test)) {
+          cache.addPassedAudit(test);
+        }
+      });
+    }
+    raceChecks(new RaceCheck(settings.testList(), cache)).forEach(runQueue::submit);
   }
 
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */
@@ -372,12 +397,12 @@ final class SelfGrading {
     }
   }
 
-  private List<Job> raceChecks() {
+  private List<Job> raceChecks(RaceCheck check) {
     List<PartProgress> parts =
         grader.progress().stream().filter(order.selection()::includes).toList();
     List<Job> jobs = new ArrayList<>();
-    for (List<RunKey> runs : races.missingRuns(parts)) {
-      jobs.add(runner -> races.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
+    for (List<RunKey> runs : check.missingRuns(parts)) {
+      jobs.add(runner -> check.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
     }
     return jobs;
   }
@@ -394,11 +419,7 @@ final class SelfGrading {
       status.begin("looking for data races and shared static fields");
     }
     // These runs cannot be handed to another thread, and an audit needs real cores.
-    int threads =
-        NumberUtils.min(
-            team.threads(),
-            MemoryBudget.of(settings.plan().limits()).maxParallelRuns(),
-            Runtime.getRuntime().availableProcessors());
+    int threads = Math.min(cores(), MemoryBudget.of(settings.plan().limits()).maxParallelRuns());
     if (audit.pendingTests().isEmpty()) {
       auditQueue.run(raceChecks, threads);
     } else {

@@ -67,7 +67,7 @@ record Standing(
         settings);
   }
 
-  private static Plan planOf(GradingSettings settings, Stream<PartProgress> parts) {
+  static Plan planOf(GradingSettings settings, Stream<PartProgress> parts) {
     List<String> tests =
         parts.flatMap(part -> part.part().tests().stream()).map(PlannedTest::name).toList();
     return settings.plan().keepingTests(tests::contains);

@@ -48,9 +48,11 @@ final class WorkShare {
    * @param unfinished those of the selected parts that need more runs
    */
   String describe(List<PartProgress> selected, List<PartProgress> unfinished) {
-    double total = sum(selected, _ -> 1);
-    double left = sum(unfinished, this::shareLeft);
-    return Math.clamp(Math.round(100 * (1 - left / total)), 0, 99) + "% done";
+    return Math.clamp(Math.round(100 * shareDone(selected, unfinished)), 0, 99) + "% done";
+  }
+
+  double shareDone(List<PartProgress> selected, List<PartProgress> unfinished) {
+    return 1 - sum(unfinished, this::shareLeft) / sum(selected, _ -> 1);
   }
 
   private double sum(List<PartProgress> parts, ToDoubleFunction<TestProgress> share) {

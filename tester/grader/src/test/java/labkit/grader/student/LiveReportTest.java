@@ -142,6 +142,23 @@ class LiveReportTest {
   }
 
   @Test
+  void theAuditStartsEarlyOnlyOnManyCoresOnceEveryTestHasPassedASeed() throws IOException {
+    HeadStart headStart = new HeadStart();
+    journal.add(RunFixtures.passed("TestBasic4A", 1));
+    assertThat(headStart.tryBegin(8, parts(), 0.9)).isFalse();
+
+    journal.add(RunFixtures.passed("TestBasic4B", 2));
+    assertThat(headStart.tryBegin(2, parts(), 0.9)).isFalse();
+    assertThat(headStart.tryBegin(8, parts(), 0.2)).isFalse();
+    assertThat(headStart.tryBegin(8, parts(), 0.9)).isTrue();
+    assertThat(headStart.tryBegin(8, parts(), 0.9)).as("only once").isFalse();
+    assertThat(headStart.isWorthFinishing(parts())).isTrue();
+
+    journal.add(FAILS_4B);
+    assertThat(headStart.isWorthFinishing(parts())).isFalse();
+  }
+
+  @Test
   void theStatusLineMovesWhileARunDoesNot() {
     try (status) {
       status.start();

@@ -1,0 +1,45 @@
+package labkit.grader.student;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import labkit.TestName;
+import labkit.grader.grades.CompletedRun;
+import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.PartProgress.TestProgress;
+
+/**
+ * Decides when the audit and the race check start beside the last runs. They are a few long jobs,
+ * so after the runs they would leave most of a laptop's cores idle.
+ *
+ * <p>A head start only fills the {@link RunCache}, so it changes no result. A busy machine can fail
+ * an audit but cannot make it pass, and an early failure is ignored. Thread-safe.
+ */
+final class HeadStart {
+
+  /** With fewer, the runs would starve the audit, and too few cores would be idle to matter. */
+  private static final int MIN_CORES = 4;
+
+  /** By then a failure is unlikely, and the remaining runs take about as long as the audit. */
+  private static final double MIN_SHARE_DONE = 0.5;
+
+  private final AtomicBoolean hasBegun = new AtomicBoolean();
+
+  /** Returns true at most once. */
+  boolean tryBegin(int cores, List<PartProgress> selected, double shareDone) {
+    return cores >= MIN_CORES
+        && shareDone >= MIN_SHARE_DONE
+        && !selected.stream().allMatch(PartProgress::isFinished)
+        && selected.stream().flatMap(it -> it.tests().stream()).allMatch(HeadStart::looksFine)
+        && hasBegun.compareAndSet(false, true);
+  }
+
+  private static boolean looksFine(TestProgress test) {
+    return test.runs().stream().noneMatch(CompletedRun::hasFailed)
+        && (!test.runs().isEmpty() || TestName.of(test.name()).isExploration());
+  }
+
+  /** Whether its jobs should be allowed to finish, although no run is left. */
+  boolean isWorthFinishing(List<PartProgress> parts) {
+    return hasBegun.get() && parts.stream().allMatch(part -> part.failures().isEmpty());
+  }
+}
