@@ -153,9 +153,9 @@ public final class WorkQueue {
   }
 
   /**
-   * Prefers final and submitted jobs, then this thread's own submission, then the initial jobs. A thread joins
-   * another's submission only after that, because it must start and warm up JVMs of its own.
-   * Submissions with slow failures come last, so that they do not delay the rest.
+   * Prefers final and submitted jobs, then this thread's own submission, then the initial jobs. A
+   * thread joins another's submission only after that, because it must start and warm up JVMs of
+   * its own. Submissions with slow failures come last, so that they do not delay the rest.
    */
   private Optional<Job> takeMostUrgent() {
     Predicate<JobSource> isQuick =

@@ -40,8 +40,8 @@ public final class WorkerTeam implements AutoCloseable {
   /** Called on the graders' threads. */
   public interface Listener {
 
-    /** There is memory for only this many threads, fewer than before. */
-    void onShrunk(int threads);
+    /** There is memory for fewer threads than at the start. Called at most once. */
+    void onShrunk();
 
     /** A run is unusually costly. {@link #needsAnotherThread} may have become true. */
     void onSlowRun(String test, List<String> note);
@@ -57,6 +57,7 @@ public final class WorkerTeam implements AutoCloseable {
   private final Set<Member> members = new HashSet<>();
   private final Set<Member> slowMembers = new HashSet<>();
   private long maxWorkers;
+  private boolean hasShrunk;
 
   public WorkerTeam(MemoryBudget budget, int wantedThreads, Listener listener) {
     this.budget = budget;
@@ -121,16 +122,16 @@ public final class WorkerTeam implements AutoCloseable {
   }
 
   private void limitWorkersTo(long count) {
-    int before;
-    int after;
+    boolean isFirstShrink;
     synchronized (this) {
-      before = threads();
+      int before = threads();
       maxWorkers = Math.min(maxWorkers, count);
-      after = threads();
+      isFirstShrink = !hasShrunk && threads() < before;
+      hasShrunk |= isFirstShrink;
     }
     checkWorkers.resize();
-    if (after < before) {
-      listener.onShrunk(after);
+    if (isFirstShrink) {
+      listener.onShrunk();
     }
   }
 

@@ -26,8 +26,8 @@ class WorkerTeamTest extends ScriptedRunnerTestBase implements WorkerTeam.Listen
   private WorkerTeam team = new WorkerTeam(new MemoryBudget(0, RunLimits.DEFAULT), 1, this);
 
   @Override
-  public void onShrunk(int threads) {
-    events.add(threads + " threads");
+  public void onShrunk() {
+    events.add("shrunk");
   }
 
   @Override
@@ -100,7 +100,7 @@ class WorkerTeamTest extends ScriptedRunnerTestBase implements WorkerTeam.Listen
 
     assertThat(runOnEachThread()).isEqualTo(3);
     assertThat(runners).hasSize(team.threads());
-    assertThat(events).containsExactly("3 threads");
+    assertThat(events).containsExactly("shrunk");
   }
 
   @Test

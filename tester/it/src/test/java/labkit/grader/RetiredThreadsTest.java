@@ -28,7 +28,7 @@ class RetiredThreadsTest implements WorkerTeam.Listener {
       """;
 
   @Override
-  public void onShrunk(int threads) {}
+  public void onShrunk() {}
 
   @Override
   public void onSlowRun(String test, List<String> note) {}

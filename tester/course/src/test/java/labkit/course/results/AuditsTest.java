@@ -70,11 +70,12 @@ class AuditsTest {
   @Test
   void theProbesOfAPassingSubmissionAreKnownInAdvance() throws IOException {
     for (TestList.Part part : testList.parts()) {
-        String test = testList.tests(part).getFirst();
-        Audits audits = audits(RaftSetting.OWN, runs.test(test, "P"), runs.test("TestContractVersions4C", "P"));
+      String test = testList.tests(part).getFirst();
+      Audits audits =
+          audits(RaftSetting.OWN, runs.test(test, "P"), runs.test("TestContractVersions4C", "P"));
 
-        assertThat(Audits.expectedTests(audits.plan(), testList))
-            .containsExactlyInAnyOrderElementsOf(audits.pendingTests());
+      assertThat(Audits.expectedTests(audits.plan(), testList))
+          .containsExactlyInAnyOrderElementsOf(audits.pendingTests());
     }
   }
 
@@ -192,7 +193,10 @@ class AuditsTest {
   @Test
   void aFindingHoldsOnlyUnderTheSettingsThatItWasMadeWith() throws IOException {
     PlannedTest test = runs.test("TestBasic4B", "PP");
-    audits(Rules.V1_5_0, RaftSetting.OWN, test).file().withFinding(new Finding(test.name(), "too slow")).write(folder);
+    audits(Rules.V1_5_0, RaftSetting.OWN, test)
+        .file()
+        .withFinding(new Finding(test.name(), "too slow"))
+        .write(folder);
 
     assertThat(audits(Rules.V1_5_0, RaftSetting.OWN, test).file().findings()).hasSize(1);
     assertThat(audits(Rules.V1_6_0, RaftSetting.OWN, test).file().findings()).isEmpty();

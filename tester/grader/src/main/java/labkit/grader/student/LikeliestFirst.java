@@ -58,6 +58,9 @@ final class LikeliestFirst implements RunOrder {
 
   private final Set<String> slowTests = ConcurrentHashMap.newKeySet();
 
+  /** The tests that some thread has begun, and has not given up. */
+  private final Set<String> begun = ConcurrentHashMap.newKeySet();
+
   /**
    * Orders the runs of the selected parts.
    *
@@ -174,6 +177,14 @@ final class LikeliestFirst implements RunOrder {
     previewed.add(test);
   }
 
+  void onRunBegun(String test) {
+    begun.add(test);
+  }
+
+  void onRunGivenUp(String test) {
+    begun.remove(test);
+  }
+
   /** Puts the test's other runs last. Returns false if it was already known to be slow. */
   boolean markSlow(String test) {
     return slowTests.add(test);
@@ -227,6 +238,21 @@ final class LikeliestFirst implements RunOrder {
             isSuspect(failuresOf(failing).getFirst())
                 || wanted(parts.subList(0, parts.indexOf(failing))).stream()
                     .noneMatch(this::awaitsQuickTests));
+  }
+
+  /**
+   * Whether a thread is still running a quick test that comes before the first failure. If that
+   * fails too, it is the one to show, as it would be with fewer threads.
+   */
+  boolean awaitsEarlierTest(List<PartProgress> parts) {
+    return selection.firstFailing(parts).stream().anyMatch(this::awaitsEarlierTest);
+  }
+
+  private boolean awaitsEarlierTest(PartProgress part) {
+    int failed = position(failuresOf(part).getFirst().key().test());
+    return part.tests().stream()
+        .filter(test -> begun.contains(test.name()) && position(test.name()) < failed)
+        .anyMatch(test -> stepOf(test, part) == Step.QUICK);
   }
 
   private boolean awaitsQuickTests(PartProgress part) {

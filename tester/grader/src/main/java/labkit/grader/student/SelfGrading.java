@@ -1,9 +1,7 @@
 package labkit.grader.student;
 
-import labkit.grader.grades.SubmissionResult.Status;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
-import labkit.grader.grades.Audits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +32,7 @@ import labkit.grader.WorkQueue.Job;
 import labkit.grader.WorkerTeam;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.Audits;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
@@ -44,6 +43,7 @@ import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
@@ -245,9 +245,7 @@ final class SelfGrading {
             .map(TestProgress::name)
             .collect(Collectors.toSet());
     // Another command may have added to it while this one waited for its turn.
-    GradingHistory.read(historyFile)
-        .updated(codeVersion, parts, found, retried)
-        .write(historyFile);
+    GradingHistory.read(historyFile).updated(codeVersion, parts, found, retried).write(historyFile);
   }
 
   private void runAndAudit() throws IOException, InterruptedException {
@@ -272,10 +270,11 @@ final class SelfGrading {
   }
 
   private void compileAndQueueRuns(SubmissionRunner runner) throws IOException, MachineException {
-    build = code.compile(error -> {
-      live.reportFirstCompileError(error);
-      live.reportIgnoredFiles(code.sourceNotes());
-    });
+    build =
+        code.compile(error -> {
+          live.reportFirstCompileError(error);
+          live.reportIgnoredFiles(code.sourceNotes());
+        });
     if (build().intake().status() == Status.NOT_COMPILED) {
       live.reportIgnoredFiles(code.sourceNotes()); // it may be the tests that do not compile
     }
@@ -301,17 +300,15 @@ final class SelfGrading {
         first.get().run(runner);
       }
     } finally { // even if the team has retired this thread
-      runQueue.add(grader, _ -> {});
+      runQueue.add(grader, this::report);
     }
   }
 
   private final class TeamListener implements WorkerTeam.Listener {
 
     @Override
-    public void onShrunk(int threads) {
-      remark(
-          "note: now running %s at a time, because memory is short"
-              .formatted(Plurals.of(threads, "test", "tests")));
+    public void onShrunk() {
+      remark("note: now running fewer tests at a time, because memory is short");
     }
 
     @Override
@@ -320,7 +317,8 @@ final class SelfGrading {
         grader.reorder();
         status.print(System.err::println, Screen.fit(note, FailureLines.columns()));
       }
-      runQueue.add(grader, _ -> {}); // in case the other threads are waiting for this run
+      runQueue.add(
+          grader, SelfGrading.this::report); // in case the other threads are waiting for this run
       runQueue.submit(SelfGrading.this::report); // or a failure is
       if (team.needsAnotherThread()) {
         runQueue.addThread();
@@ -342,6 +340,9 @@ final class SelfGrading {
             ? "finishing the audit and the search for data races"
             : work.describe(selected, unfinished));
     live.update(parts);
+    if (order.awaitsEarlierTest(parts)) {
+      return; // its thread reports next
+    }
     for (Optional<CompletedRun> due = live.announce(grader.progress());
         due.isPresent();
         due = live.announce(grader.progress())) {

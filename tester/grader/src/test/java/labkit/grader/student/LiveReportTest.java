@@ -131,6 +131,20 @@ class LiveReportTest {
   }
 
   @Test
+  void aFailureWaitsForAnEarlierQuickTestOnlyWhileThatIsRunning() throws IOException {
+    LikeliestFirst order = orderAfter();
+    journal.add(RunFixtures.failed("TestExploreCalls4A", 1, "later"));
+    assertThat(order.awaitsEarlierTest(parts())).isFalse();
+
+    order.onRunBegun("TestBasic4A");
+    assertThat(order.awaitsEarlierTest(parts())).isTrue();
+
+    journal.add(FAILS_4A);
+    assertThat(order.awaitsEarlierTest(parts())).isFalse();
+    assertThat(report(order).announce(parts())).contains(FAILS_4A);
+  }
+
+  @Test
   void progressWeighsEachRunAndCountsPartOfAnExploration() throws IOException {
     WorkShare work = new WorkShare(test -> test.name().contains("Explore") ? 8 : 1);
     journal.add(RunFixtures.passed("TestBasic4A", 1));
