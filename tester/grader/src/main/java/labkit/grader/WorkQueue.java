@@ -3,7 +3,6 @@ package labkit.grader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,9 +31,11 @@ public final class WorkQueue {
   private final Supplier<SubmissionRunner> newRunner;
   private final Consumer<Exception> onError;
   private final List<SubmissionRunner> runners = new CopyOnWriteArrayList<>();
+  private final Queue<Thread> unjoined = new ConcurrentLinkedQueue<>();
 
   // Guarded by this.
   private final Queue<Job> initialJobs = new ArrayDeque<>();
+  private final Queue<Job> urgentJobs = new ArrayDeque<>();
   // Each active source, with the job to run once it is done.
   private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>();
   // The source that each thread last worked on or added. Its worker is warm for that submission.
@@ -71,13 +73,23 @@ public final class WorkQueue {
     synchronized (this) {
       initialJobs.addAll(jobs);
     }
-    List<Thread> started = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
-      started.add(Thread.ofPlatform().name("grader-" + i).start(this::work));
+      addThread();
     }
-    for (Thread thread : started) {
+    for (Thread thread = unjoined.poll(); thread != null; thread = unjoined.poll()) {
       thread.join();
     }
+  }
+
+  /** A running job may call this, and {@link #run} then also waits for the new thread. */
+  public void addThread() {
+    unjoined.add(Thread.ofPlatform().name("grader").start(this::work));
+  }
+
+  /** A running job may call this, to have the next free thread do some work first. */
+  public synchronized void submit(Job job) {
+    urgentJobs.add(job);
+    notifyAll();
   }
 
   /** Starts handing out a source's jobs. The final job runs once the source is done. */
@@ -141,9 +153,9 @@ public final class WorkQueue {
   }
 
   /**
-   * Prefers final jobs, then this thread's own submission, then the initial jobs. A thread joins
-   * another's submission only after that, because it must start and warm up JVMs of its own.
-   * Submissions with slow failures come last, so that they do not delay the rest.
+   * Prefers final and submitted jobs, then this thread's own submission, then the initial jobs. A
+   * thread joins another's submission only after that, because it must start and warm up JVMs of
+   * its own. Submissions with slow failures come last, so that they do not delay the rest.
    */
   private Optional<Job> takeMostUrgent() {
     Predicate<JobSource> isQuick =
@@ -151,6 +163,7 @@ public final class WorkQueue {
     JobSource own = sourceByThread.get(Thread.currentThread());
     return firstJob(
             JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
+        .or(() -> Optional.ofNullable(urgentJobs.poll()))
         .or(() -> firstJob(isQuick.and(source -> source.equals(own)), JobSource::claimJob))
         .or(() -> Optional.ofNullable(initialJobs.poll()))
         .or(() -> join(isQuick, JobSource::claimJob))

@@ -39,7 +39,9 @@ final class LikeliestFirst implements RunOrder {
     FIRST_SEED,
     /** Before the seeds, which threads can share, so that all threads finish together. */
     EXPLORATION,
-    MORE_SEEDS
+    MORE_SEEDS,
+    /** One of the test's runs has been so costly that the others would hold up every result. */
+    SLOW
   }
 
   private final PartSelection selection;
@@ -53,6 +55,11 @@ final class LikeliestFirst implements RunOrder {
 
   /** The explorations that have passed their {@link #previewOf preview}. */
   private final Set<String> previewed = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> slowTests = ConcurrentHashMap.newKeySet();
+
+  /** The tests that some thread has begun, and has not given up. */
+  private final Set<String> begun = ConcurrentHashMap.newKeySet();
 
   /**
    * Orders the runs of the selected parts.
@@ -132,6 +139,9 @@ final class LikeliestFirst implements RunOrder {
   }
 
   private Step stepOf(TestProgress test, PartProgress part) {
+    if (slowTests.contains(test.name())) {
+      return Step.SLOW;
+    }
     boolean needsOtherRaft =
         test.failure().isEmpty() && test.runs().stream().anyMatch(CompletedRun::hasFailed);
     if (suspectFor(test.name()).isPresent()) {
@@ -165,6 +175,19 @@ final class LikeliestFirst implements RunOrder {
 
   void onPreviewPassed(String test) {
     previewed.add(test);
+  }
+
+  void onRunBegun(String test) {
+    begun.add(test);
+  }
+
+  void onRunGivenUp(String test) {
+    begun.remove(test);
+  }
+
+  /** Puts the test's other runs last. Returns false if it was already known to be slow. */
+  boolean markSlow(String test) {
+    return slowTests.add(test);
   }
 
   /** The parts that need more runs. */
@@ -215,6 +238,21 @@ final class LikeliestFirst implements RunOrder {
             isSuspect(failuresOf(failing).getFirst())
                 || wanted(parts.subList(0, parts.indexOf(failing))).stream()
                     .noneMatch(this::awaitsQuickTests));
+  }
+
+  /**
+   * Whether a thread is still running a quick test that comes before the first failure. If that
+   * fails too, it is the one to show, as it would be with fewer threads.
+   */
+  boolean awaitsEarlierTest(List<PartProgress> parts) {
+    return selection.firstFailing(parts).stream().anyMatch(this::awaitsEarlierTest);
+  }
+
+  private boolean awaitsEarlierTest(PartProgress part) {
+    int failed = position(failuresOf(part).getFirst().key().test());
+    return part.tests().stream()
+        .filter(test -> begun.contains(test.name()) && position(test.name()) < failed)
+        .anyMatch(test -> stepOf(test, part) == Step.QUICK);
   }
 
   private boolean awaitsQuickTests(PartProgress part) {

@@ -2,6 +2,7 @@ package labkit.grader.student;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import labkit.grader.RunRequest;
 import labkit.grader.RunStore;
 import labkit.grader.SubmissionRunner;
@@ -13,7 +14,7 @@ import labkit.grader.sandbox.MachineException;
 import labkit.runner.workers.Search;
 
 /** Makes a student's runs. An exploration first gets a preview: only its likeliest scenarios. */
-record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status)
+record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, WorkShare work)
     implements RunStore {
 
   @Override
@@ -31,9 +32,18 @@ record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status)
       throws IOException, MachineException {
     Optional<Search> preview = order.previewOf(key.test());
     RunRequest request = preview.map(whole::searching).orElse(whole);
-    CompletedRun run =
-        status.whileDoing(
-            () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
+    work.onRunStarted(key.test(), preview.isPresent() ? () -> 0 : runner::shareDone);
+    order.onRunBegun(key.test());
+    CompletedRun run;
+    try {
+      run =
+          status.whileDoing(
+              () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
+    } catch (CancellationException e) {
+      order.onRunGivenUp(key.test());
+      throw e;
+    }
+    work.onRunEnded(key.test());
     if (preview.isPresent() && !run.hasFailed()) {
       order.onPreviewPassed(key.test());
       return Optional.empty();

@@ -14,11 +14,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import labkit.SourceText;
 import labkit.command.HandoutGrader.Request;
+import labkit.events.Plurals;
+import labkit.events.Screen;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
 import labkit.grader.Machine;
 import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
+import labkit.grader.RunCosts;
 import labkit.grader.SeedKey;
 import labkit.grader.Signals;
 import labkit.grader.SubmissionAudit;
@@ -26,8 +29,10 @@ import labkit.grader.SubmissionGrader;
 import labkit.grader.SubmissionRunner;
 import labkit.grader.WorkQueue;
 import labkit.grader.WorkQueue.Job;
+import labkit.grader.WorkerTeam;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.Audits;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
@@ -71,7 +76,9 @@ final class SelfGrading {
   private final Path historyFile;
   private final GradingHistory history;
   private final LikeliestFirst order;
-  private final int threads;
+  private final WorkerTeam team;
+  private final WorkShare work;
+  private final HeadStart headStart = new HeadStart();
   private final RunCache cache;
   private final SubmissionGrader grader;
   private final RaceCheck races;
@@ -132,9 +139,12 @@ final class SelfGrading {
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
     code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
-    threads = Math.min(request.jobs(), MemoryBudget.of(plan.limits()).maxParallelRuns());
+    team = new WorkerTeam(MemoryBudget.of(plan.limits()), request.jobs(), new TeamListener());
+    work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
-    grader = new SubmissionGrader(settings, submission, Optional.of(order), this::report, threads);
+    grader =
+        new SubmissionGrader(
+            settings, submission, Optional.of(order), this::report, team.threads());
     races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
     live =
@@ -145,7 +155,7 @@ final class SelfGrading {
             status,
             System.out::println,
             System.err::println);
-    runQueue = new WorkQueue(this::newRunner, this::abort);
+    runQueue = new WorkQueue(() -> newRunner().joining(team), this::abort);
     auditQueue = new WorkQueue(this::newRunner, this::abort);
   }
 
@@ -245,7 +255,9 @@ final class SelfGrading {
         || (order.stopsEarly() && !history.failures().isEmpty())) {
       startSpareWorker();
     }
-    runQueue.run(List.of(this::compileAndQueueRuns), threads);
+    try (team) {
+      runQueue.run(List.of(this::compileAndQueueRuns), team.threads());
+    }
     if (auditQueue.isStopped()) {
       return;
     }
@@ -253,7 +265,7 @@ final class SelfGrading {
     if (standing.isRunnable() && standing.firstPartNotPassed().isEmpty()) {
       audit(
           new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited),
-          raceChecks());
+          raceChecks(races));
     }
   }
 
@@ -269,31 +281,98 @@ final class SelfGrading {
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
     }
-    grader.prepare(build().intake(), new PreviewingStore(cache, order, status));
+    grader.prepare(build().intake(), new PreviewingStore(cache, order, status, work));
+    if (team.threads() < request.jobs() && !grader.isDone()) {
+      remark(
+          "note: running %s at a time instead of %d, because this machine has only %.1f GB of memory"
+              .formatted(
+                  Plurals.of(team.threads(), "test", "tests"),
+                  request.jobs(),
+                  MemoryBudget.of(settings.plan().limits()).totalMb() / 1024.0));
+    }
     report(runner);
     // A JVM that is warming up keeps two cores busy, so the verdict on the last failure comes
     // sooner if the other workers wait for it.
-    if (!order.suspectTests(grader.progress()).isEmpty()) {
-      Optional<Job> first = grader.claimJob();
+    Optional<Job> first =
+        order.suspectTests(grader.progress()).isEmpty() ? Optional.empty() : grader.claimJob();
+    try {
       if (first.isPresent()) {
         first.get().run(runner);
       }
+    } finally { // even if the team has retired this thread
+      runQueue.add(grader, this::report);
     }
-    runQueue.add(grader, _ -> {});
+  }
+
+  private final class TeamListener implements WorkerTeam.Listener {
+
+    @Override
+    public void onShrunk() {
+      remark("note: now running fewer tests at a time, because memory is short");
+    }
+
+    @Override
+    public void onSlowRun(String test, List<String> note) {
+      if (order.markSlow(test)) {
+        grader.reorder();
+        status.print(System.err::println, Screen.fit(note, FailureLines.columns()));
+      }
+      runQueue.add(
+          grader, SelfGrading.this::report); // in case the other threads are waiting for this run
+      runQueue.submit(SelfGrading.this::report); // or a failure is
+      if (team.needsAnotherThread()) {
+        runQueue.addThread();
+      }
+    }
+  }
+
+  private void remark(String line) {
+    status.print(System.err::println, FailureLines.wrapHanging(line));
   }
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */
-  private void report(SubmissionRunner runner) throws MachineException {
-    live.update(grader.progress());
+  private void report(SubmissionRunner runner) throws IOException, MachineException {
+    List<PartProgress> parts = grader.progress();
+    List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
+    List<PartProgress> unfinished = order.unfinished(parts);
+    status.summarize(() ->
+        unfinished.isEmpty() && headStart.isWorthFinishing(parts)
+            ? "finishing the audit and the search for data races"
+            : work.describe(selected, unfinished));
+    live.update(parts);
+    if (order.awaitsEarlierTest(parts)) {
+      return; // its thread reports next
+    }
     for (Optional<CompletedRun> due = live.announce(grader.progress());
         due.isPresent();
         due = live.announce(grader.progress())) {
       addTraces(due.get(), runner);
       live.explain(grader.progress());
     }
-    if (live.isSettled(grader.progress())) {
+    if (live.isSettled(grader.progress()) && !headStart.isWorthFinishing(grader.progress())) {
       runQueue.stop(); // another thread may be running a test that no longer matters
+    } else if (headStart.tryBegin(cores(), selected, work.shareDone(selected, unfinished))) {
+      auditEarly(selected);
     }
+  }
+
+  private int cores() {
+    return Math.min(team.threads(), Runtime.getRuntime().availableProcessors());
+  }
+
+  /** See {@link HeadStart}. */
+  private void auditEarly(List<PartProgress> selected) throws IOException {
+    Plan plan = Standing.planOf(settings, selected.stream());
+    SubmissionAudit audit =
+        new SubmissionAudit(settings, build().intake(), standing().audits(), _ -> {});
+    for (String test : Audits.expectedTests(plan, settings.testList())) {
+      runQueue.submit(runner -> {
+        if (!cache.hasPassedAudit(test) && audit.passes(runner, test)) {
+          cache.addPassedAudit(test);
+        }
+      });
+    }
+    raceChecks(new RaceCheck(settings.testList(), cache)).forEach(runQueue::submit);
   }
 
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */
@@ -319,12 +398,12 @@ final class SelfGrading {
     }
   }
 
-  private List<Job> raceChecks() {
+  private List<Job> raceChecks(RaceCheck check) {
     List<PartProgress> parts =
         grader.progress().stream().filter(order.selection()::includes).toList();
     List<Job> jobs = new ArrayList<>();
-    for (List<RunKey> runs : races.missingRuns(parts)) {
-      jobs.add(runner -> races.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
+    for (List<RunKey> runs : check.missingRuns(parts)) {
+      jobs.add(runner -> check.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
     }
     return jobs;
   }
@@ -340,6 +419,8 @@ final class SelfGrading {
     if (!raceChecks.isEmpty()) {
       status.begin("looking for data races and shared static fields");
     }
+    // These runs cannot be handed to another thread, and an audit needs real cores.
+    int threads = Math.min(cores(), MemoryBudget.of(settings.plan().limits()).maxParallelRuns());
     if (audit.pendingTests().isEmpty()) {
       auditQueue.run(raceChecks, threads);
     } else {

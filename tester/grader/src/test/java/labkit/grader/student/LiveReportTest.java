@@ -119,14 +119,68 @@ class LiveReportTest {
   }
 
   @Test
+  void aSlowTestOfAnEarlierPartHoldsUpNoFailure() throws IOException {
+    LikeliestFirst order = orderAfter();
+    LiveReport live = report(order);
+    journal.add(FAILS_4B);
+    assertThat(live.announce(parts())).isEmpty();
+
+    order.markSlow("TestBasic4A");
+
+    assertThat(live.announce(parts())).contains(FAILS_4B);
+  }
+
+  @Test
+  void aFailureWaitsForAnEarlierQuickTestOnlyWhileThatIsRunning() throws IOException {
+    LikeliestFirst order = orderAfter();
+    journal.add(RunFixtures.failed("TestExploreCalls4A", 1, "later"));
+    assertThat(order.awaitsEarlierTest(parts())).isFalse();
+
+    order.onRunBegun("TestBasic4A");
+    assertThat(order.awaitsEarlierTest(parts())).isTrue();
+
+    journal.add(FAILS_4A);
+    assertThat(order.awaitsEarlierTest(parts())).isFalse();
+    assertThat(report(order).announce(parts())).contains(FAILS_4A);
+  }
+
+  @Test
+  void progressWeighsEachRunAndCountsPartOfAnExploration() throws IOException {
+    WorkShare work = new WorkShare(test -> test.name().contains("Explore") ? 8 : 1);
+    journal.add(RunFixtures.passed("TestBasic4A", 1));
+    assertThat(work.describe(parts(), parts())).isEqualTo("5% done");
+
+    work.onRunStarted("TestExploreCalls4A", () -> 0.5);
+    assertThat(work.describe(parts(), parts())).isEqualTo("45% done");
+    assertThat(work.describe(parts(), List.of())).isEqualTo("99% done");
+  }
+
+  @Test
+  void theAuditStartsEarlyOnlyOnManyCoresOnceEveryTestHasPassedASeed() throws IOException {
+    HeadStart headStart = new HeadStart();
+    journal.add(RunFixtures.passed("TestBasic4A", 1));
+    assertThat(headStart.tryBegin(8, parts(), 0.9)).isFalse();
+
+    journal.add(RunFixtures.passed("TestBasic4B", 2));
+    assertThat(headStart.tryBegin(2, parts(), 0.9)).isFalse();
+    assertThat(headStart.tryBegin(8, parts(), 0.2)).isFalse();
+    assertThat(headStart.tryBegin(8, parts(), 0.9)).isTrue();
+    assertThat(headStart.tryBegin(8, parts(), 0.9)).as("only once").isFalse();
+    assertThat(headStart.isWorthFinishing(parts())).isTrue();
+
+    journal.add(FAILS_4B);
+    assertThat(headStart.isWorthFinishing(parts())).isFalse();
+  }
+
+  @Test
   void theStatusLineMovesWhileARunDoesNot() {
     try (status) {
       status.start();
-      status.begin("3 runs left");
+      status.begin("40% done");
       status.whileDoing(
           () -> "TestA 7/9",
           () -> {
-            await().until(() -> terminal.toString(UTF_8).contains(" s, 3 runs left: TestA 7/9"));
+            await().until(() -> terminal.toString(UTF_8).contains(" s, 40% done: TestA 7/9"));
             return true;
           });
     }
