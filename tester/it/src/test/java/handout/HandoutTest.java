@@ -1,6 +1,5 @@
 package handout;
 
-import labkit.handout.UnpackedFiles;
 import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import labkit.FileTree;
 import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.TesterSources;
+import labkit.handout.UnpackedFiles;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;

@@ -67,7 +67,10 @@ class LabProgramTest {
   void refusesAPlanWithADuplicateKey() {
     HandoutCopy handout = HandoutCopy.shared().copy("duplicate-key");
 
-    assertThat(handout.run("echo '{\"changes\": 1, \"changes\": 2}' >build/plan.json && ./lab rsm1").text())
+    assertThat(
+            handout
+                .run("echo '{\"changes\": 1, \"changes\": 2}' >build/plan.json && ./lab rsm1")
+                .text())
         .contains("duplicate key changes");
   }
 

@@ -28,8 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class EarlierRulesTest {
 
-  private static final int SEED_WITH_DUPLICATES = 4;
-
   @Test
   void theGuaranteesFailARunOnlyUnderTheNewerRules() {
     Path classes = Catalog.mutant("index-read-after-unlock").compile();
@@ -156,20 +154,19 @@ class EarlierRulesTest {
     }
   }
 
-  /** Only the newer rules notice that the first start() is slow. */
+  /** This Raft needs the fix of 1.5.0, but also sends more heartbeats than that version allows. */
   @Test
   void theRetryWithAFixBringsNoStricterCheck() {
-    String method = "public StartResult start(Object command) {";
-    Patch slowStart = new Patch("raft/Raft.java", method, method + """
-        if (log.lastIndex() == 0) {
-          new java.util.concurrent.CompletableFuture<>()
-              .completeOnTimeout(0, 1500, java.util.concurrent.TimeUnit.MILLISECONDS).join();
-        }
-        """);
-    Path classes = PatchedSolution.ofReference("refuses-copies-slowly", List.of(refusesCopies(), slowStart)).compile();
+    Patch frequent = new Patch("raft/Ticker.java", "HEARTBEAT_TICKS = 10;", "HEARTBEAT_TICKS = 1;");
+    Path classes =
+        PatchedSolution.ofReference("killed-late-and-chatty", List.of(frequent))
+            .onTopOf(PatchedSolution.named("killed-by-its-own-thread", Catalog.variants()))
+            .compile();
 
-    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest", Rules.V1_4_0)) {
-      assertThat(worker.run("TestTortureLag3B", SEED_WITH_DUPLICATES).kind()).isEqualTo(Kind.PASSED);
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.RaftTest")) {
+      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
+          .map(rules -> worker.under(rules).run("TestContractKill3A", 1).kind())
+          .containsExactly(Kind.FAILED, Kind.PASSED);
     }
   }
 
@@ -208,18 +205,8 @@ class EarlierRulesTest {
 
   @Test
   void duplicatesInAStreamFailNoRunUnderAnyRules() {
-    Path classes = PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies())).compile();
-
-    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
-      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
-          .map(rules -> worker.under(rules).run("TestTortureLag3B", SEED_WITH_DUPLICATES).kind())
-          .containsOnly(Kind.PASSED);
-    }
-  }
-
-  private static Patch refusesCopies() {
     String handler = "public AppendEntriesReply appendEntries(AppendEntriesArgs args) {";
-    return
+    Patch refusesCopies =
         new Patch(
             "raft/Raft.java",
             handler,
@@ -232,6 +219,14 @@ class EarlierRulesTest {
               }
             """
                 .formatted(handler));
+    Path classes = PatchedSolution.ofReference("refuses-copies", List.of(refusesCopies)).compile();
+    int seedWithDuplicates = 4;
+
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
+      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
+          .map(rules -> worker.under(rules).run("TestTortureLag3B", seedWithDuplicates).kind())
+          .containsOnly(Kind.PASSED);
+    }
   }
 
   /** A new leader has to backtrack over 120 entries. */

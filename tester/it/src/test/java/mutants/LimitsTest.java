@@ -104,7 +104,9 @@ class LimitsTest {
 
   /** A solution that uses this share of a limit. */
   static PatchedSolution using(Limit limit, double share) throws IOException {
-    return fillIn(PatchedSolution.named(limit.title, CatalogFile.read(SOLUTIONS, List.of())), Math.round(share * limit.amount));
+    return fillIn(
+        PatchedSolution.named(limit.title, CatalogFile.read(SOLUTIONS, List.of())),
+        Math.round(share * limit.amount));
   }
 
   static PatchedSolution fillIn(PatchedSolution template, long value) {
@@ -118,7 +120,8 @@ class LimitsTest {
                     it.after().replace("AMOUNT", amount).replaceAll("WAIT\\((.*)\\);", WAIT),
                     it.location()))
             .toList();
-    return PatchedSolution.ofReference(template.title() + "-" + amount, patches).with(template.detector());
+    return PatchedSolution.ofReference(template.title() + "-" + amount, patches)
+        .with(template.detector());
   }
 
   static TaskResult run(PatchedSolution solution) {

@@ -1,14 +1,14 @@
 package released;
 
-import java.util.TreeMap;
-import java.util.Map;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -34,7 +34,8 @@ record GradedFiles(String version, List<String> fingerprints) {
   private static final String LAB_TESTS = "src/test/java";
 
   /**
-   * Everything that can change a verdict or a grade. {@code analysis} and {@code viewer} only explain one, and the rest of {@code runner} chooses and prints tests.
+   * Everything that can change a verdict or a grade. {@code analysis} and {@code viewer} only
+   * explain one, and the rest of {@code runner} chooses and prints tests.
    */
   private static final List<String> SOURCES =
       List.of(
@@ -52,10 +53,11 @@ record GradedFiles(String version, List<String> fingerprints) {
 
   /** The folders with data that decides a grade, and the names of those files. */
   private static final Map<String, String> DATA =
-      new TreeMap<>(Map.of(
-          "build", "allowed|kit-files|labs|.*\\.args",
-          "tester/core/src/main/resources", ".*\\.patch",
-          "tester/grader/src/main/resources", ".*\\.txt"));
+      new TreeMap<>(
+          Map.of(
+              "build", "allowed|kit-files|labs|.*\\.args",
+              "tester/core/src/main/resources", ".*\\.patch",
+              "tester/grader/src/main/resources", ".*\\.txt"));
 
   private static final Pattern PLAYED_SCRIPT = Pattern.compile("@PlaysScript\\(\"([^\"]+)\"");
 
@@ -65,7 +67,9 @@ record GradedFiles(String version, List<String> fingerprints) {
       fingerprints.add(fingerprint(root, folder, GradedFiles::isJava));
     }
     for (Map.Entry<String, String> data : DATA.entrySet()) {
-      fingerprints.add(fingerprint(root, data.getKey(), file -> file.getFileName().toString().matches(data.getValue())));
+      fingerprints.add(
+          fingerprint(
+              root, data.getKey(), file -> file.getFileName().toString().matches(data.getValue())));
     }
     Set<String> played = playedScripts(root);
     fingerprints.add(

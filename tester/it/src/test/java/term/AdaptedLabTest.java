@@ -1,6 +1,5 @@
 package term;
 
-import labkit.handout.UnpackedFiles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static term.GradedClass.LATE;
@@ -13,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
 import labkit.grader.grades.ReplaysFile;
-import labkit.packaging.Archive;
+import labkit.handout.UnpackedFiles;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Test;
 

@@ -1,22 +1,19 @@
 package term;
 
-import java.util.regex.MatchResult;
-import labkit.handout.UnpackedFiles.Entry;
-import labkit.handout.UnpackedFiles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipInputStream;
 import labkit.FileTree;
 import labkit.grader.SeedKey;
+import labkit.handout.UnpackedFiles;
+import labkit.handout.UnpackedFiles.Entry;
 
 /**
  * Strings that occur only in the course's secrets: the reference's source, the key, the seeds, and

@@ -1,14 +1,11 @@
 package term;
 
-import labkit.handout.UnpackedFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import labkit.FileTree;
-import labkit.packaging.Archive;
+import labkit.handout.UnpackedFiles;
 import org.junit.jupiter.api.Test;
 
 /** The instructor's private files stay out of a handout. They all have Secret in their names. */
@@ -48,6 +45,8 @@ class PrivateFilesTest {
   }
 
   private static List<String> namesIn(Path handout) throws IOException {
-    return UnpackedFiles.below(handout).entries().stream().map(it -> it.name().replaceFirst(".*!/", "")).toList();
+    return UnpackedFiles.below(handout).entries().stream()
+        .map(it -> it.name().replaceFirst(".*!/", ""))
+        .toList();
   }
 }

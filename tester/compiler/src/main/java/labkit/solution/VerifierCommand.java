@@ -94,7 +94,8 @@ public final class VerifierCommand {
     boolean isAccepted = verify(project, folder, extraAllowed, System.out);
     System.out.println(
         isAccepted
-            ? "check-submission: accepted (classes checked: %d)".formatted(SolutionClasses.readAll(folder).size())
+            ? "check-submission: accepted (classes checked: %d)"
+                .formatted(SolutionClasses.readAll(folder).size())
             : "check-submission: rejected; fix the problems listed above");
     return isAccepted;
   }

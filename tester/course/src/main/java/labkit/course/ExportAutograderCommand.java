@@ -1,12 +1,12 @@
 package labkit.course;
 
-import labkit.command.HandoutGrader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.command.HandoutGrader;
 import labkit.course.reports.AutograderPackager;
 import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.course.reports.PrairieLearnQuestion;
@@ -123,7 +123,13 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
     Assignment assignment =
-        new Assignment(plan.name(), packages, handInTargets(plan, testList), timeLimitSeconds, shown, compiledTests);
+        new Assignment(
+            plan.name(),
+            packages,
+            handInTargets(plan, testList),
+            timeLimitSeconds,
+            shown,
+            compiledTests);
     AutograderPackager.write(host, libraries, assignment, planFile, keyFile, folder);
     Path zip = AutograderPackager.zipOf(folder);
     AutograderPackager.zip(folder, zip);
@@ -142,7 +148,11 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
   }
 
   private static List<String> handInTargets(Plan plan, TestList testList) {
-    return plan.labs(testList).stream().map(Lab::part).distinct().map(HandoutGrader::handInTarget).toList();
+    return plan.labs(testList).stream()
+        .map(Lab::part)
+        .distinct()
+        .map(HandoutGrader::handInTarget)
+        .toList();
   }
 
   private void warnOfHostLimits(Plan plan, TestList testList, int seconds) {

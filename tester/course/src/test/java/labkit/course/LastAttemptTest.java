@@ -1,6 +1,5 @@
 package labkit.course;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static labkit.grader.submissions.TestArchives.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An older attempt never counts silently. */
 @ResourceLock(Resources.SYSTEM_ERR)
@@ -161,7 +161,9 @@ class LastAttemptTest {
   @ParameterizedTest
   @EnumSource(names = {"TRUNCATED", "RAR", "UNSAFE_PATH", "BROKEN_IN_ZIP", "CLASS_FILES"})
   void aResubmissionIsNotBlamedForAnUnreadableAttempt(Content content) throws IOException {
-    Path source = batch("class", Map.of(FIRST + "_lab.zip", content.bytes(), SECOND + "_lab.zip", solution(9)));
+    Path source =
+        batch(
+            "class", Map.of(FIRST + "_lab.zip", content.bytes(), SECOND + "_lab.zip", solution(9)));
 
     assertThat(Gradebook.read(source).getFirst().notes()).isEmpty();
   }

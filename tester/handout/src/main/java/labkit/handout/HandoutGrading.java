@@ -1,6 +1,5 @@
 package labkit.handout;
 
-import labkit.WithheldTests;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -25,6 +24,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Rules;
 import labkit.SourceText;
+import labkit.WithheldTests;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;

@@ -1,7 +1,5 @@
 package labkit.handout;
 
-import labkit.events.OneLine;
-import org.apache.commons.lang3.StringUtils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
 import labkit.SourceText;
+import labkit.events.OneLine;
 import labkit.solution.KitFiles;
 import labkit.solution.SourceUses;
+import org.apache.commons.lang3.StringUtils;
 
 /** Looks for an instructor's private files among those that students would get in a handout. */
 final class SolutionLeaks {
@@ -96,7 +96,10 @@ final class SolutionLeaks {
     UnpackedFiles files = UnpackedFiles.below(handout);
     List<String> copies = new ArrayList<>();
     for (UnpackedFiles.Entry file : files.entries()) {
-      Path solution = file.bytes().length > MAX_SOURCE_BYTES ? null : solutions.get(StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text()));
+      Path solution =
+          file.bytes().length > MAX_SOURCE_BYTES
+              ? null
+              : solutions.get(StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text()));
       if (solution != null) {
         copies.add(
             "the handout's %s is identical to your solution's %s; make sure that students should see it"
@@ -104,7 +107,9 @@ final class SolutionLeaks {
       }
     }
     for (String name : files.unreadable()) {
-      copies.add("cannot open the handout's %s; make sure that it has no part of your solution".formatted(OneLine.of(name)));
+      copies.add(
+          "cannot open the handout's %s; make sure that it has no part of your solution"
+              .formatted(OneLine.of(name)));
     }
     return copies;
   }

@@ -92,7 +92,8 @@ public final class UnpackedFiles {
     }
     if (isCompressed(in)) {
       try (InputStream inner =
-          new CompressorStreamFactory(/* decompressUntilEOF= */ true).createCompressorInputStream(in)) {
+          new CompressorStreamFactory(/* decompressUntilEOF= */ true)
+              .createCompressorInputStream(in)) {
         return List.of(new Entry(file.name, inner.readAllBytes()));
       }
     }
@@ -143,7 +144,9 @@ public final class UnpackedFiles {
   private static List<Entry> unpack(Entry file, ArchiveInputStream<?> archive) throws IOException {
     List<Entry> contents = new ArrayList<>();
     try (archive) {
-      for (ArchiveEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
+      for (ArchiveEntry entry = archive.getNextEntry();
+          entry != null;
+          entry = archive.getNextEntry()) {
         contents.add(new Entry(file.name + "!/" + entry.getName(), archive.readAllBytes()));
       }
     }

@@ -1,12 +1,15 @@
 package labkit.viewer;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import labkit.FileTree;
+import labkit.ProjectLayout;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 
@@ -96,7 +99,7 @@ final class ManualPictures {
     System.exit(0); // don't wait for the browser's threads
   }
 
-  /** The debugging guide's clicks. Students get the picture, so it must not show the handlers. */
+  /** The debugging guide's clicks. */
   private static void followMissingKey(Chromium browser) {
     for (String link :
         List.of(
@@ -108,6 +111,17 @@ final class ManualPictures {
       browser.frame();
     }
     browser.evaluate("document.querySelector('.current + * + *').scrollIntoView({ block: 'end' })");
+    // Other entries, and the values, would show how the solution stores its data.
+    browser.evaluate(
+        """
+        const changes = document.getElementById('code-changes');
+        document.getElementById('code-evidence').replaceChildren(changes);
+        changes.querySelectorAll('.remark, .remark ~ li').forEach((it) => it.remove());
+        changes.querySelectorAll('b').forEach((it) => {
+          it.textContent = it.textContent.replace(/[.].*/, ' ← {"k"=…}');
+        });
+        document.querySelector('[data-name=rsm]').remove();
+        """);
   }
 
   /** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
@@ -170,7 +184,29 @@ final class ManualPictures {
     return page;
   }
 
+  /**
+   * Students get the pictures, so every line of source but the starter code and the planted bug
+   * becomes a bar.
+   */
+  private static void hideSolution(Chromium browser) throws IOException {
+    List<String> shown = new ArrayList<>();
+    for (Path file : FileTree.files(ProjectLayout.CURRENT.skeletons())) {
+      Files.readAllLines(file).forEach(line -> shown.add(line.strip()));
+    }
+    browser.evaluate(
+        """
+        for (const code of document.querySelectorAll('#code-source code, #code-evidence code')) {
+          const isBug = code.closest('.current, [aria-current=true]');
+          if (!isBug && !%s.includes(code.textContent.trim())) {
+            code.textContent = code.textContent.replace(/\\S.*/, '\\u2591'.repeat(40));
+          }
+        }
+        """
+            .formatted(new Gson().toJson(shown)));
+  }
+
   private static void save(Chromium browser, String name) throws IOException {
+    hideSolution(browser);
     browser.evaluate("Promise.all(document.getAnimations().map(({ finished }) => finished))");
     browser.frame();
     Path file = PICTURES.resolve(name + ".png");

@@ -1,7 +1,5 @@
 package labkit.command;
 
-import labkit.KitJar;
-import labkit.WithheldTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +10,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
+import labkit.KitJar;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
 import labkit.TestName;
+import labkit.WithheldTests;
 import labkit.runner.Main;
 import labkit.runner.Variable;
 import labkit.solution.KitFiles;
@@ -135,7 +135,8 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     }
     if (statuses.isEmpty()) {
       System.err.println(
-          "FAIL: no tests to run in any lab; use the flag '-list .' to see their names" + WithheldTests.hint(KitJar.HOME));
+          "FAIL: no tests to run in any lab; use the flag '-list .' to see their names"
+              + WithheldTests.hint(KitJar.HOME));
       return 1;
     }
     return statuses.stream().reduce(0, MultiTargetRun::worseStatus);

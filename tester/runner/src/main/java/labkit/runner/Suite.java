@@ -1,6 +1,5 @@
 package labkit.runner;
 
-import labkit.WithheldTests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
@@ -15,6 +14,7 @@ import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.TestName;
+import labkit.WithheldTests;
 import labkit.runner.execution.TestMethod;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
@@ -134,7 +134,10 @@ record Suite(
             .filter(name -> DISTANCE.apply(wanted, name) <= maxTypos)
             .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
             .map(name -> "; did you mean " + name + "?");
-    return NO_TESTS + caseHint(flags).or(() -> labHint(flags)).orElseGet(() -> WithheldTests.hint(flags.launch.project()) + similar.orElse(""));
+    return NO_TESTS
+        + caseHint(flags)
+            .or(() -> labHint(flags))
+            .orElseGet(() -> WithheldTests.hint(flags.launch.project()) + similar.orElse(""));
   }
 
   /** A hint for a pattern that matches only if case is ignored, such as {@code -run 5a}. */

@@ -115,7 +115,11 @@ public final class AutograderPackager {
           packages.stream().map("<code>%s</code>"::formatted).collect(Collectors.joining(", "));
       return template
           .replace("@packages", names)
-          .replace("@commands", handInTargets.stream().map("<code>make %s</code>"::formatted).collect(Collectors.joining(" and ")))
+          .replace(
+              "@commands",
+              handInTargets.stream()
+                  .map("<code>make %s</code>"::formatted)
+                  .collect(Collectors.joining(" and ")))
           .replace("@time-limit", Integer.toString(timeLimitSeconds))
           .replace("@visibility", visibility.toString());
     }

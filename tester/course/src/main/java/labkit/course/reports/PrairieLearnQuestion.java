@@ -117,7 +117,9 @@ public record PrairieLearnQuestion(Path folder) {
       System.err.printf("warning: the entrypoint in %s must run %s%n", infoFile(), ENTRY_POINT);
     }
     if (new JsonPrimitive(UNPINNED_IMAGE).equals(options.get("image"))) {
-      System.err.printf("warning: set the image in %s to %s, because %s moves to untested releases of Ubuntu%n", infoFile(), IMAGE, UNPINNED_IMAGE);
+      System.err.printf(
+          "warning: set the image in %s to %s, because %s moves to untested releases of Ubuntu%n",
+          infoFile(), IMAGE, UNPINNED_IMAGE);
     }
     if (timeout().isEmpty()) {
       System.err.printf(

@@ -181,7 +181,10 @@ class AuditsTest {
   @Test
   void aFindingHoldsOnlyUnderTheSettingsThatItWasMadeWith() throws IOException {
     PlannedTest test = runs.test("TestBasic4B", "PP");
-    audits(Rules.V1_5_0, RaftSetting.OWN, test).file().withFinding(new Finding(test.name(), "too slow")).write(folder);
+    audits(Rules.V1_5_0, RaftSetting.OWN, test)
+        .file()
+        .withFinding(new Finding(test.name(), "too slow"))
+        .write(folder);
 
     assertThat(audits(Rules.V1_5_0, RaftSetting.OWN, test).file().findings()).hasSize(1);
     assertThat(audits(Rules.V1_6_0, RaftSetting.OWN, test).file().findings()).isEmpty();

@@ -1,6 +1,5 @@
 package labkit.grader.compilation;
 
-import labkit.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import labkit.FileChecksum;
+import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -49,8 +49,8 @@ public record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab
 
   private static List<Path> kitLibraries() {
     return KitJar.classPath().stream()
-            .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
-            .toList();
+        .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
+        .toList();
   }
 
   /** The hash of a handout's kit. */

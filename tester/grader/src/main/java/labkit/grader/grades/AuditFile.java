@@ -45,7 +45,8 @@ public record AuditFile(
 
   /**
    * Reads the audit for a result. Returns an empty audit if the stored file is missing, belongs to
-   * another version of the submission or the kit, or was run with weaker isolation, another Raft or other settings.
+   * another version of the submission or the kit, or was run with weaker isolation, another Raft or
+   * other settings.
    */
   static AuditFile read(Path folder, SubmissionResult result, Plan plan) throws IOException {
     return JsonFile.tryRead(folder.resolve(NAME), AuditFile.class)

@@ -1,7 +1,5 @@
 package labkit.grader.grades;
 
-import labkit.KitJar;
-import labkit.FileChecksum;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -22,7 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import labkit.CacheFolder;
+import labkit.FileChecksum;
 import labkit.FileTree;
+import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.SourceText;

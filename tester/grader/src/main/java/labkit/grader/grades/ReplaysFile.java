@@ -121,8 +121,11 @@ public record ReplaysFile(
   }
 
   public void write(Path folder) throws IOException {
-    boolean hasSuspects = Adaptations.read(folder.resolveSibling(PlanFile.NAME)).showsSuspectLines();
-    JsonFile.write(folder.resolve(NAME), new ReplaysFile(submissionHash, replays, hasSuspects ? null : Boolean.FALSE));
+    boolean hasSuspects =
+        Adaptations.read(folder.resolveSibling(PlanFile.NAME)).showsSuspectLines();
+    JsonFile.write(
+        folder.resolve(NAME),
+        new ReplaysFile(submissionHash, replays, hasSuspects ? null : Boolean.FALSE));
   }
 
   /** Returns {@link #NONE} if the file is missing or is for another version of the submission. */

@@ -1,6 +1,5 @@
 package labkit.grader.sandbox;
 
-import java.nio.file.Files;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -8,14 +7,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import labkit.FileTree;
 import labkit.runner.UsageException;
 import labkit.runner.workers.AwakeClock;
@@ -121,7 +119,8 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
     try {
       Thread.ofPlatform().daemon().name("drains output").start(() -> drain(process));
       String exceededLimit = awaitExit(process);
-      return new Result(exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED, exceededLimit);
+      return new Result(
+          exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED, exceededLimit);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while compiling a submission", e);
@@ -140,7 +139,8 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
   }
 
   /**
-   * Keeps the start of the output. Replaces control characters, because javac quotes lines from the submission.
+   * Keeps the start of the output. Replaces control characters, because javac quotes lines from the
+   * submission.
    */
   static String readOutput(InputStream in, Path strippedPath) {
     try {

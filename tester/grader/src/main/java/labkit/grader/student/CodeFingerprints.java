@@ -1,6 +1,5 @@
 package labkit.grader.student;
 
-import labkit.SolutionSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.FileTree;
+import labkit.SolutionSource;
 import labkit.grader.grades.ShortHash;
 
 /**
@@ -40,7 +40,8 @@ final class CodeFingerprints {
    * Two hashes of the same code.
    *
    * @param behavior while it is unchanged, so are the run and its verdict
-   * @param text while it is unchanged too, so are the line numbers and source lines in the run's messages
+   * @param text while it is unchanged too, so are the line numbers and source lines in the run's
+   *     messages
    */
   record Fingerprint(String behavior, String text) {}
 
@@ -57,7 +58,12 @@ final class CodeFingerprints {
   CodeFingerprints(List<Path> testFolders, Path solutionFolder) throws IOException {
     solution = read(solutionFolder);
     for (Map.Entry<String, CompiledClass> each : solution.entrySet()) {
-      String source = each.getValue().sourceFile().flatMap(file -> SolutionSource.copyIn(solutionFolder, each.getKey().replace('/', '.'), file)).orElse("");
+      String source =
+          each.getValue()
+              .sourceFile()
+              .flatMap(file ->
+                  SolutionSource.copyIn(solutionFolder, each.getKey().replace('/', '.'), file))
+              .orElse("");
       sourceHashes.put(each.getKey(), ShortHash.of(source));
     }
     all.putAll(solution);

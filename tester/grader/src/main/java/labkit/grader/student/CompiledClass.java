@@ -1,6 +1,5 @@
 package labkit.grader.student;
 
-import java.util.Optional;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
@@ -28,6 +27,7 @@ import java.lang.reflect.AccessFlag;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import labkit.grader.grades.ShortHash;
 import org.jspecify.annotations.Nullable;

@@ -73,7 +73,9 @@ final class CompiledSolution implements RunCache.Code {
 
   /** Which of the student's files grading ignores or moves. */
   List<String> sourceNotes() {
-    return submission.notes().stream().filter(it -> !it.equals(Submission.STARTER_CODE_NOTE)).toList();
+    return submission.notes().stream()
+        .filter(it -> !it.equals(Submission.STARTER_CODE_NOTE))
+        .toList();
   }
 
   /** A handout has no reference solution, so these classes stand in for it. */
@@ -143,7 +145,11 @@ final class CompiledSolution implements RunCache.Code {
     GradingIdentity identity = settings.scorer().gradingIdentity(fingerprint.behavior());
     String byBehavior = ShortHash.of(identity + " " + raft);
     // A report also follows the plan's changes, and its page has the replay command.
-    ShortHash report = new ShortHash().add(fingerprint.text()).add(settings.plan().adaptations().toResource()).add(replays.program(raft));
+    ShortHash report =
+        new ShortHash()
+            .add(fingerprint.text())
+            .add(settings.plan().adaptations().toResource())
+            .add(replays.program(raft));
     return new Place(identity, byBehavior, byBehavior + "-" + report);
   }
 }

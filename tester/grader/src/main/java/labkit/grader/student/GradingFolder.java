@@ -1,7 +1,5 @@
 package labkit.grader.student;
 
-import labkit.grader.grades.ShortHash;
-import labkit.KitJar;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -13,8 +11,10 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Consumer;
 import labkit.CacheFolder;
+import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.grader.compilation.KitClasses;
+import labkit.grader.grades.ShortHash;
 import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +79,8 @@ final class GradingFolder implements AutoCloseable {
   Path history(Path solution) {
     Path folder = solution.toAbsolutePath().normalize();
     boolean isDefault = folder.equals(KitJar.HOME.mainSources().toAbsolutePath().normalize());
-    return home.resolve("last-failures" + (isDefault ? "" : "-" + ShortHash.of(folder.toString())) + ".json");
+    return home.resolve(
+        "last-failures" + (isDefault ? "" : "-" + ShortHash.of(folder.toString())) + ".json");
   }
 
   /** Waits for other commands, if the file system can tell, since they would compete for cores. */

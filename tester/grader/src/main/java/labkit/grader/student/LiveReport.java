@@ -132,8 +132,8 @@ final class LiveReport {
   }
 
   /**
-   * Prints the message of the failure that is due, if any, and returns it. No other is due until the caller has
-   * called {@link #explain}.
+   * Prints the message of the failure that is due, if any, and returns it. No other is due until
+   * the caller has called {@link #explain}.
    */
   synchronized Optional<CompletedRun> announce(List<PartProgress> parts) {
     return due(parts).map(this::announce);

@@ -1,13 +1,13 @@
 package labkit.grader.student;
 
-import labkit.KitJar;
-import labkit.WithheldTests;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import labkit.KitJar;
+import labkit.WithheldTests;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
@@ -34,7 +34,10 @@ record PartSelection(Set<String> asked, Set<String> included) {
     if (chosen.isEmpty()) {
       throw new UsageException(
           "-run %s selects no graded part; choose from %s%s"
-              .formatted(run, parts.stream().map(LabPart::name).collect(Collectors.joining(", ")), WithheldTests.hint(KitJar.HOME)));
+              .formatted(
+                  run,
+                  parts.stream().map(LabPart::name).collect(Collectors.joining(", ")),
+                  WithheldTests.hint(KitJar.HOME)));
     }
     Set<String> asked = chosen.stream().map(LabPart::name).collect(Collectors.toSet());
     Set<String> included = new HashSet<>(asked);

@@ -1,6 +1,5 @@
 package labkit.grader.student;
 
-import labkit.grader.grades.SubmissionResult.Status;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
 import java.io.IOException;
@@ -39,6 +38,7 @@ import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
@@ -235,9 +235,7 @@ final class SelfGrading {
             .map(TestProgress::name)
             .collect(Collectors.toSet());
     // Another command may have added to it while this one waited for its turn.
-    GradingHistory.read(historyFile)
-        .updated(codeVersion, parts, found, retried)
-        .write(historyFile);
+    GradingHistory.read(historyFile).updated(codeVersion, parts, found, retried).write(historyFile);
   }
 
   private void runAndAudit() throws IOException, InterruptedException {
@@ -260,10 +258,11 @@ final class SelfGrading {
   }
 
   private void compileAndQueueRuns(SubmissionRunner runner) throws IOException, MachineException {
-    build = code.compile(error -> {
-      live.reportFirstCompileError(error);
-      live.reportIgnoredFiles(code.sourceNotes());
-    });
+    build =
+        code.compile(error -> {
+          live.reportFirstCompileError(error);
+          live.reportIgnoredFiles(code.sourceNotes());
+        });
     if (build().intake().status() == Status.NOT_COMPILED) {
       live.reportIgnoredFiles(code.sourceNotes()); // it may be the tests that do not compile
     }

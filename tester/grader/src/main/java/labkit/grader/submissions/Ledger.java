@@ -72,7 +72,9 @@ public final class Ledger {
     return notes;
   }
 
-  /** A sentence for each upload, or part of one, that could not be used and has not been replaced. */
+  /**
+   * A sentence for each upload, or part of one, that could not be used and has not been replaced.
+   */
   private List<String> problems(Collection<Version> graded) {
     List<String> problems = new ArrayList<>();
     for (Arrival upload : uploads) {

@@ -232,15 +232,18 @@ class ResultFileTest {
   }
 
   @Test
-  void replaysThatWereFoundWithoutSuspectLinesAreOutdatedOnceThePlanAllowsThem() throws IOException {
+  void replaysThatWereFoundWithoutSuspectLinesAreOutdatedOnceThePlanAllowsThem()
+      throws IOException {
     SubmissionResult result = SubmissionResult.read(folder);
     Path plan = folder.resolveSibling(PlanFile.NAME);
     var line = new ReplaysFile.Replay("TestBasic4A", 17, ReplaysFile.SeedSource.PUBLIC, "make ...");
     Files.writeString(plan, "{\"changes\": {\"suspectLines\": false}}");
     new ReplaysFile("5a5a", List.of(line)).write(folder);
 
-    assertThat(ReplaysFile.read(folder, result).wasSearched("TestBasic4A", failure(2, 17))).isTrue();
+    assertThat(ReplaysFile.read(folder, result).wasSearched("TestBasic4A", failure(2, 17)))
+        .isTrue();
     Files.writeString(plan, "{}");
-    assertThat(ReplaysFile.read(folder, result).wasSearched("TestBasic4A", failure(2, 17))).isFalse();
+    assertThat(ReplaysFile.read(folder, result).wasSearched("TestBasic4A", failure(2, 17)))
+        .isFalse();
   }
 }

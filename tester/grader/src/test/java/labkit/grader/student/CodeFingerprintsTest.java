@@ -1,6 +1,5 @@
 package labkit.grader.student;
 
-import labkit.SolutionSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.SolutionSource;
 import labkit.grader.student.CodeFingerprints.Entry;
 import labkit.grader.student.CodeFingerprints.Fingerprint;
 import labkit.solution.Compilation;

@@ -1,7 +1,5 @@
 package labkit.cluster.internal;
 
-import labkit.cluster.RunSettings;
-import labkit.TestName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import labkit.ProcessGoneException;
+import labkit.TestName;
 import labkit.cluster.CheckFailedError;
+import labkit.cluster.RunSettings;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Program;
 import labkit.cluster.ServerObserver;
@@ -249,7 +249,8 @@ public abstract sealed class ServerInstance extends ThreadOwner
 
   final Optional<CheckFailedError> callKill(StopMode mode) {
     // The other modes cost no points: a graded crash calls no kill(), and the end only warns.
-    Duration limit = mode == StopMode.SHUT_DOWN && isInMitTest() ? KILL_LIMIT_IN_MIT_TESTS : KILL_LIMIT;
+    Duration limit =
+        mode == StopMode.SHUT_DOWN && isInMitTest() ? KILL_LIMIT_IN_MIT_TESTS : KILL_LIMIT;
     try {
       callWithLimit("kill " + name, "kill() of " + name, kill, limit);
       return Optional.empty();

@@ -54,7 +54,8 @@ class AutogradersTest {
 
   private static final String GRADE_SH = "grade/tests/grade.sh";
   private static final Assignment ASSIGNMENT =
-      new Assignment("lab4", Set.of("raft"), List.of("lab4"), 600, Visibility.AFTER_DUE_DATE, List.of());
+      new Assignment(
+          "lab4", Set.of("raft"), List.of("lab4"), 600, Visibility.AFTER_DUE_DATE, List.of());
 
   /** One export for each host, because each takes a second to copy and checksum the kit. */
   @TempDir private static Path exports;
@@ -231,7 +232,9 @@ class AutogradersTest {
         .containsOnly("info.json", "question.html", "tests", GeneratedFolder.CHECKSUMS);
     assertThat(grading.get("timeout").getAsInt()).isLessThanOrEqualTo(600);
     assertThat(new PrairieLearnQuestion(question).timeout()).hasValue(600);
-    assertThat(question.resolve("question.html")).content().contains(" <code>raft</code>.<", "make lab4", "5 MB");
+    assertThat(question.resolve("question.html"))
+        .content()
+        .contains(" <code>raft</code>.<", "make lab4", "5 MB");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package labkit.runner.workers;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.RuleChange;
 import labkit.Rules;
 import labkit.TestName;

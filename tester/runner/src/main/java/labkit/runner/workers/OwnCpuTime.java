@@ -5,7 +5,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import org.apache.commons.lang3.ObjectUtils;
 import org.apache.commons.lang3.ThreadUtils;
@@ -28,7 +27,10 @@ public final class OwnCpuTime {
     return Duration.ofNanos(system.getProcessCpuTime());
   }
 
-  /** Takes the limit in milliseconds, a main class, and that class's arguments. At the limit, the JVM exits with {@link #EXIT_LIMIT_EXCEEDED}. */
+  /**
+   * Takes the limit in milliseconds, a main class, and that class's arguments. At the limit, the
+   * JVM exits with {@link #EXIT_LIMIT_EXCEEDED}.
+   */
   public static void main(String[] arguments) throws Throwable {
     Duration limit = Duration.ofMillis(Long.parseLong(arguments[0]));
     Thread.ofPlatform().daemon().name("cpu-limit").start(() -> enforce(limit));
