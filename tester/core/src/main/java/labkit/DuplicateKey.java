@@ -12,8 +12,6 @@ import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import labkit.events.OneLine;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * A key that occurs again in the same JSON object. Gson silently keeps the last value, so check any
@@ -70,7 +68,7 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
       } else {
         String path = reader.getPath().replaceFirst("^\\$\\.?", "");
         // Gson has no getter for the line.
-        int line = Integer.parseInt(StringUtils.substringBetween(reader.toString(), "line ", " "));
+        int line = Integer.parseInt(reader.toString().replaceFirst("(?s).*? line (\\d+).*", "$1"));
         found.add(new DuplicateKey(path, line, earlier.equals(read(reader, found))));
       }
     }
@@ -79,9 +77,9 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
   }
 
   public String problem() {
-    return "duplicate key %s; %s"
-        .formatted(
-            OneLine.of(path), isRedundant ? "remove one" : "merge the two values, or remove one");
+    String shown = path.replaceAll("\\p{C}", "?");
+    return "duplicate key %.200s; %s"
+        .formatted(shown, isRedundant ? "remove one" : "merge the two values, or remove one");
   }
 
   /** The problem, preceded by its location. */

@@ -3,7 +3,6 @@ package labkit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.events.Plurals;
 
 /** Tells a student who cannot find a test that their course may have withheld it. */
 public final class WithheldTests {
@@ -13,7 +12,7 @@ public final class WithheldTests {
   /** A handout may know their number, but not their names. */
   public static void record(ProjectLayout handout, int count) throws IOException {
     if (count > 0) {
-      Files.writeString(file(handout), Plurals.of(count, "test", "tests") + "\n");
+      Files.writeString(file(handout), count + (count == 1 ? " test\n" : " tests\n"));
     }
   }
 

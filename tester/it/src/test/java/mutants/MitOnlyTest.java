@@ -41,7 +41,7 @@ class MitOnlyTest {
 
   static final List<Dagger> DAGGERS =
       List.of(
-          Dagger.of(Requirement.FOLLOWER_PROGRESS, ""),
+          Dagger.of(Requirement.FOLLOWER_PROGRESS, "late-start-on-a-long-backlog"),
           Dagger.of(Requirement.START_RETURNS, ""),
           Dagger.of(Requirement.SILENCE_AFTER_KILL, ""),
           Dagger.of(Requirement.RAFT_KILL, "slow-raft-kill"),
@@ -64,7 +64,7 @@ class MitOnlyTest {
           new Dagger("do not wait for a quiet moment", "snapshot-only-when-idle"),
           new Dagger("a value that is far larger", "large-values-not-in-snapshots"),
           new Dagger("a snapshot of an empty store", "empty-store-as-one-line"),
-          Dagger.of(Requirement.CALL_RETURNS, ""),
+          Dagger.of(Requirement.CALL_RETURNS, "quick-change-returns-late"),
           Dagger.of(Requirement.PATIENCE, "get-gives-up-on-a-frozen-shard"),
           Dagger.of(Requirement.GROUP_REUSE, "groups-known-by-number"),
           Dagger.of(Requirement.SUPERSEDED_CONTROLLER, "controller-misses-being-overtaken-twice"));
