@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * <pre>{@code
  * # The reason.
  * file: src/test/java/kvraft/ContractKvTest.java
- * tests: kvraft.TestContractMaybe4B
- * @@ TestContractMaybe4B
+ * tests: kvraft.TestContractExample4B
+ * @@ TestContractExample4B
  *  context();
  * -earlier();
  * +today();

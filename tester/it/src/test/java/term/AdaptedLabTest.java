@@ -44,7 +44,7 @@ class AdaptedLabTest {
         .filteredOn(file -> new String(file.bytes(), ISO_8859_1).contains("TestContractMaybe4B"))
         .extracting(UnpackedFiles.Entry::name)
         .as("the tables of seeds and timings have only the tests' names")
-        .allMatch(name -> name.startsWith("kit.jar!/labkit/grader/"));
+        .allMatch(name -> name.contains(".jar!/labkit/grader/"));
   }
 
   @Test

@@ -107,7 +107,9 @@ public final class HandoutCommand {
     } finally {
       FileTree.delete(staging.out());
     }
-    leaks.copiesIn(destination.folder()).forEach(HandoutWriter::printNote);
+    List<String> withheld =
+        grading.map(it -> it.coursePlan().adaptations().withheldTests()).orElse(List.of());
+    leaks.copiesIn(destination.folder(), withheld).forEach(HandoutWriter::printNote);
     DeadLinks.find(destination.folder()).forEach(System.err::println);
     if (plan.isEmpty() && grading.isPresent()) {
       System.out.println(

@@ -118,10 +118,7 @@ final class HandoutLibraries {
   /** Writes the kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
   private void writeKit() throws IOException {
     Map<String, byte[]> entries = Archive.read(KitJar.path(), this::isForStudents);
-    entries.replaceAll((name, bytes) ->
-        name.endsWith(".patch")
-            ? EarlierFiles.filterPatch(new String(bytes, UTF_8), isPublishedChange).getBytes(UTF_8)
-            : bytes);
+    entries.replaceAll(this::redact);
     Manifest manifest = new Manifest(new ByteArrayInputStream(entries.get(JarFile.MANIFEST_NAME)));
     String names =
         libraries.stream()
@@ -132,6 +129,13 @@ final class HandoutLibraries {
     manifest.write(text);
     entries.put(JarFile.MANIFEST_NAME, text.toByteArray());
     Archive.write(folder.resolve("kit.jar"), entries);
+  }
+
+  /** The patches for earlier rules quote the tests that they change. */
+  private byte[] redact(String name, byte[] bytes) {
+    return name.endsWith(".patch")
+        ? EarlierFiles.filterPatch(new String(bytes, UTF_8), isPublishedChange).getBytes(UTF_8)
+        : bytes;
   }
 
   private boolean isForStudents(String name) {
@@ -157,7 +161,7 @@ final class HandoutLibraries {
       Path path = root.relativize(file);
       String name = path.toString().replace(File.separatorChar, '/');
       if (isWanted.test(path) && isForStudents(name)) {
-        entries.put(name, Files.readAllBytes(file));
+        entries.put(name, redact(name, Files.readAllBytes(file)));
       }
     }
   }

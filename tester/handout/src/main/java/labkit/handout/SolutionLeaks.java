@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.events.OneLine;
+import labkit.grader.grades.TestList;
 import labkit.solution.KitFiles;
 import labkit.solution.SourceUses;
 import org.apache.commons.lang3.StringUtils;
@@ -83,10 +84,10 @@ final class SolutionLeaks {
   }
 
   /**
-   * A note for each copy of a solution's file in a finished handout, even inside an archive, and
-   * for each archive that cannot be searched.
+   * A note for each copy of a solution's file or of a withheld test in a finished handout, even
+   * inside an archive, and for each archive that cannot be searched.
    */
-  List<String> copiesIn(Path handout) throws IOException {
+  List<String> copiesIn(Path handout, List<String> withheldTests) throws IOException {
     Map<String, Path> solutions = new HashMap<>();
     for (Path solution : solutionFiles()) {
       if (!text(solution).contains("Your code here")) { // starter code gives nothing away
@@ -96,10 +97,18 @@ final class SolutionLeaks {
     UnpackedFiles files = UnpackedFiles.below(handout);
     List<String> copies = new ArrayList<>();
     for (UnpackedFiles.Entry file : files.entries()) {
-      Path solution =
+      String text =
           file.bytes().length > MAX_SOURCE_BYTES
-              ? null
-              : solutions.get(StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text()));
+              ? ""
+              : StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text());
+      for (String test : withheldTests) {
+        if (text.contains("void" + TestList.methodName(test) + "(")) {
+          copies.add(
+              "the handout's %s has the source of %s, which the plan withholds"
+                  .formatted(OneLine.of(file.name()), test));
+        }
+      }
+      Path solution = text.isEmpty() ? null : solutions.get(text);
       if (solution != null) {
         copies.add(
             "the handout's %s is identical to your solution's %s; make sure that students should see it"

@@ -32,7 +32,7 @@ class SolutionLeaksTest {
 
   private List<String> notesOn(String name, byte[] contents) throws IOException {
     Files.write(handout.resolve(name), contents);
-    return new SolutionLeaks(ProjectLayout.CURRENT).copiesIn(handout);
+    return new SolutionLeaks(ProjectLayout.CURRENT).copiesIn(handout, List.of("TestSecret4A"));
   }
 
   @Test
@@ -53,6 +53,16 @@ class SolutionLeaksTest {
         .singleElement()
         .asString()
         .contains("run!/Rsm.java");
+  }
+
+  @Test
+  void findsAWithheldTest() throws IOException {
+    byte[] source = "class OldTest { void TestSecret4A() {} }".getBytes(UTF_8);
+
+    assertThat(notesOn("old.jar", zip("OldTest.java", source)))
+        .singleElement()
+        .asString()
+        .contains("old.jar!/OldTest.java", "TestSecret4A");
   }
 
   @Test
