@@ -45,7 +45,7 @@ class FullMarksTest {
     assertThat(grade.rows())
         .filteredOn(row -> row.matches("(4[A-C]|total) .*"))
         .hasSize(4)
-        .allMatch(row -> row.matches("\\w+ (PASS )?(\\d+) of \\2\\b.*"));
+        .allMatch(row -> row.matches("\\w+ (PASS )?([\\d.]+) of \\2\\b.*"));
     assertThat(grade.rows()).contains("code PASS", "audit PASS").last().asString().contains("lab4");
   }
 

@@ -21,14 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AdaptedPagesTest {
 
-  private static final String PLAN =
-      """
-      {"name": "course", "seeds": 1, "rules": "%s", "changes": %s, "parts": [
-        {"name": "Week 1 | <b>", "tests": [{"name": "TestBasic4A", "points": 2.5},
-          {"name": "TestLeaderFailure4A", "points": 4}, {"name": "TestContractLostPlace4A", "points": 1}]},
-        {"name": "Raft", "tests": [{"name": "TestContractKill3A", "points": 9}]}]}
-      """;
-
   private static TestList tests;
 
   @TempDir private Path folder;
@@ -39,7 +31,15 @@ class AdaptedPagesTest {
   }
 
   private AdaptedPages withChanges(String changes) throws IOException {
-    Path file = Files.writeString(folder.resolve("plan"), PLAN.formatted(Rules.LATEST, changes));
+    String json =
+        """
+        {"name": "course", "seeds": 1, "rules": "%s", "changes": %s, "parts": [
+          {"name": "Week 1 | <b>", "tests": [{"name": "TestBasic4A", "points": 2.5},
+            {"name": "TestLeaderFailure4A", "points": 4}, {"name": "TestContractLostPlace4A", "points": 1}]},
+          {"name": "Raft", "tests": [{"name": "TestContractKill3A", "points": 9}]}]}
+        """
+            .formatted(Rules.LATEST, changes);
+    Path file = Files.writeString(folder.resolve("plan"), json);
     Plan plan = PlanFile.read(file, tests);
     return new AdaptedPages(plan, it -> !plan.adaptations().withheldTests().contains(it), tests);
   }

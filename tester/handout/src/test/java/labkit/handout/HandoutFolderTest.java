@@ -40,7 +40,7 @@ class HandoutFolderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"raft-labs", "raft-labs.zip", "raft-labs/.checksums", "raft-labs/src"})
+  @ValueSource(strings = {"lab4", "lab4.zip", "lab4/.checksums", "lab4/src"})
   void anUntouchedHandoutCanBeReplacedEvenIfPartOfItIsGone(String name) throws IOException {
     HandoutFolder handout = build();
     write(handout, "target/lab.aot", "build output");
@@ -62,7 +62,7 @@ class HandoutFolderTest {
   void anEditedZipIsWorkAndVouchesForNothing() throws IOException {
     HandoutFolder handout = build();
     try (FileSystem zip = FileSystems.newFileSystem(handout.zip())) {
-      Files.writeString(zip.getPath("raft-labs/src/Rsm.java"), "mine");
+      Files.writeString(zip.getPath("lab4/src/Rsm.java"), "mine");
     }
     assertThat(handout.findWork()).contains(handout.zip());
     Path work = write(handout, "src/Rsm.java", "mine");

@@ -182,8 +182,17 @@ class CodeViewTest extends BrowserTest {
     browser().press("ArrowRight");
     assertThat(textOf("code-title")).startsWith("KvServer.answer ");
 
+    checkPictureShowsNoSolution();
     checkLinksFromOtherViews();
     checkCopyWithoutCode();
+  }
+
+  private static void checkPictureShowsNoSolution() throws IOException {
+    assertThat(textOf("code-source")).contains("record Versioned", "values.clear()");
+    ManualPictures.hideSolution(browser());
+    assertThat(textOf("code-source"))
+        .contains("class KvServer")
+        .doesNotContain("record Versioned", "values.clear()");
   }
 
   private static void checkLinksFromOtherViews() {

@@ -196,7 +196,7 @@ final class ManualPictures {
    * Students get the pictures, so every line of source but the starter code and the planted bug
    * becomes a bar.
    */
-  private static void hideSolution(Chromium browser) throws IOException {
+  static void hideSolution(Chromium browser) throws IOException {
     List<String> shown = new ArrayList<>();
     for (Path file : FileTree.files(ProjectLayout.CURRENT.skeletons())) {
       Files.readAllLines(file).forEach(line -> shown.add(line.strip()));
