@@ -166,7 +166,7 @@ final class RefusalChecks {
     }
   }
 
-  /** WrongLeader is a legal answer by then, but the client has to retry in vain. */
+  /** WrongLeader is allowed after a term change, but it costs the client a needless retry. */
   void noteLossAfterTermChange(int number, int server) {
     if (!hasLossNote.getAndSet(true)) {
       ledgers

@@ -35,7 +35,7 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
     return found;
   }
 
-  /** The first duplicate that has another value than before. */
+  /** The first duplicate whose value differs from the earlier one. */
   public static Optional<DuplicateKey> firstConflict(String json) {
     return findAll(json).stream().filter(key -> !key.isRedundant).findFirst();
   }

@@ -45,7 +45,7 @@ final class WorkShare {
   /**
    * Such as {@code 40% done}. It never says 100%, because the audit may follow.
    *
-   * @param unfinished those of the selected parts that need more runs
+   * @param unfinished the selected parts that need more runs
    */
   String describe(List<PartProgress> selected, List<PartProgress> unfinished) {
     return Math.clamp(Math.round(100 * shareDone(selected, unfinished)), 0, 99) + "% done";
