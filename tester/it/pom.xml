@@ -106,6 +106,13 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
+      <artifactId>labkit-worker</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
       <artifactId>labkit-runner</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

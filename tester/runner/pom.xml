@@ -8,17 +8,12 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-runner</artifactId>
-  <description>The program behind make and ./lab: the command line, sweeps, workers and the playground.</description>
+  <description>The program behind make and ./lab: the command line, sweeps and the playground.</description>
 
   <dependencies>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-harness</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-viewer</artifactId>
+      <artifactId>labkit-explain</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -36,18 +31,6 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-    </dependency>
-    <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-core</artifactId>
       <version>${project.version}</version>
@@ -57,6 +40,13 @@
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-harness</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-worker</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -22,11 +22,19 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>${output}/labkit-runner/classes</directory>
+      <directory>${output}/labkit-worker/classes</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
-        <include>labkit/runner/execution/**</include>
-        <include>labkit/runner/workers/**</include>
+        <include>labkit/**</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${output}/labkit-explain/classes</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>labkit/explain/*</include>
+        <include>labkit/explain/minimize/**</include>
+        <include>META-INF/services/labkit.execution.Advice</include>
       </includes>
     </fileSet>
   </fileSets>

@@ -1,6 +1,6 @@
 package bench;
 
-import labkit.runner.workers.Jit;
+import labkit.workers.Jit;
 
 /** Prints the JVM options of a {@link Jit}, so that benchmarks run with the same ones as sweeps. */
 public final class JitOptions {

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.grader.grades.ShortHash;
-import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WorkerSetup.Minimization;
 
 /** The timeline of a mutant's failure, for {@code make code-clicks}. */
 public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods, boolean isCited) {
@@ -34,7 +34,7 @@ public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods
         MutantSearch.run(
             mutant,
             MutantSearch.Plan.report(mutant, MutantSearch.LAST_SEED, Minimization.NONE),
-            FailureArtifacts.pageOnly(page));
+            WantedFiles.pageOnly(page));
     List<Lines> faulty = new ArrayList<>();
     for (Citations.Method method : Citations.faultyMethods(mutant)) {
       SourceMethod.allIn(mutant.source(method.file())).stream()

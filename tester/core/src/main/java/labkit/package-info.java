@@ -1,9 +1,11 @@
 /**
- * What all modules must agree on: the versions of the grading rules ({@link labkit.Rules}), what
- * the assignments require ({@link labkit.Requirement}), a course's changes to that ({@link
- * labkit.Adaptations}), the list of labs ({@link labkit.Lab}), the project's paths ({@link
- * labkit.ProjectLayout}), and which code is the kit's and which the user's ({@link
- * labkit.CodeOrigin}). The rest are helpers for files, hashes and encodings.
+ * What a course consists of: its labs ({@link labkit.Lab}), what their assignments require ({@link
+ * labkit.Requirement}), the course's changes to that ({@link labkit.Adaptations}), and the
+ * project's paths ({@link labkit.ProjectLayout}). {@link labkit.KitModule} says which of the kit's
+ * code can change a grade.
+ *
+ * <p>{@link labkit.FileTree}, {@link labkit.SourceText} and {@link labkit.ProcessGoneException} are
+ * here because released tests import them.
  */
 @NullMarked
 package labkit;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.ProjectLayout;
-import labkit.TesterSources;
+import labkit.files.TesterSources;
 import labkit.solution.KitFiles;
 import org.apache.commons.lang3.function.Failable;
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
-import labkit.RuleChange;
+import labkit.rules.RuleChange;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 

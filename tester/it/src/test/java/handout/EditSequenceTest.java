@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import labkit.FileTree;
 import labkit.MoreOf;
 import labkit.ProjectLayout;
-import labkit.Rules;
+import labkit.rules.Rules;
 import mutants.Catalog;
 import mutants.Week;
 import org.junit.jupiter.api.BeforeAll;

@@ -15,7 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.Rules;
+import labkit.rules.Rules;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;

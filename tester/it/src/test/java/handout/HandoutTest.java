@@ -15,7 +15,7 @@ import java.util.zip.ZipEntry;
 import labkit.FileTree;
 import labkit.MoreOf;
 import labkit.Sampled;
-import labkit.TesterSources;
+import labkit.files.TesterSources;
 import labkit.handout.UnpackedFiles;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;

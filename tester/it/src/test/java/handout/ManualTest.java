@@ -17,7 +17,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
 import labkit.runner.FlagParser;
 import labkit.runner.Variable;
-import labkit.simulator.Fault;
+import labkit.simulator.choices.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -18,7 +18,7 @@ import labkit.MoreOf;
 import labkit.Requirement;
 import labkit.Sampled;
 import labkit.events.Notice;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,7 +16,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;

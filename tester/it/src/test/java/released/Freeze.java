@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitVersion;
 import labkit.Lab;
-import labkit.Rules;
+import labkit.rules.Rules;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
 import labkit.solution.ReleasedContracts;

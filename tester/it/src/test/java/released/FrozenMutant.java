@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import labkit.FileTree;
-import labkit.Rules;
+import labkit.rules.Rules;
 import mutants.RunHashes;
 import mutants.RunHashes.Run;
 import mutants.SolutionSources;

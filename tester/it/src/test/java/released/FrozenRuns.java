@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.Rules;
 import labkit.TestName;
+import labkit.rules.Rules;
 import mutants.RunHashes.Run;
 import org.apache.commons.lang3.Validate;
 

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.Sha256;
+import labkit.KitModule;
+import labkit.files.Sha256;
 import labkit.script.ScriptFile;
 import labkit.solution.SourceFingerprint;
 import org.apache.commons.lang3.StringUtils;
@@ -33,23 +34,15 @@ record GradedFiles(String version, List<String> fingerprints) {
 
   private static final String LAB_TESTS = "src/test/java";
 
-  /**
-   * Everything that can change a verdict or a grade. {@code analysis} and {@code viewer} only
-   * explain one, and the rest of {@code runner} chooses and prints tests.
-   */
+  /** Everything that can change a verdict or a grade. */
   private static final List<String> SOURCES =
-      List.of(
-          LAB_TESTS,
-          "src/main/java", // the network and the codec, and the packages that a course supplies
-          "tester/harness/src/main/java",
-          "tester/checker/src/main/java",
-          "tester/compiler/src/main/java",
-          "tester/invariants/src/main/java",
-          "tester/simulator/src/main/java",
-          "tester/core/src/main/java",
-          "tester/grader/src/main/java",
-          "tester/runner/src/main/java/labkit/runner/workers",
-          "tester/runner/src/main/java/labkit/runner/execution");
+      Stream.concat(
+              // The latter has the network and the codec, and the packages that a course supplies.
+              Stream.of(LAB_TESTS, "src/main/java"),
+              Stream.of(KitModule.values())
+                  .filter(module -> module.decides() != KitModule.Decides.NOTHING)
+                  .map(module -> module.directory() + "/src/main/java"))
+          .toList();
 
   /** The folders with data that decides a grade, and the names of those files. */
   private static final Map<String, String> DATA =

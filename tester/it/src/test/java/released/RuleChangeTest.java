@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.FileTree;
-import labkit.RuleChange;
+import labkit.rules.RuleChange;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 

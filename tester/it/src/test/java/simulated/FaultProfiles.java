@@ -3,8 +3,8 @@ package simulated;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.cluster.LabTest;
-import labkit.simulator.Fault;
 import labkit.simulator.Simulation;
+import labkit.simulator.choices.Fault;
 import org.junit.jupiter.api.Test;
 
 /** Tests that record which faults their seed enables. */

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.MoreOf;
-import labkit.Rules;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.rules.Rules;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Test;
 

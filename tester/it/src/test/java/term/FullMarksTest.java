@@ -7,9 +7,9 @@ import handout.HandoutCopy.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import labkit.Rules;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.rules.Rules;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import labkit.simulator.slicing.Clue;
+import labkit.explain.code.Clue;
 import org.apache.commons.lang3.Validate;
 
 /**

@@ -10,7 +10,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.verdict.WorkerSetup.RaceDetection;
 
 /**
  * The test that catches a mutant, and labels that rate how helpful its failure report is.

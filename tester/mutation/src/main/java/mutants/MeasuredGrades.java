@@ -7,10 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.Outcome;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
@@ -19,6 +15,10 @@ import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.Outcome;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
@@ -149,9 +149,9 @@ record MeasuredGrades(
     return seeds;
   }
 
-  private static CompletedRun passed(PlannedTest test) {
+  private static StoredRun passed(PlannedTest test) {
     RunKey key = new RunKey(test.name(), RaftImplementation.OWN, 1);
-    return new CompletedRun(
+    return new StoredRun(
         NO_IDENTITY, key, Isolation.NONE, Outcome.PASSED, "", "", "", null, "", 0, 0, 0, 0, null);
   }
 

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.grader.RunResultConverter;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
-import labkit.runner.workers.TaskResult;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.verdict.TaskResult;
 
 /**
  * Caches one solution's runs in a grader journal, so that a measurement can be resumed. The runs
@@ -52,9 +52,9 @@ final class MeasuredRuns implements AutoCloseable {
   }
 
   /** Returns the cached run, or else runs the test and journals the result. */
-  CompletedRun run(Lab lab, String test, int seed) throws IOException {
+  StoredRun run(Lab lab, String test, int seed) throws IOException {
     RunKey key = new RunKey(test, RaftImplementation.OWN, seed);
-    Optional<CompletedRun> cached = journal.find(key);
+    Optional<StoredRun> cached = journal.find(key);
     if (cached.isPresent()) {
       return cached.get();
     }
@@ -67,7 +67,7 @@ final class MeasuredRuns implements AutoCloseable {
     Duration start = process.cpu();
     TaskResult result = process.run(test, seed);
     Duration cpu = process.cpu().minus(start);
-    CompletedRun run =
+    StoredRun run =
         new RunResultConverter(identity, Isolation.NONE, lab, key, key.seedNumber())
             .convert(result, cpu.isNegative() ? Duration.ZERO : cpu);
     if (writer.isEmpty()) {

@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import labkit.FileTree;
+import labkit.execution.Failure;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
 import labkit.mutation.MutantSwitch;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.Jit;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
-import labkit.runner.workers.WorkerSetup.SimulationSetup;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.verdict.WorkerSetup.SimulationSetup;
+import labkit.workers.Jit;
+import labkit.workers.WorkerCommand;
 
 /**
  * Runs tests on one lab's mechanical mutants, and journals each run so that a search can resume.

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.ClassList;
 import labkit.FileTree;
 import labkit.Lab;
-import labkit.SolutionSource;
 import labkit.mutation.CheckedRun;
 import labkit.mutation.InnocentLayer;
 import labkit.runner.ChildProcess;
-import labkit.runner.workers.WorkerMain;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.usercode.ClassList;
+import labkit.usercode.SolutionSource;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.workers.WorkerMain;
 import org.apache.commons.lang3.Validate;
 
 /** A mutant whose other layer comes from a correct design, and the test to run it with. */

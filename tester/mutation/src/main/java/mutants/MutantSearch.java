@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 import labkit.Lab;
 import labkit.TestName;
 import labkit.events.Notice;
-import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.ReplayLine;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.verdict.ReplayLine;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WorkerSetup.Minimization;
 import mutants.Detector.Symptom;
 
 /**
@@ -89,10 +89,10 @@ record MutantSearch(
   }
 
   static MutantSearch run(PatchedSolution mutant, Plan plan) {
-    return run(mutant, plan, FailureArtifacts.NO_FILES);
+    return run(mutant, plan, WantedFiles.NO_FILES);
   }
 
-  static MutantSearch run(PatchedSolution mutant, Plan plan, FailureArtifacts files) {
+  static MutantSearch run(PatchedSolution mutant, Plan plan, WantedFiles files) {
     Detector detector = mutant.detector();
     String testClass = detector.lab().testClassOf(detector.test());
     Path classes =

@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import labkit.ClassList;
 import labkit.FileTree;
 import labkit.ProjectLayout;
-import labkit.SolutionSource;
 import labkit.grader.grades.ShortHash;
 import labkit.solution.AllowList;
 import labkit.solution.Finding;
 import labkit.solution.TaskInstrumenter;
 import labkit.solution.Verifier;
+import labkit.usercode.ClassList;
+import labkit.usercode.SolutionSource;
 
 /**
  * A base solution with patches: a mutant, a correct variant, or a solution that lacks some parts.

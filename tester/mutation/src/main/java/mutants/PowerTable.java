@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import labkit.Lab;
 import labkit.TestName;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.Validate;
 
 /**

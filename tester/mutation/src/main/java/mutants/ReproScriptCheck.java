@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.cluster.ProcessMode;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.InjectionList;
-import labkit.runner.workers.ReplayLine;
-import labkit.runner.workers.Task;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerSetup;
-import labkit.runner.workers.WorkerSetup.Minimization;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.events.MessageDetail;
+import labkit.execution.Failure;
+import labkit.script.ScriptCommand;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
-import labkit.timeline.EventFormatter.MessageDetail;
-import labkit.timeline.ScriptCommand;
+import labkit.simulator.choices.InjectionList;
+import labkit.verdict.ReplayLine;
+import labkit.verdict.Task;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.Minimization;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.workers.Worker;
 
 /**
  * Checks whether the script that the kit generates from a mutant's failure reproduces it.
@@ -67,8 +67,8 @@ record ReproScriptCheck(
             /* monitorMode= */ null,
             WorkerSetup.Tracing.FOR_FAILURES,
             Set.of(),
-            new FailureArtifacts(
-                FailureArtifacts.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT),
+            new WantedFiles(
+                WantedFiles.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT),
             ProcessMode.NONE,
             SimulationWorker.simulation(RaceDetection.OFF, "", Minimization.IF_CHEAP),
             List.of());

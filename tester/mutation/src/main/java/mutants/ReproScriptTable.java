@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import labkit.Lab;
-import labkit.runner.execution.Failure;
+import labkit.execution.Failure;
 
 /**
  * {@code make scripts-of-mistakes}: prints a Markdown table of whether the script generated from

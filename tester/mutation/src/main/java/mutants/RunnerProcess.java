@@ -12,8 +12,8 @@ import labkit.ProjectLayout;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
 import labkit.runner.Main;
-import labkit.runner.workers.Jvm;
-import labkit.runner.workers.Jvm.Cache;
+import labkit.workers.Jvm;
+import labkit.workers.Jvm.Cache;
 
 /** Starts the runner in a separate process, to capture its output as a student would see it. */
 final class RunnerProcess {

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import labkit.grader.grades.CompletedRun;
-import labkit.runner.workers.TaskResult;
+import labkit.grader.grades.StoredRun;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -32,8 +32,8 @@ public final class SkipCounts {
     add(test, outcome == TaskResult.Kind.SKIPPED ? 1 : 0);
   }
 
-  void add(CompletedRun run) {
-    add(run.key().test(), run.outcome() == CompletedRun.Outcome.SKIPPED ? 1 : 0);
+  void add(StoredRun run) {
+    add(run.key().test(), run.outcome() == StoredRun.Outcome.SKIPPED ? 1 : 0);
   }
 
   private void add(String test, int skips) {

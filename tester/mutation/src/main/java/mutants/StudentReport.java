@@ -3,9 +3,9 @@ package mutants;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.events.Screen;
-import labkit.runner.workers.ReplayLine;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.TaskResult.MinimizedFailure;
+import labkit.verdict.ReplayLine;
+import labkit.verdict.TaskResult;
+import labkit.verdict.TaskResult.MinimizedFailure;
 
 /** What a student sees after simulating one failing seed, without the line about the timeline. */
 record StudentReport(List<String> lines, int printedByTest) {

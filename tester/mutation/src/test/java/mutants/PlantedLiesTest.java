@@ -1,7 +1,7 @@
 package mutants;
 
-import static labkit.events.CodeTrace.ABSENT;
-import static labkit.events.CodeTrace.OMITTED;
+import static labkit.timeline.CodeTrace.ABSENT;
+import static labkit.timeline.CodeTrace.OMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,9 +12,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Caller;
-import labkit.events.CodeTrace;
-import labkit.events.CodeTrace.Origin;
-import labkit.events.CodeTrace.Role;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.events.ViolationKind;
@@ -25,6 +22,9 @@ import labkit.mutation.LineTrace.Visit;
 import labkit.mutation.SecondWitness;
 import labkit.mutation.ValueWitness;
 import labkit.simulator.fields.RunningThread;
+import labkit.timeline.CodeTrace;
+import labkit.timeline.CodeTrace.Origin;
+import labkit.timeline.CodeTrace.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,6 @@
 package mutants;
 
-import static labkit.runner.workers.TaskResult.Kind.PASSED;
+import static labkit.verdict.TaskResult.Kind.PASSED;
 import static mutants.TableOptions.exitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import labkit.MoreOf;
 import labkit.events.Screen;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
 import mutants.PowerTable.Power;

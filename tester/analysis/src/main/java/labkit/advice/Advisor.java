@@ -16,6 +16,7 @@ import labkit.events.ThreadPosition;
 import labkit.events.Violation;
 import labkit.monitors.Explainer;
 import labkit.monitors.GuardedMonitors;
+import labkit.monitors.Pace;
 import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;

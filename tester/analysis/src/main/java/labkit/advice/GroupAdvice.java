@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.advice.ServiceStages.Unanswered;
 import labkit.events.ThreadPosition;
+import labkit.monitors.Pace;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 

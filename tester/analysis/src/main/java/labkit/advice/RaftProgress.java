@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import labkit.events.Assumption;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
+import labkit.monitors.Pace;
 import labkit.monitors.facts.ClusterFacts;
 import labkit.monitors.facts.MessagePart;
 import labkit.monitors.facts.Monitor;

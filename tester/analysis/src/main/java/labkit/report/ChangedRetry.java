@@ -6,11 +6,11 @@ import com.google.gson.JsonParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import labkit.UserCode;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.timeline.ClientCall;
 import labkit.timeline.RecordedRpc;
+import labkit.usercode.UserCode;
 
 /** Compares the requests that a clerk sent for one operation, which are normally all the same. */
 final class ChangedRetry {

@@ -11,6 +11,7 @@ import labkit.events.Event;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.events.LogLine;
+import labkit.events.MessageDetail;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
@@ -51,7 +52,7 @@ public final class TextLog {
   }
 
   public static void write(
-      Writer out, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail detailLevel)
+      Writer out, Timeline timeline, RunSummary summary, MessageDetail detailLevel)
       throws IOException {
     TextLog log = new TextLog(timeline, new EventFormatter(timeline, detailLevel));
     writeHeader(out, timeline, summary);

@@ -8,6 +8,7 @@ import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.LogLine;
+import labkit.events.MessageDetail;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
@@ -31,19 +32,7 @@ public final class EventFormatter {
   /** Creates the text log's formatter, which shows more JSON. */
   public EventFormatter(Timeline timeline, MessageDetail detail) {
     this.timeline = timeline;
-    maxJsonLength = detail.maxLength;
-  }
-
-  /** How much to show of messages that are not the paper's RPCs. */
-  public enum MessageDetail {
-    SHORT(OneLine.DEFAULT_LENGTH),
-    WHOLE(1_000_000);
-
-    private final int maxLength;
-
-    MessageDetail(int maxLength) {
-      this.maxLength = maxLength;
-    }
+    maxJsonLength = detail.maxLength();
   }
 
   /** The name of the event's lane (its row in the timeline): "S2", "C0", "net" or "test". */

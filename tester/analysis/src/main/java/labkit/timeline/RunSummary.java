@@ -2,6 +2,7 @@ package labkit.timeline;
 
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.script.ScriptCommand;
 import org.jspecify.annotations.Nullable;
 
 /**

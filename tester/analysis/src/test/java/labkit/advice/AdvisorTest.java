@@ -12,6 +12,7 @@ import labkit.events.ThreadPosition;
 import labkit.events.ThreadPosition.Activity;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.monitors.Pace;
 import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;

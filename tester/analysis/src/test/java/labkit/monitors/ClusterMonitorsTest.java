@@ -3,11 +3,11 @@ package labkit.monitors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import labkit.Rules;
 import labkit.events.Event;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardMonitors;
+import labkit.rules.Rules;
 import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalInt;
-import labkit.Rules;
 import labkit.advice.Habits;
 import labkit.events.Violation;
+import labkit.rules.Rules;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 

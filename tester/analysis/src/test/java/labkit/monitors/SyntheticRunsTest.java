@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
-import labkit.advice.Pace;
 import labkit.events.Assumption;
 import labkit.events.EventListener;
 import labkit.events.RuleId;

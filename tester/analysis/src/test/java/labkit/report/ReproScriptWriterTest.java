@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Event;
 import labkit.events.ServerId;
+import labkit.script.ScriptCommand;
 import labkit.timeline.RunSummary;
-import labkit.timeline.ScriptCommand;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 

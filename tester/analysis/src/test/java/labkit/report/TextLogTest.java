@@ -10,9 +10,9 @@ import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
+import labkit.events.MessageDetail;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
-import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
@@ -84,7 +84,7 @@ class TextLogTest {
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
     assertThat(script.textLog(PASSED)).contains("x".repeat(150)).doesNotContain(data);
     StringWriter out = new StringWriter();
-    TextLog.write(out, script.timeline(), PASSED, EventFormatter.MessageDetail.WHOLE);
+    TextLog.write(out, script.timeline(), PASSED, MessageDetail.WHOLE);
     assertThat(out.toString()).contains(data + "\"} -> S1 #1");
   }
 

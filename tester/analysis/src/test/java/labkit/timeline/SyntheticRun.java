@@ -7,14 +7,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import labkit.Rules;
 import labkit.advice.Advisor;
-import labkit.advice.Pace;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventListener;
 import labkit.events.EventLog;
+import labkit.events.MessageDetail;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
@@ -23,7 +22,9 @@ import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.events.TraceLevel;
 import labkit.monitors.GuardedMonitors;
+import labkit.monitors.Pace;
 import labkit.report.TextLog;
+import labkit.rules.Rules;
 
 /**
  * Builds a run by hand, for tests. Each call adds an event one millisecond after the previous one.
@@ -97,7 +98,7 @@ public final class SyntheticRun {
 
   public String textLog(RunSummary summary) throws IOException {
     StringWriter out = new StringWriter();
-    TextLog.write(out, timeline(), summary, EventFormatter.MessageDetail.SHORT);
+    TextLog.write(out, timeline(), summary, MessageDetail.SHORT);
     return out.toString();
   }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.runner.execution.Failure;
+import labkit.execution.Failure;
 import mutants.Catalog;
 import mutants.Patch;
 import mutants.PatchedSolution;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
-import labkit.CodeOrigin;
+import labkit.usercode.CodeOrigin;
 
 /**
  * Checks the declarations and imports in a solution's files, whatever the files are named.

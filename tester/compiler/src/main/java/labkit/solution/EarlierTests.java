@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import labkit.CacheFolder;
-import labkit.EarlierFiles;
-import labkit.EarlierFiles.Conflict;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.ProjectLayout;
-import labkit.Rules;
 import labkit.SourceText;
+import labkit.files.CacheFolder;
+import labkit.rules.EarlierFiles;
+import labkit.rules.EarlierFiles.Conflict;
+import labkit.rules.Rules;
 
 /**
  * Compiles the tests that some rules run in an {@linkplain EarlierFiles earlier form}. The classes

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import labkit.FileChecksum;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.files.FileChecksum;
 
 /**
  * Detects edits to a command's inputs: source folders, the archives in the project's {@code lib}

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import labkit.CodeOrigin;
 import labkit.FileTree;
+import labkit.usercode.CodeOrigin;
 
 /**
  * Checks and extracts the jars that a solution uses. If the kit has a class of the same name, the

@@ -22,7 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import labkit.FileTree;
-import labkit.MethodReferenceRewriter;
+import labkit.usercode.MethodReferenceRewriter;
 
 /**
  * Instruments a solution so that exceptions in its tasks reach the tester. Where a JDK executor,

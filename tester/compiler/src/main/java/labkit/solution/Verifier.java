@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.CodeOrigin;
+import labkit.usercode.CodeOrigin;
 
 /**
  * Checks a solution's classes against the {@link AllowList}.

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import labkit.CodeOrigin;
-import labkit.UserCode;
+import labkit.usercode.CodeOrigin;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package labkit.events;
 
 import java.util.List;
 import java.util.Optional;
-import labkit.UserCode;
+import labkit.usercode.UserCode;
 
 /**
  * Where a thread is in a solution's code, and what it is doing there.

@@ -3,7 +3,7 @@ package labkit.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import labkit.Rules;
+import labkit.rules.Rules;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

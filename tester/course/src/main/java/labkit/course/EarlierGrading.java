@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import labkit.UsageException;
 import labkit.course.intake.BatchReader;
 import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
@@ -21,7 +22,6 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.TestList;
-import labkit.runner.UsageException;
 
 /**
  * The earlier grades in a results folder. All grades in a folder must share one plan, kit and seed

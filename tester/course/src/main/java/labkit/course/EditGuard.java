@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import labkit.GeneratedFolder;
+import labkit.UsageException;
 import labkit.course.reports.ClassReport;
 import labkit.course.reports.Exports;
 import labkit.course.reports.SubmissionLink;
 import labkit.course.results.ClassResults;
+import labkit.files.GeneratedFolder;
 import labkit.grader.ResultsFolder;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.ExportFiles;
@@ -28,7 +29,6 @@ import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
-import labkit.runner.UsageException;
 
 /**
  * Stops a command before it does any work, if it would end up replacing a file that someone has

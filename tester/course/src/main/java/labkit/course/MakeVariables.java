@@ -3,7 +3,7 @@ package labkit.course;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import labkit.HomeFolder;
+import labkit.files.HomeFolder;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;

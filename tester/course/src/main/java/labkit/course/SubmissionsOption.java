@@ -6,6 +6,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.course.intake.BatchReader;
 import labkit.course.intake.Roster.Batch;
 import labkit.grader.GradingSettings;
@@ -13,7 +14,6 @@ import labkit.grader.ResultsFolder;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.submissions.Submission;
-import labkit.runner.UsageException;
 import picocli.CommandLine.Option;
 
 /** The {@code --submissions} option, shared by the commands that grade all students' work. */

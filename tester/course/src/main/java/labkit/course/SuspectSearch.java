@@ -10,15 +10,15 @@ import labkit.grader.GradingSettings;
 import labkit.grader.SubmissionRunner;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.RunNote;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.sandbox.MachineException;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 
 /**
  * Finds what a replay would report, including the lines of the submission that it would suspect.

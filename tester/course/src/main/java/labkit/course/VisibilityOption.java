@@ -1,7 +1,7 @@
 package labkit.course;
 
+import labkit.UsageException;
 import labkit.course.reports.Visibility;
-import labkit.runner.UsageException;
 import picocli.CommandLine.Option;
 
 /** The {@code --visibility} option of the commands that export to Gradescope. */

@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.grader.InitializerOrders.Program;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
-import labkit.runner.workers.Jit;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.workers.Jit;
 
 /**
  * Decides which of a submission's runs each thread does next, and with which JIT settings.
@@ -273,7 +273,7 @@ final class BatchScheduler {
   }
 
   /** Releases a claimed seed. The run is empty if it was inconclusive. */
-  void finishRun(SeedBatch batch, int seedNumber, Optional<CompletedRun> run) {
+  void finishRun(SeedBatch batch, int seedNumber, Optional<StoredRun> run) {
     run.ifPresent(journal::add);
     claims(batch).seedNumbers.remove(seedNumber);
     updateRanks(batch.test());

@@ -14,8 +14,8 @@ import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
-import labkit.runner.workers.AwakeClock;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.workers.AwakeClock;
 
 /**
  * The processes and the clock that grading depends on. The defaults are the real ones; the kit's

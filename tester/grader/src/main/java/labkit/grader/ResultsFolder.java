@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.KitVersion;
+import labkit.UsageException;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AuditFile;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
@@ -23,10 +23,10 @@ import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
-import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package labkit.grader;
 import labkit.Lab;
 import labkit.TestName;
 import labkit.grader.grades.Plan.PlannedTest;
-import labkit.runner.workers.Jit;
+import labkit.workers.Jit;
 
 /**
  * Estimates the work in a plan's runs, and divides it among the threads that share a submission.

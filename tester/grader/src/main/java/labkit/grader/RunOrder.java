@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import labkit.TestName;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
+import labkit.grader.grades.StoredRun;
 
 /**
  * Decides which of a submission's tests runs next, when grading may end before all of them have
@@ -52,7 +52,7 @@ public interface RunOrder {
     }
 
     static Stage amongSlowFailures(TestProgress test) {
-      if (test.runs().stream().anyMatch(CompletedRun::hasFailed)) {
+      if (test.runs().stream().anyMatch(StoredRun::hasFailed)) {
         return FAILING;
       }
       return test.runs().isEmpty() ? SUSPECT : MORE_SEEDS;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import labkit.grader.InitializerOrders.Program;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
-import labkit.runner.workers.Search;
-import labkit.runner.workers.Task;
+import labkit.verdict.Search;
+import labkit.verdict.Task;
 
 /** Everything that a worker needs for one graded run. */
 @InvalidatesStoredRunsIfChanged

@@ -4,20 +4,20 @@ import java.time.Duration;
 import labkit.Lab;
 import labkit.TestName;
 import labkit.events.ViolationKind;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.Outcome;
-import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.execution.Failure;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.RunNote;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.Outcome;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 
 /**
- * Converts a worker process's report on one run into the {@link CompletedRun} that is stored. The
+ * Converts a worker process's report on one run into the {@link StoredRun} that is stored. The
  * worker has judged the run, just as it does for make.
  */
 @InvalidatesStoredRunsIfChanged
@@ -26,7 +26,7 @@ public record RunResultConverter(
 
   private static final int MAX_TEXT_LENGTH = 400;
 
-  public CompletedRun convert(TaskResult result, Duration cpu) {
+  public StoredRun convert(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
       case PASSED -> completedRun(result, Outcome.PASSED, "", "", cpu);
       case SKIPPED -> skipped(result, cpu);
@@ -39,27 +39,27 @@ public record RunResultConverter(
    * Only tests that set up a particular scenario may be skipped for free. Any other skipped run
    * earns nothing, so skipping a test cannot raise a grade.
    */
-  private CompletedRun skipped(TaskResult result, Duration cpu) {
+  private StoredRun skipped(TaskResult result, Duration cpu) {
     String reason = String.valueOf(result.skipReason());
     return TestName.of(key.test()).isScenario()
-        ? completedRun(result, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, reason, cpu)
+        ? completedRun(result, Outcome.SKIPPED, StoredRun.DOES_NOT_APPLY, reason, cpu)
         : completedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
   /** For a worker that died or was killed before it could report. */
-  CompletedRun convertDeadWorker(Failure failure, Duration cpu) {
+  StoredRun convertDeadWorker(Failure failure, Duration cpu) {
     return failed(TaskResult.workerExited(0, failure), Outcome.CRASHED, cpu);
   }
 
-  private CompletedRun failed(TaskResult result, Outcome outcome, Duration cpu) {
+  private StoredRun failed(TaskResult result, Outcome outcome, Duration cpu) {
     Failure failure = result.requireFailure();
     return completedRun(result, outcome, failure.kind().name(), failure.reason(), cpu);
   }
 
-  private CompletedRun completedRun(
+  private StoredRun completedRun(
       TaskResult result, Outcome outcome, String failureKind, String reason, Duration cpu) {
     ViolationKind violation = result.failure() == null ? null : result.failure().violationKind();
-    return new CompletedRun(
+    return new StoredRun(
         identity,
         key,
         isolation,

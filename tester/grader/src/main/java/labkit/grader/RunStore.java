@@ -2,10 +2,10 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.util.Optional;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.sandbox.MachineException;
 
 /** Where a submission's runs are kept between commands. */
@@ -19,6 +19,6 @@ public interface RunStore {
    * Makes a run that {@link #read} lacked, and keeps it. Empty if it has made only a part of the
    * run, without a failure, and is to be asked again when the {@link RunOrder} says so.
    */
-  Optional<CompletedRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
+  Optional<StoredRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
       throws IOException, MachineException;
 }

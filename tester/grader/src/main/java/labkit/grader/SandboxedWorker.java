@@ -13,16 +13,16 @@ import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.grader.sandbox.ProcessLimits;
 import labkit.grader.sandbox.Sandbox;
-import labkit.runner.workers.ReplayLine;
-import labkit.runner.workers.Search;
-import labkit.runner.workers.Task;
-import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup;
-import labkit.runner.workers.WorkerSetup.Minimization;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
-import labkit.runner.workers.WorkerSetup.SimulationSetup;
-import labkit.runner.workers.WorkerSetup.Tracing;
+import labkit.verdict.ReplayLine;
+import labkit.verdict.Search;
+import labkit.verdict.Task;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.Minimization;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.verdict.WorkerSetup.SimulationSetup;
+import labkit.verdict.WorkerSetup.Tracing;
+import labkit.workers.Worker;
+import labkit.workers.WorkerCommand;
 
 /** A worker (a JVM that runs one test after another) inside a sandbox. */
 @InvalidatesStoredRunsIfChanged

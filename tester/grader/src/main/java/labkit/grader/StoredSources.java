@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import labkit.GeneratedFolder;
+import labkit.files.GeneratedFolder;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;

@@ -11,9 +11,6 @@ import java.util.OptionalInt;
 import labkit.grader.BatchScheduler.Turn;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.compilation.StoredCode;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.PartProgress;
@@ -21,15 +18,18 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.Search;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.Search;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WantedFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,10 +93,10 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     }
 
     @Override
-    public Optional<CompletedRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
+    public Optional<StoredRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
         throws IOException, MachineException {
       try {
-        CompletedRun run = runner.run(request, key);
+        StoredRun run = runner.run(request, key);
         Objects.requireNonNull(journalWriter).add(run);
         return Optional.of(run);
       } catch (InconclusiveException e) {
@@ -227,9 +227,9 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
       throws IOException, MachineException {
     RunKey key = new RunKey(batch.test().name(), batch.raft(), seedNumber);
     Duration start = settings.machine().now();
-    Optional<CompletedRun> run = store.runAndAdd(request(key, runner), key, runner);
+    Optional<StoredRun> run = store.runAndAdd(request(key, runner), key, runner);
     synchronized (this) {
-      if (run.filter(CompletedRun::hasFailed).isPresent()) {
+      if (run.filter(StoredRun::hasFailed).isPresent()) {
         failedRunNanos += settings.machine().now().minus(start).toNanos();
       }
       scheduler.finishRun(batch, seedNumber, run);
@@ -249,7 +249,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Repeats a failed run, or only its failed scenario, without recording it. */
   public Optional<TaskResult> repeatWithTraces(
-      CompletedRun run,
+      StoredRun run,
       Optional<Search.Run> scenario,
       Path timeline,
       String replayProgram,
@@ -258,7 +258,7 @@ public final class SubmissionGrader implements WorkQueue.JobSource {
     RunRequest whole = request(run.key(), runner).replayedBy(replayProgram);
     return runner.runWithTraces(
         scenario.map(Search::only).map(whole::searching).orElse(whole),
-        FailureArtifacts.pageOnly(timeline));
+        WantedFiles.pageOnly(timeline));
   }
 
   /** Repeats a run with race detection, without recording it. */

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.Outcome;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.sandbox.InconclusiveException;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class CrashPolicyTest extends ScriptedRunnerTestBase {
   void aCrashThatRecursCountsIfTheReferenceSurvives() throws Exception {
     machine.replyInTurn(CRASH, CRASH, PASS);
 
-    CompletedRun run = run();
+    StoredRun run = run();
 
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(run.reason()).contains("exit status 7");

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.ProjectLayout;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package labkit.grader;
 
 import java.time.Duration;
-import labkit.runner.execution.Failure;
+import labkit.execution.Failure;
 
 /** What a {@link ScriptedMachine}'s worker does with a request. */
 public sealed interface Reply {

@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.Rules;
 import labkit.events.Notice;
 import labkit.events.Violation;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.execution.Failure;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.TaskResult.Kind;
+import labkit.rules.Rules;
+import labkit.verdict.TaskResult;
+import labkit.verdict.TaskResult.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,12 +56,12 @@ class RunResultConverterTest {
   })
   void onlyTheNewerRulesReplayWithAHash(Rules rules, String test, String hash, String variable) {
     RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
-    CompletedRun run =
-        new CompletedRun(
+    StoredRun run =
+        new StoredRun(
             RunFixtures.IDENTITY,
             key,
             Isolation.NONE,
-            CompletedRun.Outcome.FAILED,
+            StoredRun.Outcome.FAILED,
             "",
             "",
             "",
@@ -84,9 +84,9 @@ class RunResultConverterTest {
     "TestBasic4A, FAILED, SKIPPED, skipped: other names"
   })
   void onlyScriptContractAndTortureTestsMayBeSkipped(
-      String test, CompletedRun.Outcome outcome, String kind, String reason) throws IOException {
+      String test, StoredRun.Outcome outcome, String kind, String reason) throws IOException {
     RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
-    CompletedRun run =
+    StoredRun run =
         new RunResultConverter(
                 RunFixtures.IDENTITY,
                 Isolation.NONE,

@@ -20,8 +20,8 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
-import labkit.runner.workers.Task;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.verdict.Task;
+import labkit.verdict.WorkerSetup.RaceDetection;
 import org.apache.commons.lang3.function.FailableSupplier;
 
 /**

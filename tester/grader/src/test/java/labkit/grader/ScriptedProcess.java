@@ -18,12 +18,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.events.WorkDone;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.Task;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.TaskResult.Details;
-import labkit.runner.workers.TaskResult.Kind;
-import labkit.runner.workers.Worker;
+import labkit.execution.Failure;
+import labkit.verdict.Task;
+import labkit.verdict.TaskResult;
+import labkit.verdict.TaskResult.Details;
+import labkit.verdict.TaskResult.Kind;
+import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.Rules;
 import labkit.grader.ScriptedMachine.Run;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.sandbox.MachineException;
+import labkit.rules.Rules;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base class for tests that run ada's submission on scripted workers. */
@@ -52,15 +52,15 @@ public abstract class ScriptedRunnerTestBase {
   }
 
   /** Runs a seed that is not checked for determinism. */
-  protected final CompletedRun run() throws MachineException {
+  protected final StoredRun run() throws MachineException {
     return run(checkedSeedNumber() + 1);
   }
 
-  final CompletedRun runChecked() throws MachineException {
+  final StoredRun runChecked() throws MachineException {
     return run(checkedSeedNumber());
   }
 
-  private CompletedRun run(int seedNumber) throws MachineException {
+  private StoredRun run(int seedNumber) throws MachineException {
     return runner.run(ADA_CLASS_PATH, RunFixtures.IDENTITY, LAB, key(seedNumber), 123_456);
   }
 

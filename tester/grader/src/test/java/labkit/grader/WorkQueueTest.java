@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import labkit.Rules;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
+import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.Outcome;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.MachineException;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
   void blamesASubmissionThatCannotStartIfTheReferenceCan() throws Exception {
     machine.startOnlyIf(REFERENCE::equals);
 
-    CompletedRun run = run();
+    StoredRun run = run();
 
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(run.reason()).contains("could not start");
@@ -107,7 +107,7 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
     machine.replyWith(run -> new Reply.Passes("worker " + run.worker()));
 
     assertThat(run().hasPassed()).isTrue();
-    assertThat(runChecked().kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    assertThat(runChecked().kind()).isEqualTo(StoredRun.NOT_DETERMINISTIC);
     assertThat(workersUsed()).containsExactly(1, 1, 2);
   }
 
@@ -125,7 +125,7 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
     runner.resumingAnywhere();
     machine.replyWith(run -> new Reply.Passes("run " + run.number()));
 
-    assertThat(runChecked().kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    assertThat(runChecked().kind()).isEqualTo(StoredRun.NOT_DETERMINISTIC);
   }
 
   @Test

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import labkit.SourceText;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import labkit.AtomicFile;
 import labkit.FileTree;
-import labkit.GeneratedFolder;
-import labkit.TargetFolder;
+import labkit.UsageException;
+import labkit.files.AtomicFile;
+import labkit.files.GeneratedFolder;
+import labkit.files.TargetFolder;
 import labkit.packaging.Archive;
-import labkit.runner.UsageException;
 
 /** Where a handout goes: a folder and its zip, side by side in {@code out}. */
 record HandoutFolder(Path out, String name) {

@@ -31,7 +31,7 @@ import javax.lang.model.element.Modifier;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import labkit.solution.SourceUses;
 import org.apache.commons.lang3.StringUtils;
 

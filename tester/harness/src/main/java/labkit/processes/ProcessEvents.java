@@ -3,7 +3,7 @@ package labkit.processes;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import labkit.RemoteThrowable;
+import labkit.usercode.RemoteThrowable;
 import labrpc.NetworkClosedException;
 
 /**

@@ -1,6 +1,6 @@
 package labkit.processes;
 
-import labkit.RemoteThrowable;
+import labkit.usercode.RemoteThrowable;
 
 /** What a {@link Node} (a child JVM) reports to the test's process through remote calls. */
 public interface Reports {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import labkit.Rules;
 import labkit.events.Event;
 import labkit.events.EventListener;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Monitor;
+import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 
 /** The malformed events here stand in for bugs in monitors. */

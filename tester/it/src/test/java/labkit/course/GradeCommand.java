@@ -18,8 +18,8 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.sandbox.Sandbox;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
-import labkit.runner.workers.Jvm;
-import labkit.runner.workers.Jvm.Cache;
+import labkit.workers.Jvm;
+import labkit.workers.Jvm.Cache;
 import org.apache.commons.lang3.function.FailableSupplier;
 
 /** Runs the built grader and its scripts. */

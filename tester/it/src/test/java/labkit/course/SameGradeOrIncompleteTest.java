@@ -27,9 +27,9 @@ import labkit.grader.SampleSettings;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.ScriptedMachine.Run;
 import labkit.grader.TimeLimit;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.Submission;
@@ -156,7 +156,7 @@ class SameGradeOrIncompleteTest {
     assertThat(storedResults(out)).as("seed %d", seed).isEqualTo(storedResults(healthy));
     for (Submission submission : submissions) {
       assertThat(settings.calculator().journal(submission.id(), submission.hash()).all())
-          .extracting(CompletedRun::key)
+          .extracting(StoredRun::key)
           .as("seed %d: no completed run is repeated", seed)
           .doesNotHaveDuplicates();
     }

@@ -17,7 +17,7 @@ import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.ChildProcess;
-import labkit.runner.workers.Jvm;
+import labkit.workers.Jvm;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.BeforeEach;

@@ -16,8 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.TestName;
 import labkit.grader.BatchScheduler.Turn;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
@@ -25,7 +23,9 @@ import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
-import labkit.runner.workers.Jit;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.workers.Jit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -251,7 +251,7 @@ class BatchSchedulerTest {
       while (next.isPresent()) {
         int number = next.getAsInt();
         keys.add(new RunKey(test, batch.raft(), number));
-        CompletedRun run =
+        StoredRun run =
             passes.test(keys.getLast())
                 ? RunFixtures.passed(test, number)
                 : RunFixtures.failed(test, number, "no leader");

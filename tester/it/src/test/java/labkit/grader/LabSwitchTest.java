@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.Rules;
 import labkit.grader.InitializerOrders.Program;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.sandbox.Sandbox;
+import labkit.rules.Rules;
 import labkit.runner.BuiltKit;
-import labkit.runner.workers.Jit;
-import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerSetup;
-import labkit.runner.workers.WorkerSetup.RaceDetection;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.workers.Jit;
+import labkit.workers.Worker;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ class LabSwitchTest {
 
   @TempDir static Path folder;
   private static String classPath;
-  private static CompletedRun freshBlueFirst;
+  private static StoredRun freshBlueFirst;
 
   @BeforeAll
   static void compileAndRunInFreshJvm() throws Exception {
@@ -137,7 +137,7 @@ class LabSwitchTest {
   @Test
   void replacesAWorkerAfterAFailedInitializerAndReportsThatAsAFreshJvmDoes() throws Exception {
     try (SubmissionRunner runner = runner()) {
-      CompletedRun fresh = run(runner, "FailsToInitialize");
+      StoredRun fresh = run(runner, "FailsToInitialize");
       assertThat(fresh.reason()).contains("Broken");
       assertThatTheNextLabGetsANewWorker(runner);
 
@@ -175,7 +175,7 @@ class LabSwitchTest {
     }
   }
 
-  private static void assertSameRun(CompletedRun actual, CompletedRun expected) {
+  private static void assertSameRun(StoredRun actual, StoredRun expected) {
     assertThat(actual.reason()).isEqualTo(expected.reason());
     assertThat(actual.hash()).isEqualTo(expected.hash());
   }
@@ -193,18 +193,17 @@ class LabSwitchTest {
     return runner;
   }
 
-  private static CompletedRun runInFreshJvm(String lab) throws Exception {
+  private static StoredRun runInFreshJvm(String lab) throws Exception {
     try (SubmissionRunner runner = runner()) {
       return run(runner, lab);
     }
   }
 
-  private static CompletedRun run(SubmissionRunner runner, String name) throws Exception {
+  private static StoredRun run(SubmissionRunner runner, String name) throws Exception {
     return run(runner, name, new RunKey("test", RaftImplementation.OWN, 1));
   }
 
-  private static CompletedRun run(SubmissionRunner runner, String name, RunKey key)
-      throws Exception {
+  private static StoredRun run(SubmissionRunner runner, String name, RunKey key) throws Exception {
     Lab lab =
         new Lab(ProjectLayout.CURRENT, name, name, "dice." + name, Set.of("dice"), Set.of(), "");
     return runner.run(classPath, RunFixtures.IDENTITY, lab, key, 42);

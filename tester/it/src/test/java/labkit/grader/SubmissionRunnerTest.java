@@ -11,18 +11,18 @@ import java.util.List;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.Rules;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.Outcome;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.Outcome;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.InconclusiveException;
+import labkit.rules.Rules;
 import labkit.runner.BuiltKit;
-import labkit.runner.execution.FailureArtifacts;
+import labkit.verdict.WantedFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -134,7 +134,7 @@ class SubmissionRunnerTest {
 
   @Test
   void retriesACrashOnceBeforeRecordingIt() throws Exception {
-    CompletedRun run = run("haltsAlways", 1);
+    StoredRun run = run("haltsAlways", 1);
 
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(run.reason()).contains("exit status 7");
@@ -165,7 +165,7 @@ class SubmissionRunnerTest {
   private void assertThatNeitherADisabledTestNorOneWithoutRpcsPasses() throws Exception {
     assertThat(run("isLeftOut", 1).kind()).isEqualTo("SKIPPED");
 
-    CompletedRun run = run("doesNothing", 1);
+    StoredRun run = run("doesNothing", 1);
 
     assertThat(run.hasPassed()).isFalse();
     assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
@@ -175,8 +175,8 @@ class SubmissionRunnerTest {
 
   private void assertThatOneRunInTwentyIsCheckedInASecondProcess() throws Exception {
     assertThat(runAfterChecked("differsByProcess").kind()).isEqualTo("NOTHING_HAPPENED");
-    CompletedRun varying = runChecked("differsByProcess");
-    assertThat(varying.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    StoredRun varying = runChecked("differsByProcess");
+    assertThat(varying.kind()).isEqualTo(StoredRun.NOT_DETERMINISTIC);
     assertThat(runner.mayDependOnMachine(varying)).isFalse();
     assertThat(runChecked("doesNothing").kind()).isEqualTo("NOTHING_HAPPENED");
     assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");
@@ -189,7 +189,7 @@ class SubmissionRunnerTest {
     assertThat(
             runner.runWithTraces(
                 runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1),
-                FailureArtifacts.NO_FILES))
+                WantedFiles.NO_FILES))
         .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("true"));
   }
 
@@ -203,11 +203,11 @@ class SubmissionRunnerTest {
     }
   }
 
-  private CompletedRun runChecked(String test) throws Exception {
+  private StoredRun runChecked(String test) throws Exception {
     return run(test, checkedSeedNumber(test));
   }
 
-  private CompletedRun runAfterChecked(String test) throws Exception {
+  private StoredRun runAfterChecked(String test) throws Exception {
     return run(test, checkedSeedNumber(test) + 1);
   }
 
@@ -224,7 +224,7 @@ class SubmissionRunnerTest {
     return TestList.read(ProjectLayout.CURRENT).lab("TestInitialElection3A");
   }
 
-  private CompletedRun run(String test, int seedIndex) throws Exception {
+  private StoredRun run(String test, int seedIndex) throws Exception {
     return runner.run(
         classPath,
         RunFixtures.IDENTITY,

@@ -10,12 +10,12 @@ import labkit.GoldenFile;
 import labkit.ProjectLayout;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
+import labkit.execution.Failure;
+import labkit.execution.FailureText;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureText;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
+import labkit.verdict.EarlyFailure;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class PerRunReportTest {
     progress = progress("-sim");
     progress.runStarted(new Run("TestA", 7));
 
-    progress.failed(new Worker.Verdict("Fatal: an entry is lost", /* isCostly= */ true));
+    progress.failed(new EarlyFailure("Fatal: an entry is lost", /* isCostly= */ true));
     assertThat(printed()).contains("Fatal: an entry is lost");
 
     progress.aborted(Failure.of(Failure.Kind.STOPPED, "signal: interrupt"));
@@ -93,7 +93,7 @@ class PerRunReportTest {
     progress = progress("-v");
     progress.runStarted(new Run("TestA", 7));
     progress.failed(
-        new Worker.Verdict("Fatal: lost", /* isCostly= */ false, List.of("seed 7: Fatal: lost")));
+        new EarlyFailure("Fatal: lost", /* isCostly= */ false, List.of("seed 7: Fatal: lost")));
     progress.printed("seed 7: Fatal: lost");
     progress.printed("    first wrong: S0");
     progress.aborted(Failure.of(Failure.Kind.STOPPED, "signal: interrupt"));

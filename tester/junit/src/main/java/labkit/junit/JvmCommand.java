@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.Standalone;
 import labkit.simulator.Simulation;
+import labkit.usercode.Standalone;
 
 /**
  * The command that starts a separate JVM for the simulator, so that the user's build needs no agent

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import labkit.UserCode;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
+import labkit.usercode.UserCode;
 
 /**
  * Supervises simulated tests and describes their failures in projects without the labkit-harness

@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.ObservedRuns;
-import labkit.simulator.FieldRecording;
+import labkit.execution.Failure;
+import labkit.explain.ObservedRuns;
+import labkit.explain.fields.FieldRecording;
+import labkit.timeline.CodeTrace;
 
 /** One run's report, and what the two checks make of its statements. */
 public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<Claim> claims) {
@@ -41,7 +42,7 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
       }
       run.log()
           .details()
-          .codeTrace()
+          .attachment(CodeTrace.class)
           .map(ValueWitness::new)
           .ifPresent(values -> claims.addAll(values.check(runs.history(run, values.fields()))));
       results.add(

@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
-import labkit.simulator.FieldRecording;
+import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.fields.RunningThread;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ public final class LineTrace implements AutoCloseable {
       trace.visits.add(
           new Visit(
               Simulation.nanosSinceStart(),
-              FieldRecording.runningThread(),
+              Inspection.runningThread(),
               file,
               method,
               firstLine,

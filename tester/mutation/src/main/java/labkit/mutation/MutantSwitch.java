@@ -10,7 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.stream.IntStream;
-import labkit.runner.workers.WorkerMain;
+import labkit.workers.WorkerMain;
 
 /**
  * Selects one of the mutants that are compiled into a solution, and records which mutants a run

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.events.CodeTrace;
-import labkit.events.CodeTrace.Origin;
-import labkit.events.CodeTrace.Role;
-import labkit.events.CodeTrace.Step;
-import labkit.events.CodeTrace.Value;
 import labkit.events.Event;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
+import labkit.timeline.CodeTrace;
+import labkit.timeline.CodeTrace.Origin;
+import labkit.timeline.CodeTrace.Role;
+import labkit.timeline.CodeTrace.Step;
+import labkit.timeline.CodeTrace.Value;
 
 /**
  * Checks the Code view's values against {@code FIELD=}'s record of the same run. It covers the

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.runner.workers.Jvm.Cache;
+import labkit.workers.Jvm.Cache;
 
 /** Runs a shell command in the kit's root directory, as a user would. */
 public final class ShellCommand {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import labkit.runner.ScriptPlayer;
 import labkit.runner.ScriptPlayer.Result;
-import labkit.runner.workers.Worker;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
+import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

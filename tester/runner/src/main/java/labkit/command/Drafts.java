@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.AtomicFile;
 import labkit.FileTree;
+import labkit.files.AtomicFile;
 import labkit.script.ScriptFile;
 
 /**

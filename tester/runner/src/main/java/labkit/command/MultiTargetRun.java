@@ -15,7 +15,7 @@ import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
 import labkit.TestName;
-import labkit.WithheldTests;
+import labkit.files.WithheldTests;
 import labkit.runner.Main;
 import labkit.runner.Variable;
 import labkit.solution.KitFiles;

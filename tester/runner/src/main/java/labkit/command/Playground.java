@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.runner.ScriptPlayer;
-import labkit.runner.UsageException;
-import labkit.runner.workers.Worker;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
+import labkit.workers.Worker;
 
 /**
  * {@code ./lab play raft1}: serves the playground, a web page on which students build a script (a

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import labkit.Lab;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import labkit.runner.Variable;
 import labkit.serve.Launcher;
 import labkit.serve.Layout;

@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.LabList;
+import labkit.UsageException;
 import labkit.runner.FlagParser;
 import labkit.runner.TestNames;
 import labkit.runner.Typos;
-import labkit.runner.UsageException;
 import labkit.runner.Variable;
 import org.apache.commons.lang3.StringUtils;
 

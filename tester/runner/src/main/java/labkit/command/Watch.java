@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import labkit.UsageException;
 import labkit.runner.Flags;
-import labkit.runner.UsageException;
 import labkit.runner.WatchRound;
 import labkit.runner.WatchScreen;
-import labkit.runner.workers.Worker;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
+import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import labkit.events.Notice;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 
 /** Reports {@code make explore}: each test's coverage, notes and simplest failures. Thread-safe. */

@@ -3,7 +3,7 @@ package labkit.runner;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 
 /**
  * Decides which failures to print in full: the first few distinct ones. The rest get only their

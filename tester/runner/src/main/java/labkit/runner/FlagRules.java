@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import labkit.Lab;
+import labkit.UsageException;
 import labkit.cluster.ProcessMode.Which;
-import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
-import labkit.runner.workers.WorkerSetup.Minimization;
-import labkit.runner.workers.WorkerSetup.MonitorMode;
+import labkit.verdict.WantedFiles.TimelinePolicy;
+import labkit.verdict.WorkerSetup.Minimization;
+import labkit.verdict.WorkerSetup.MonitorMode;
 
 /** Checks that the {@link Flags} are valid in combination. */
 record FlagRules(Flags flags) {

@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.events.RecordedRun;
 import labkit.events.Violation;
-import labkit.runner.execution.BackgroundMonitors;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.execution.FailureText;
-import labkit.runner.execution.RunEvidence;
-import labkit.runner.execution.TestFinder;
+import labkit.execution.BackgroundMonitors;
+import labkit.execution.Failure;
+import labkit.execution.FailureText;
+import labkit.execution.RunEvidence;
+import labkit.execution.TestFinder;
+import labkit.explain.FailureArtifacts;
 import labkit.timeline.RunSummary;
+import labkit.verdict.WantedFiles;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -50,7 +52,7 @@ public final class IdeFailureListener implements TestExecutionListener {
     Failure failure =
         FailureText.of(
             result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
-    FailureArtifacts.DEFAULT.serverStateLines(evidence).forEach(System.out::println);
+    FailureArtifacts.serverStateLines(evidence).forEach(System.out::println);
     String replay = "";
     Optional<RecordedRun> run = evidence.recording();
     Optional<SuggestedCommands> commands =
@@ -69,8 +71,7 @@ public final class IdeFailureListener implements TestExecutionListener {
             failure.lines(),
             replay,
             /* isSimulated= */ false);
-    FailureArtifacts.DEFAULT
-        .write(evidence, summary, Optional.empty())
+    FailureArtifacts.write(WantedFiles.DEFAULT, evidence, summary, Optional.empty())
         .forEach(System.out::println);
   }
 

@@ -5,9 +5,10 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.Worker;
+import labkit.UsageException;
+import labkit.execution.TestMethod;
 import labkit.simulator.Simulation;
+import labkit.workers.Worker;
 
 /**
  * Runs the tests of one class: {@code labkit.runner.Main rsm.RsmTest [flags]}. The tests run in

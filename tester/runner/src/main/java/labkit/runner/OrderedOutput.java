@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import labkit.runner.RunList.Run;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**

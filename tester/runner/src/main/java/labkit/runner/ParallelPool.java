@@ -8,11 +8,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import labkit.execution.Failure;
+import labkit.execution.FailureText;
 import labkit.runner.OrderedOutput.PendingRun;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureText;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
+import labkit.verdict.TaskResult;
+import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

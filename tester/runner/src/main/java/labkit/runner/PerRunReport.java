@@ -7,11 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.TaskResult.MinimizedFailure;
-import labkit.runner.workers.Worker;
+import labkit.verdict.EarlyFailure;
+import labkit.verdict.TaskResult;
+import labkit.verdict.TaskResult.MinimizedFailure;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +112,7 @@ final class PerRunReport extends Reporter {
 
   /** The full report usually follows at once, and would make an early verdict redundant. */
   @Override
-  public synchronized void failed(Worker.Verdict verdict) {
+  public synchronized void failed(EarlyFailure verdict) {
     if (!verdict.opening().isEmpty()) {
       hasRunningTestFailed = true;
       // A later failure may be abbreviated, which leaves out its notes.

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 
 /**
  * Summarizes each test, in order, once all its runs have ended, and discards the tests' own output.

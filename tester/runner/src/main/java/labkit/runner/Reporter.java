@@ -5,10 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import labkit.events.Screen;
+import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
+import labkit.verdict.TaskResult;
+import labkit.workers.Worker;
 
 /**
  * Prints a command's results. A <i>run</i> is one test with one seed. {@link PerRunReport} reports

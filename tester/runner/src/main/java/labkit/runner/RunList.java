@@ -2,7 +2,7 @@ package labkit.runner;
 
 import java.util.ArrayList;
 import java.util.List;
-import labkit.runner.execution.TestMethod;
+import labkit.execution.TestMethod;
 
 /**
  * All runs of a command, in order: each test with each of its seeds. With {@code -count}, the list

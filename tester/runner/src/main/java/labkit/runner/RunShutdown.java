@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.AwakeClock;
-import labkit.runner.workers.ExitDetector;
+import labkit.execution.Failure;
+import labkit.workers.AwakeClock;
+import labkit.workers.ExitDetector;
 import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 

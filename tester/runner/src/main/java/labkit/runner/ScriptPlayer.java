@@ -9,17 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import labkit.execution.Failure;
+import labkit.execution.ScriptSupport;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.ScriptSupport;
-import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerSetup;
 import labkit.script.Grammar;
 import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
+import labkit.verdict.WorkerSetup;
 import labkit.viewer.PlaygroundPage;
+import labkit.workers.Worker;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -3,8 +3,8 @@ package labkit.runner;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.TestMethod;
 
 /**
  * The order in which parallel runs start. The repetitions that {@code -count} asks for start in

@@ -14,8 +14,8 @@ import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.TestName;
-import labkit.WithheldTests;
-import labkit.runner.execution.TestMethod;
+import labkit.execution.TestMethod;
+import labkit.files.WithheldTests;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 
 /** Reports a sweep, which runs each test with many seeds. Thread-safe. */
 final class SweepReport extends PerTestReport {

@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Notice;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 
 /**

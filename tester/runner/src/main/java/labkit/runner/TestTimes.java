@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
-import labkit.AtomicFile;
+import labkit.files.AtomicFile;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**

@@ -8,11 +8,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.UsageException;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
+import labkit.verdict.TaskResult;
+import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package labkit.runner;
 import java.util.List;
 import java.util.Optional;
 import labkit.cluster.ProcessMode.Which;
-import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup;
+import labkit.verdict.WorkerSetup;
+import labkit.workers.WorkerCommand;
 
 /** How many worker processes the flags call for on this machine, and how to start one. */
 record WorkerPlan(Flags flags) {

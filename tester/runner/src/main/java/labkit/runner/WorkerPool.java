@@ -2,13 +2,13 @@ package labkit.runner;
 
 import java.util.ArrayList;
 import java.util.List;
+import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.Jit;
-import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WorkerSetup;
+import labkit.workers.Jit;
+import labkit.workers.Worker;
+import labkit.workers.WorkerCommand;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,10 +16,10 @@ import java.util.Objects;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
-import labkit.AtomicFile;
+import labkit.execution.Failure;
+import labkit.files.AtomicFile;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.SystemUtils;
 

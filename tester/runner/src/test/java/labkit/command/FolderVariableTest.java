@@ -11,7 +11,7 @@ import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

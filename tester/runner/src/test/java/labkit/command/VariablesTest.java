@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import labkit.GoldenFile;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import labkit.runner.Variable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.runner.OrderedOutput.PendingRun;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import labkit.UsageException;
 import org.junit.jupiter.api.Test;
 
 class WatchRoundTest {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import kvraft.KvClerk;
 import kvraft.KvService;
 import labkit.FileTree;
-import labkit.UserCode;
+import labkit.usercode.UserCode;
 import labrpc.NetworkClosedException;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import trace.Probe;

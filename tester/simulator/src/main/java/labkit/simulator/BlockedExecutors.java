@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import labkit.UserCode;
 import labkit.events.Event;
 import labkit.simulator.hooks.JdkInternals;
+import labkit.usercode.UserCode;
 
 /**
  * Finds executors whose threads are all blocked while tasks are queued, such as an event loop that

@@ -3,9 +3,9 @@ package labkit.simulator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import labkit.CommonPool;
-import labkit.UserCode;
 import labkit.events.Event;
+import labkit.usercode.CommonPool;
+import labkit.usercode.UserCode;
 
 /**
  * Notices the first task of a server that blocks in the {@link CommonPool}. The run itself shows no

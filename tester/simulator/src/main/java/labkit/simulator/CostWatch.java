@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import labkit.UserCode;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**

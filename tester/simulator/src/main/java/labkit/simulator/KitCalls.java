@@ -1,6 +1,7 @@
 package labkit.simulator;
 
 import java.util.Objects;
+import labkit.simulator.choices.ChoiceKind;
 import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.hooks.RaceDetector;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package labkit.simulator;
 
-import labkit.UserCode;
+import labkit.usercode.UserCode;
 
 /** Thrown when the code under test calls something that cannot be simulated. */
 public final class NotSimulatedException extends UnsupportedOperationException {

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import labkit.CodeOrigin;
-import labkit.UserCode;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
@@ -18,6 +16,8 @@ import labkit.simulator.hooks.DataRace.Side;
 import labkit.simulator.hooks.DataRace.Stack;
 import labkit.simulator.hooks.ObjectNames;
 import labkit.simulator.hooks.ThreadDescriptor;
+import labkit.usercode.CodeOrigin;
+import labkit.usercode.UserCode;
 
 /**
  * A data race, explained for a student. Each of its two accesses is a {@link Side}.

@@ -1,7 +1,12 @@
 package labkit.simulator;
 
 import java.util.ArrayList;
-import labkit.simulator.ScheduleParameters.SchedulingPolicy;
+import labkit.simulator.choices.ChoiceKind;
+import labkit.simulator.choices.Choices;
+import labkit.simulator.choices.Chooser;
+import labkit.simulator.choices.HashRandom;
+import labkit.simulator.choices.ScheduleParameters;
+import labkit.simulator.choices.ScheduleParameters.SchedulingPolicy;
 
 /**
  * The runnable threads, in the order they will run. Each random decision (a <em>choice</em>) has

@@ -1,11 +1,11 @@
 package labkit.simulator;
 
 import java.util.List;
-import labkit.ClassList;
 import labkit.events.Notice;
 import labkit.simulator.fields.SharedFields;
 import labkit.simulator.fields.SolutionOutline;
 import labkit.simulator.hooks.StaticFieldHooks;
+import labkit.usercode.ClassList;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for {@link SharedFields} in each run that has race detection, whose hooks it needs. */
@@ -20,7 +20,7 @@ public final class SharedFieldWatch {
     if (solution == null) {
       solution = new SolutionOutline(ClassList.SOLUTION.read(), ClassList.PRECOMPILED.read());
     }
-    latest = new SharedFields(solution, FieldRecording::runningThread);
+    latest = new SharedFields(solution, Inspection::runningThread);
     StaticFieldHooks.setStaticFieldListener(null);
   }
 

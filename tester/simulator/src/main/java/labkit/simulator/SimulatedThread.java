@@ -1,21 +1,22 @@
 package labkit.simulator;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
-import labkit.UserCode;
+import java.util.function.IntFunction;
 import labkit.events.Caller;
+import labkit.events.ThreadPosition;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.simulator.hooks.HeldLocks;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
-import labkit.simulator.hooks.ThreadDescriptor;
 import labkit.simulator.hooks.ThreadState;
-import labkit.simulator.slicing.ThreadSteps;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the thread becomes runnable, the JDK submits its continuation here.
  */
 final class SimulatedThread extends RunQueue.Entry
-    implements Executor, ThreadDescriptor, WaitGraph.Node {
+    implements Executor, InspectedThread, WaitGraph.Node {
 
   private static final int NO_PAUSE_REQUESTED = -1;
 
@@ -58,8 +59,7 @@ final class SimulatedThread extends RunQueue.Entry
   /** Created by the first {@link #join}. */
   private @Nullable CountDownLatch terminationLatch;
 
-  /** Created on first use, because only an {@link Investigation} needs it. */
-  private @Nullable ThreadSteps steps;
+  private @Nullable Object attachment;
 
   private @Nullable Runnable continuation;
   private boolean isTakingStackTrace;
@@ -164,9 +164,17 @@ final class SimulatedThread extends RunQueue.Entry
     lastRanNanos = scheduler.timers.nowNanos();
   }
 
-  ThreadSteps steps() {
-    steps = steps == null ? new ThreadSteps(number) : steps;
-    return steps;
+  @Override
+  public <T> T attachment(Class<T> type, IntFunction<T> fromThreadNumber) {
+    if (attachment == null) {
+      attachment = fromThreadNumber.apply(number);
+    }
+    return type.cast(attachment);
+  }
+
+  @Override
+  public long idleSinceNanos() {
+    return lastRanNanos - Timers.START_NANOS;
   }
 
   long lastRanNanos() {
@@ -189,6 +197,12 @@ final class SimulatedThread extends RunQueue.Entry
     return LockSupport.getBlocker(thread) instanceof SimulatedMonitors.Monitor monitor
         ? monitor
         : null;
+  }
+
+  @Override
+  public @Nullable Object blocker() {
+    SimulatedMonitors.Monitor monitor = blockingMonitor();
+    return monitor == null ? LockSupport.getBlocker(thread) : monitor.object;
   }
 
   /** The owner of the java.util.concurrent lock that blocks the thread. A latch has no owner. */
@@ -272,7 +286,7 @@ final class SimulatedThread extends RunQueue.Entry
   }
 
   @Override
-  String sourceLocation() {
+  protected String sourceLocation() {
     return scheduler.runningOrNull() == this
         ? UserCode.innermostLine(stackTrace()).orElse("") // empty if only kit code is running
         : userCodeLocation();
@@ -289,8 +303,23 @@ final class SimulatedThread extends RunQueue.Entry
     }
   }
 
-  /** Whether the thread is blocked on something other than a lock. */
-  boolean isWaitingForResult() {
+  @Override
+  public Optional<ThreadPosition> waitingPosition() {
+    return ThreadPositions.ofWaiter(this);
+  }
+
+  @Override
+  public boolean canWake() {
+    return SpuriousWakeups.canWake(this);
+  }
+
+  @Override
+  public void wake() throws InterruptedException {
+    SpuriousWakeups.wake(this);
+  }
+
+  @Override
+  public boolean isWaitingForResult() {
     return (thread.getState() == Thread.State.WAITING
             || thread.getState() == Thread.State.TIMED_WAITING)
         && blockingMonitor() == null
@@ -298,12 +327,12 @@ final class SimulatedThread extends RunQueue.Entry
   }
 
   @Override
-  String currentRpc() {
+  protected String currentRpc() {
     return kitCalls.currentRpc();
   }
 
-  /** False once the thread has ended or its machine has crashed. */
-  boolean isAlive() {
+  @Override
+  public boolean isAlive() {
     return thread.isAlive() && (host == null || !host.isCrashed());
   }
 

@@ -13,9 +13,13 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.Standalone;
 import labkit.events.Event;
-import labkit.simulator.ScheduleParameters.SchedulingPolicy;
+import labkit.simulator.choices.AllowedInjections;
+import labkit.simulator.choices.ChoiceKind;
+import labkit.simulator.choices.Fault;
+import labkit.simulator.choices.Injection;
+import labkit.simulator.choices.ScheduleParameters;
+import labkit.simulator.choices.ScheduleParameters.SchedulingPolicy;
 import labkit.simulator.hooks.DataRace;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.Hooks;
@@ -25,6 +29,7 @@ import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.StaticState;
+import labkit.usercode.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,14 +8,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import labkit.Standalone;
 import labkit.simulator.StallPoints.Step;
+import labkit.simulator.choices.ChoiceKind;
 import labkit.simulator.hooks.HookHandler;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.hooks.ThreadState;
 import labkit.simulator.rewriting.StaticState;
+import labkit.usercode.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,16 +236,16 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void onOwnerChanged(Object lock, @Nullable Thread owner) {
     SimulatedThread me = scheduler.runningOrNull();
-    LockOrigins origins = scheduler.lockOrigins;
+    Inspection.LockListener listener = scheduler.lockListener;
     if (me != null && owner == null) {
       me.heldLocks.remove(lock);
-      if (origins != null) {
-        origins.onReleased(lock);
+      if (listener != null) {
+        listener.onReleased(lock);
       }
     } else if (me != null && owner == me.thread()) {
       me.heldLocks.add(lock);
-      if (origins != null) {
-        origins.onAcquired(lock, me);
+      if (listener != null) {
+        listener.onAcquired(lock, me);
       }
     }
   }

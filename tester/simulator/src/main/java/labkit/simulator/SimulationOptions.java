@@ -1,7 +1,10 @@
 package labkit.simulator;
 
 import java.util.Set;
-import labkit.simulator.ScheduleParameters.FaultProfile;
+import labkit.simulator.choices.AllowedInjections;
+import labkit.simulator.choices.Fault;
+import labkit.simulator.choices.InjectionRecordingLevel;
+import labkit.simulator.choices.ScheduleParameters.FaultProfile;
 
 /**
  * The settings of a run, apart from its seed.

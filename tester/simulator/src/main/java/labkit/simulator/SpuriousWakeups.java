@@ -3,8 +3,8 @@ package labkit.simulator;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
-import labkit.CodeOrigin;
 import labkit.simulator.hooks.JdkInternals;
+import labkit.usercode.CodeOrigin;
 
 /**
  * Wakes a waiting thread without a signal. Java allows that for {@code wait}, {@code await} and
@@ -16,7 +16,6 @@ final class SpuriousWakeups {
 
   private SpuriousWakeups() {}
 
-  /** False for a sleep, and for a wait inside a queue or a future, which hides such wakeups. */
   static boolean canWake(SimulatedThread thread) {
     Thread.State state = thread.thread().getState();
     if (state != Thread.State.WAITING && state != Thread.State.TIMED_WAITING) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import labkit.UserCode;
 import labkit.events.Event;
 import labkit.events.ThreadPosition;
 import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**

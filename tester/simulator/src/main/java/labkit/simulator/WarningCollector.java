@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.UserCode;
 import labkit.events.Event;
 import labkit.events.Plurals;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.WaitGraph.Wait;
+import labkit.usercode.UserCode;
 
 /**
  * Collects warnings about deadlocks, busy loops, locks held across RPCs, blocking in the common

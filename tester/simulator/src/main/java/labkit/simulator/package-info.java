@@ -6,14 +6,15 @@
  * labkit.simulator.SimulationHookHandler} (implements the hooks that rewritten code calls) and
  * {@link labkit.simulator.Agent} (rewrites classes as they load).
  *
- * <p>A run is determined by {@link labkit.simulator.ScheduleParameters} (drawn once per seed),
- * {@link labkit.simulator.Choices} (every later decision), {@link labkit.simulator.RunQueue} (which
- * thread runs next) and {@link labkit.simulator.Timers} (the clock).
+ * <p>A run is determined by {@link labkit.simulator.choices.ScheduleParameters} (drawn once per
+ * seed), {@link labkit.simulator.choices.Choices} (every later decision), {@link
+ * labkit.simulator.RunQueue} (which thread runs next) and {@link labkit.simulator.Timers} (the
+ * clock).
  *
- * <p>{@link labkit.simulator.Investigation} repeats a failed run to explain a hang.
+ * <p>{@link labkit.simulator.Inspection} is what the code that explains a failure may use.
  *
- * <p>{@code labkit.runner} and {@code labkit.junit} start simulations, and {@code labkit.cluster}
- * queries the running one.
+ * <p>{@code labkit.execution} and {@code labkit.junit} start simulations, and {@code
+ * labkit.cluster} queries the running one.
  */
 @NullMarked
 package labkit.simulator;

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import labkit.simulator.Simulation.Outcome;
+import labkit.simulator.choices.Fault;
 
 /** Runs samples from the package {@code simulated}. Each test class prepares the ones it needs. */
 public final class Samples {

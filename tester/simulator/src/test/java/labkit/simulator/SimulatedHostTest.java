@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
+import labkit.simulator.choices.Fault;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

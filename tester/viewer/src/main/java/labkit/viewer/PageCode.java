@@ -8,8 +8,8 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.util.Optional;
-import labkit.events.CodeTrace;
 import labkit.events.RecordedRun;
+import labkit.timeline.CodeTrace;
 
 /** A run's {@link CodeTrace} as JSON. It is most of a page, so it is prepared in the background. */
 @JsonAdapter(PageCode.Adapter.class)
@@ -24,7 +24,9 @@ public final class PageCode {
   private final Background<Optional<String>> json;
 
   PageCode(RecordedRun recording) {
-    json = new Background<>(() -> recording.log().details().codeTrace().map(GSON::toJson));
+    json =
+        new Background<>(
+            () -> recording.log().details().attachment(CodeTrace.class).map(GSON::toJson));
   }
 
   abstract static class WriteOnly<T> extends TypeAdapter<T> {

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
-import labkit.AtomicFile;
-import labkit.Sha256;
+import labkit.files.AtomicFile;
+import labkit.files.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**

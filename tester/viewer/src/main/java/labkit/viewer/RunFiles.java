@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import labkit.AtomicFile;
-import labkit.GeneratedFolder;
 import labkit.ProjectLayout;
+import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
+import labkit.files.AtomicFile;
+import labkit.files.GeneratedFolder;
 import labkit.report.ReproScript;
 import labkit.report.ReproScriptWriter;
 import labkit.report.TextLog;
-import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
@@ -57,7 +57,7 @@ public final class RunFiles {
   public WrittenFiles write(
       RunSummary summary,
       Destination destination,
-      EventFormatter.MessageDetail messageDetail,
+      MessageDetail messageDetail,
       Optional<SimilarRun> similarRun)
       throws IOException {
     String test =

@@ -20,10 +20,10 @@ import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
-import labkit.timeline.EventFormatter;
+import labkit.script.ScriptCommand;
 import labkit.timeline.RunSummary;
-import labkit.timeline.ScriptCommand;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -216,7 +216,6 @@ class RunFilesTest {
 
   private RunFiles.WrittenFiles write(Path target, Optional<Path> page) throws IOException {
     RunFiles.Destination place = new RunFiles.Destination(target, page);
-    return new RunFiles(recording)
-        .write(summary, place, EventFormatter.MessageDetail.SHORT, Optional.empty());
+    return new RunFiles(recording).write(summary, place, MessageDetail.SHORT, Optional.empty());
   }
 }

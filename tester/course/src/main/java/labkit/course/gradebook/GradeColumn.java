@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.UsageException;
 import labkit.grader.grades.SubmissionResult;
-import labkit.runner.UsageException;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import labkit.UsageException;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.OutputFiles.Output;
 import labkit.course.gradebook.Sheet.Row;
@@ -25,7 +26,6 @@ import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
-import labkit.runner.UsageException;
 import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.lang3.StringUtils;
 

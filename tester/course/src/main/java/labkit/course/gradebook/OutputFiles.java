@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import labkit.GeneratedFolder;
-import labkit.runner.UsageException;
+import labkit.UsageException;
+import labkit.files.GeneratedFolder;
 import org.apache.commons.io.FilenameUtils;
 
 /** The files that go beside the instructor's file. None replaces a file that a person changed. */

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import labkit.UsageException;
 import labkit.course.gradebook.Sheet.Row;
-import labkit.runner.UsageException;
 
 /** Finds or adds the column for the grades in a {@link PlainRoster}, and works out its scale. */
 final class RosterColumns {

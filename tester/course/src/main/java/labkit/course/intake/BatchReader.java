@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.course.intake.Roster.Batch;
 import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
@@ -28,7 +29,6 @@ import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.UploadHistory;
 import labkit.grader.submissions.UploadHistory.Arrival;
-import labkit.runner.UsageException;
 
 /** Reads a batch for grading, together with the uploads that its students made in earlier ones. */
 public final class BatchReader {

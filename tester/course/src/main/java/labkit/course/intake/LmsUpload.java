@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.course.uploads.LmsFileName;
 import labkit.course.uploads.Submitter;
 import labkit.grader.grades.AboutFile;
@@ -19,7 +20,6 @@ import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.ArchiveFormat;
-import labkit.runner.UsageException;
 
 /**
  * A graded upload that an LMS identified by a number of its own. That number means nothing in

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.ViolationKind;
+import labkit.execution.Failure;
 import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
-import labkit.runner.execution.Failure;
 import org.apache.commons.lang3.EnumUtils;
 
 /** Failures that share a cause, in one submission or across a class. */

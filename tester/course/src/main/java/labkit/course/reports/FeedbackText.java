@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Plurals;
 import labkit.events.Violation.Certainty;
+import labkit.execution.Failure;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.NoteGroup;
@@ -19,7 +20,6 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
-import labkit.runner.execution.Failure;
 import org.apache.commons.lang3.Strings;
 
 /** Describes results in words, for the HTML reports and for the text fields of exports. */

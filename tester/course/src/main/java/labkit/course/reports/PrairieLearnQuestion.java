@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.UUID;
 import labkit.DuplicateKey;
 import labkit.SourceText;
+import labkit.UsageException;
 import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.grader.grades.GraderFiles;
-import labkit.runner.UsageException;
 
 /**
  * The settings of a PrairieLearn question. That host pulls only public images, so the question uses

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.Sha256;
+import labkit.files.Sha256;
 import labkit.grader.submissions.FileNames;
 import org.apache.commons.lang3.StringUtils;
 

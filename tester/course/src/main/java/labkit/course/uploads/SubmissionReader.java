@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.Lab;
-import labkit.Sha256;
+import labkit.files.Sha256;
 import labkit.grader.submissions.ChosenFiles;
 import labkit.grader.submissions.Fate;
 import labkit.grader.submissions.FileNames;

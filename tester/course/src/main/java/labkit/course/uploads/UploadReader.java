@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import labkit.Sha256;
+import labkit.files.Sha256;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.ChosenFiles;
 import labkit.grader.submissions.Fate;

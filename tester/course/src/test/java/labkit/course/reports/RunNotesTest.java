@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import labkit.ProjectLayout;
 import labkit.events.Notice;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.JournalLine;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -19,6 +18,7 @@ import labkit.grader.grades.ReplaysFile.SeedSource;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunNote;
 import labkit.grader.grades.RunOutcomes;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.Test;
@@ -75,7 +75,7 @@ class RunNotesTest {
 
   @Test
   void onlyFilesWithNotesMentionThem(@TempDir Path out) throws Exception {
-    CompletedRun noted = RunFixtures.noted(VOTES, 1, HABIT);
+    StoredRun noted = RunFixtures.noted(VOTES, 1, HABIT);
     runs.score(part("3C", runs.test(VOTES, "P"))).write(out.resolve("ada"));
 
     assertThat(JournalLine.parse("line 1", JournalLine.format(noted))).isEqualTo(noted);

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import labkit.ProjectLayout;
 import labkit.grader.GoldenEntries;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.JournalLine;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
@@ -21,6 +20,7 @@ import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunOutcomes;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SkippedRuns;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestList;
@@ -138,7 +138,7 @@ class SkippedRunsTest {
 
   @Test
   void onlySkippedRunsUseJournalFormat2() throws Exception {
-    CompletedRun skipped = RunFixtures.doesNotApply(SCRIPT, 1, REASON);
+    StoredRun skipped = RunFixtures.doesNotApply(SCRIPT, 1, REASON);
 
     assertThat(JournalLine.format(skipped)).startsWith("{\"format\":2,");
     assertThat(JournalLine.parse("line 1", JournalLine.format(skipped))).isEqualTo(skipped);

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32;
-import labkit.FileChecksum;
 import labkit.FileTree;
 import labkit.KitJar;
+import labkit.KitModule;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.files.FileChecksum;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
@@ -27,13 +27,6 @@ import labkit.packaging.Archive;
  * @param files the tests' sources and the workers' JVM flags
  */
 public record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs) {
-
-  /**
-   * Left out of the hash unless annotated with {@link InvalidatesStoredRunsIfChanged}, so that
-   * scoring, reports and the handout can be corrected without repeating any run.
-   */
-  private static final Pattern GRADER_FILES =
-      Pattern.compile("labkit/(grader|course|handout|packaging)/.*");
 
   static KitHash of(ProjectLayout project) throws IOException {
     List<Path> files = new ArrayList<>(TestList.read(project).sources());
@@ -97,8 +90,13 @@ public record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab
     return hash.toString();
   }
 
+  /** Scoring, explanations and pages can be corrected without repeating any run. */
   private static boolean affectsRuns(String name) {
-    return !GRADER_FILES.matcher(name).matches() || (name.endsWith(".class") && isAnnotated(name));
+    return switch (KitModule.ofEntry(name).decides()) {
+      case RUNS -> true;
+      case POINTS -> name.endsWith(".class") && isAnnotated(name);
+      case NOTHING -> false;
+    };
   }
 
   private static boolean isAnnotated(String classFile) {

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.FileTree;
-import labkit.GeneratedFolder;
-import labkit.runner.UsageException;
+import labkit.UsageException;
+import labkit.files.GeneratedFolder;
 
 /**
  * Writes the files that an instructor might also edit, such as tables and feedback pages, and

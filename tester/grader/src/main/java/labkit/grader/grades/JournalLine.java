@@ -23,7 +23,7 @@ public final class JournalLine {
 
   private JournalLine() {}
 
-  public static String format(CompletedRun run) {
+  public static String format(StoredRun run) {
     String json = GSON.toJson(run);
     String prefix =
         FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.ORIGINAL);
@@ -34,13 +34,13 @@ public final class JournalLine {
    * Parses a line, or throws a {@link ParseException} that says how it is corrupt. The location, a
    * file and line number, is only for messages.
    */
-  public static CompletedRun parse(String location, String line)
+  public static StoredRun parse(String location, String line)
       throws ParseException, UnknownFormatException {
     Matcher matcher = LINE.matcher(line);
     if (!matcher.matches() || !matcher.group(1).equals(ShortHash.of(matcher.group(2)))) {
       throw new ParseException(describeCorruption(location, line), 0);
     }
-    return JsonFile.convert(location, JsonParser.parseString(matcher.group(2)), CompletedRun.class);
+    return JsonFile.convert(location, JsonParser.parseString(matcher.group(2)), StoredRun.class);
   }
 
   /** Checks the format first, so that a newer release's line is not reported as corrupt. */
@@ -53,7 +53,7 @@ public final class JournalLine {
     if (!object.has("run")) {
       return "is corrupt: the field run is missing";
     }
-    List<String> problems = JsonShape.problems(object.get("run"), CompletedRun.class);
+    List<String> problems = JsonShape.problems(object.get("run"), StoredRun.class);
     return "is corrupt: "
         + (problems.isEmpty() ? "the checksum does not match" : problems.getFirst());
   }

@@ -30,7 +30,7 @@ public final class JournalWriter implements AutoCloseable {
   }
 
   /** Appends a run durably. If that fails, say because the disk is full, the run does not count. */
-  public synchronized void add(CompletedRun run) throws IOException {
+  public synchronized void add(StoredRun run) throws IOException {
     long lineStart = file.position();
     try {
       addWithoutSync(run);
@@ -42,7 +42,7 @@ public final class JournalWriter implements AutoCloseable {
   }
 
   /** For a cache, which may lose a line. */
-  public synchronized void addWithoutSync(CompletedRun run) throws IOException {
+  public synchronized void addWithoutSync(StoredRun run) throws IOException {
     ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.format(run) + "\n");
     while (line.hasRemaining()) {
       file.write(line);

@@ -21,9 +21,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import labkit.AtomicFile;
 import labkit.DuplicateKey;
 import labkit.FileTree;
+import labkit.files.AtomicFile;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 
 /**

@@ -20,9 +20,9 @@ public record NotedRuns(String test, String part, RunNote note, int count, int r
   }
 
   /** The worst few kinds among one test's runs. */
-  static List<NotedRuns> of(String part, List<CompletedRun> runs) {
+  static List<NotedRuns> of(String part, List<StoredRun> runs) {
     Map<String, NotedRuns> byKind = new LinkedHashMap<>();
-    for (CompletedRun run : runs) {
+    for (StoredRun run : runs) {
       for (RunNote note : run.allNotes()) {
         byKind.merge(
             note.kind(),

@@ -3,10 +3,10 @@ package labkit.grader.grades;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import labkit.grader.grades.CompletedRun.Outcome;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.StoredRun.Outcome;
 
 /** How far the runs of one part have got, and what has failed so far. */
 public record PartProgress(LabPart part, List<TestProgress> tests) {
@@ -22,10 +22,7 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
    *     the test passes on none
    */
   public record TestProgress(
-      PlannedTest test,
-      List<CompletedRun> runs,
-      boolean isFinished,
-      Optional<CompletedRun> failure) {
+      PlannedTest test, List<StoredRun> runs, boolean isFinished, Optional<StoredRun> failure) {
 
     public String name() {
       return test.name();
@@ -43,9 +40,9 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
   private static TestProgress of(PlannedTest test, Scorer scorer, RunJournal journal) {
     Plan plan = scorer.plan();
     List<RaftImplementation> rafts = plan.rafts(scorer.testList().lab(test.name()));
-    List<CompletedRun> runs =
+    List<StoredRun> runs =
         rafts.stream().flatMap(raft -> journal.runsOf(test, raft).stream()).toList();
-    Optional<CompletedRun> failure = Optional.empty();
+    Optional<StoredRun> failure = Optional.empty();
     for (RaftImplementation raft : rafts) {
       failure = runs.stream().filter(it -> it.key().raft() == raft && it.hasFailed()).findFirst();
       if (failure.isEmpty()
@@ -70,24 +67,21 @@ public record PartProgress(LabPart part, List<TestProgress> tests) {
   }
 
   /** The failures, in the plan's order of tests. */
-  public List<CompletedRun> failures() {
+  public List<StoredRun> failures() {
     return tests.stream().flatMap(test -> test.failure().stream()).toList();
   }
 
   /** A part's first test is its most basic one, so if that never passes, most others will fail. */
   public boolean failsFromTheStart() {
     TestProgress first = tests.getFirst();
-    return first.failure.isPresent() && first.runs.stream().noneMatch(CompletedRun::hasPassed);
+    return first.failure.isPresent() && first.runs.stream().noneMatch(StoredRun::hasPassed);
   }
 
   /** Whether a run has hung or killed its worker, or the failed runs have taken a long time. */
   public boolean hasSlowFailures() {
-    List<CompletedRun> failed =
-        tests.stream()
-            .flatMap(test -> test.runs().stream())
-            .filter(CompletedRun::hasFailed)
-            .toList();
+    List<StoredRun> failed =
+        tests.stream().flatMap(test -> test.runs().stream()).filter(StoredRun::hasFailed).toList();
     return failed.stream().anyMatch(run -> run.outcome() == Outcome.CRASHED)
-        || failed.stream().mapToLong(CompletedRun::cpuMs).sum() >= SLOW_FAILURES.toMillis();
+        || failed.stream().mapToLong(StoredRun::cpuMs).sum() >= SLOW_FAILURES.toMillis();
   }
 }

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import labkit.ProjectLayout;
+import labkit.UsageException;
+import labkit.execution.TestFinder.Found;
 import labkit.packaging.Archive;
-import labkit.runner.UsageException;
-import labkit.runner.execution.TestFinder.Found;
 
 /**
  * Describes the tests that a handout grades with. They come compiled, because a handout has no

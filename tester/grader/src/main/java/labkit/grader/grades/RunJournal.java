@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.Outcome;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.StopRules;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.Outcome;
+import labkit.grader.grades.StoredRun.RunKey;
 
 /**
  * A submission's completed runs, each one test with one seed. Each process that grades the
@@ -36,7 +36,7 @@ public final class RunJournal {
   public static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
 
   /** Each key has a list, because several files may record the same run. */
-  private final Map<RunKey, List<CompletedRun>> runs = new HashMap<>();
+  private final Map<RunKey, List<StoredRun>> runs = new HashMap<>();
 
   private final List<String> corruptLineNotes = new ArrayList<>();
   private final List<String> ignoredRunNotes = new ArrayList<>();
@@ -85,7 +85,7 @@ public final class RunJournal {
         continue;
       }
       try {
-        CompletedRun run = JournalLine.parse(file + ", line " + lineNumber, line);
+        StoredRun run = JournalLine.parse(file + ", line " + lineNumber, line);
         if (!run.identity().equals(identity)) {
           ignoredByReason.merge(run.identity().describeDifference(identity), 1, Integer::sum);
         } else if (!run.isolation().isAtLeast(minIsolation)) {
@@ -105,7 +105,7 @@ public final class RunJournal {
                 .formatted(file.getFileName(), Plurals.of(count, "run", "runs"), reason)));
   }
 
-  public void add(CompletedRun run) {
+  public void add(StoredRun run) {
     runs.computeIfAbsent(run.key(), _ -> new ArrayList<>()).add(run);
   }
 
@@ -113,13 +113,13 @@ public final class RunJournal {
    * Returns the recorded run, or empty if it has not completed. A run that was recorded more than
    * once with different results is marked as failed, because it is nondeterministic.
    */
-  public Optional<CompletedRun> find(RunKey key) {
-    List<CompletedRun> records = runs.getOrDefault(key, List.of());
+  public Optional<StoredRun> find(RunKey key) {
+    List<StoredRun> records = runs.getOrDefault(key, List.of());
     if (records.size() <= 1) { // a shortcut, because every run's progress report looks up them all
       return records.isEmpty() ? Optional.empty() : Optional.of(records.getFirst());
     }
     return records.stream()
-        .min(CompletedRun.CANONICAL_ORDER)
+        .min(StoredRun.CANONICAL_ORDER)
         .map(first ->
             records.stream().allMatch(first::agreesWith)
                 ? first
@@ -134,28 +134,28 @@ public final class RunJournal {
    *
    * @param nextSeedNumber the number of the next seed to run; empty if the test is complete
    */
-  public record CountedRuns(List<CompletedRun> runs, OptionalInt nextSeedNumber) {
+  public record CountedRuns(List<StoredRun> runs, OptionalInt nextSeedNumber) {
 
     int passed() {
-      return (int) runs.stream().filter(CompletedRun::hasPassed).count();
+      return (int) runs.stream().filter(StoredRun::hasPassed).count();
     }
 
     int skipped() {
-      return (int) runs.stream().filter(CompletedRun::isSkipped).count();
+      return (int) runs.stream().filter(StoredRun::isSkipped).count();
     }
   }
 
   public CountedRuns countedRuns(PlannedTest test, RaftImplementation raft, StopRules stops) {
-    List<CompletedRun> counted = new ArrayList<>();
+    List<StoredRun> counted = new ArrayList<>();
     Map<String, Integer> crashCounts = new HashMap<>();
     boolean hasPassed = false;
     int executedRuns = 0;
     for (int seedNumber = 1; seedNumber <= test.seeds(); seedNumber++) {
-      Optional<CompletedRun> found = find(new RunKey(test.name(), raft, seedNumber));
+      Optional<StoredRun> found = find(new RunKey(test.name(), raft, seedNumber));
       if (found.isEmpty()) {
         return new CountedRuns(counted, OptionalInt.of(seedNumber));
       }
-      CompletedRun run = found.get();
+      StoredRun run = found.get();
       counted.add(run);
       if (run.isSkipped()) {
         continue;
@@ -174,7 +174,7 @@ public final class RunJournal {
   }
 
   /** All of a test's runs in seed order, even if earlier seeds have yet to run. */
-  List<CompletedRun> runsOf(PlannedTest test, RaftImplementation raft) {
+  List<StoredRun> runsOf(PlannedTest test, RaftImplementation raft) {
     return IntStream.rangeClosed(1, test.seeds())
         .mapToObj(seedNumber -> find(new RunKey(test.name(), raft, seedNumber)))
         .flatMap(Optional::stream)
@@ -192,7 +192,7 @@ public final class RunJournal {
 
   /** The weakest isolation, which is last in the enum's order; empty if there are no runs. */
   public Optional<Isolation> weakestIsolation() {
-    return all().map(CompletedRun::isolation).max(Comparator.naturalOrder());
+    return all().map(StoredRun::isolation).max(Comparator.naturalOrder());
   }
 
   /** The number of recorded runs, including duplicates. */
@@ -201,11 +201,11 @@ public final class RunJournal {
   }
 
   public double cpuSeconds() {
-    return all().mapToLong(CompletedRun::cpuMs).sum() / 1e3;
+    return all().mapToLong(StoredRun::cpuMs).sum() / 1e3;
   }
 
   /** Includes duplicates. */
-  public Stream<CompletedRun> all() {
+  public Stream<StoredRun> all() {
     return runs.values().stream().flatMap(List::stream);
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import labkit.events.Notice;
-import labkit.runner.execution.Failure;
+import labkit.execution.Failure;
 import labkit.script.Scenario;
 import org.jspecify.annotations.Nullable;
 

@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal.CountedRuns;
+import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.Cost;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -190,7 +190,7 @@ public record Scorer(
     // deducts the floors (see credit) from the part's total instead.
     double floor = part.withFailures() == null ? test.floor() : 0;
     double maxCredit =
-        counted.runs().stream().anyMatch(CompletedRun::hasFailed) ? MAX_CREDIT_WITH_FAILURE : 1;
+        counted.runs().stream().anyMatch(StoredRun::hasFailed) ? MAX_CREDIT_WITH_FAILURE : 1;
     double credit = passed == seeds ? 1 : credit((double) passed / seeds, floor, maxCredit);
     return new TestResult(
         test.name(),
@@ -202,7 +202,7 @@ public record Scorer(
         credit,
         rounded(credit * test.points()),
         test.points(),
-        groupByCause(counted, CompletedRun::hasFailed).map(Scorer::toFailureGroup).toList());
+        groupByCause(counted, StoredRun::hasFailed).map(Scorer::toFailureGroup).toList());
   }
 
   /**
@@ -229,19 +229,19 @@ public record Scorer(
   }
 
   /** Groups the matching runs by cause, in order of first occurrence. */
-  private static Stream<List<CompletedRun>> groupByCause(
-      CountedRuns counted, Predicate<CompletedRun> filter) {
+  private static Stream<List<StoredRun>> groupByCause(
+      CountedRuns counted, Predicate<StoredRun> filter) {
     return counted.runs().stream()
         .filter(filter)
-        .collect(groupingBy(CompletedRun::groupingKey, LinkedHashMap::new, toList()))
+        .collect(groupingBy(StoredRun::groupingKey, LinkedHashMap::new, toList()))
         .values()
         .stream();
   }
 
   private static List<SkippedRuns> skipped(LabPart part, CountedRuns counted) {
-    return groupByCause(counted, CompletedRun::isSkipped)
+    return groupByCause(counted, StoredRun::isSkipped)
         .map(runs -> {
-          CompletedRun first = runs.getFirst();
+          StoredRun first = runs.getFirst();
           return new SkippedRuns(
               first.key().test(),
               part.name(),
@@ -253,8 +253,8 @@ public record Scorer(
   }
 
   /** Describes the runs by the first one, and by its first invariant violation (firstWrong). */
-  private static FailureGroup toFailureGroup(List<CompletedRun> runs) {
-    CompletedRun first = runs.getFirst();
+  private static FailureGroup toFailureGroup(List<StoredRun> runs) {
+    StoredRun first = runs.getFirst();
     int seedNumber = first.key().seedNumber();
     return new FailureGroup(
         first.kind(),

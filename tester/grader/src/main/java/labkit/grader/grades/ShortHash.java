@@ -3,7 +3,7 @@ package labkit.grader.grades;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import labkit.Sha256;
+import labkit.files.Sha256;
 
 /** SHA-256, truncated to 64 bits, which is plenty to rule out accidental collisions. */
 public final class ShortHash {

@@ -3,7 +3,7 @@ package labkit.grader.grades;
 import java.util.Objects;
 import java.util.stream.Stream;
 import labkit.events.Violation.Certainty;
-import labkit.runner.execution.Failure;
+import labkit.execution.Failure;
 import org.apache.commons.lang3.Strings;
 
 /**

@@ -94,9 +94,9 @@ public record TestResult(
       this(kind, reason, firstWrong, null, count, run, hash);
     }
 
-    /** What these runs have in common: their {@link CompletedRun#groupingKey()}. */
+    /** What these runs have in common: their {@link StoredRun#groupingKey()}. */
     public String groupingKey() {
-      return CompletedRun.groupingKey(kind, firstWrong, reason);
+      return StoredRun.groupingKey(kind, firstWrong, reason);
     }
   }
 
@@ -114,7 +114,7 @@ public record TestResult(
    * that had no other failures. Returns why such a test's runs were skipped; otherwise empty.
    */
   Optional<String> format1SkipReason() {
-    return failures.stream().allMatch(group -> group.kind().equals(CompletedRun.DOES_NOT_APPLY))
+    return failures.stream().allMatch(group -> group.kind().equals(StoredRun.DOES_NOT_APPLY))
         ? failures.stream().map(FailureGroup::reason).findFirst()
         : Optional.empty();
   }

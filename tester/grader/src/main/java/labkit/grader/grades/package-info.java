@@ -4,10 +4,10 @@
  * labkit.course} reads them.
  *
  * <p>Start with {@link labkit.grader.grades.Plan}, which says what is graded and what it is worth.
- * Each {@link labkit.grader.grades.CompletedRun} goes into a {@link
- * labkit.grader.grades.RunJournal}, from which {@link labkit.grader.grades.Scorer} computes a
- * {@link labkit.grader.grades.SubmissionResult}. Read {@link labkit.grader.grades.FileFormat}
- * before changing anything that is stored.
+ * Each {@link labkit.grader.grades.StoredRun} goes into a {@link labkit.grader.grades.RunJournal},
+ * from which {@link labkit.grader.grades.Scorer} computes a {@link
+ * labkit.grader.grades.SubmissionResult}. Read {@link labkit.grader.grades.FileFormat} before
+ * changing anything that is stored.
  */
 @NullMarked
 package labkit.grader.grades;

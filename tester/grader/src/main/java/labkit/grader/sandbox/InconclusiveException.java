@@ -1,6 +1,6 @@
 package labkit.grader.sandbox;
 
-import labkit.runner.UsageException;
+import labkit.UsageException;
 
 /**
  * Thrown instead of a verdict that the machine may have caused. The submission stays incomplete

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import labkit.runner.workers.OwnCpuTime;
+import labkit.workers.OwnCpuTime;
 
 /**
  * Runs a program with its output in a file, apart from anything that the JVM prints. The file

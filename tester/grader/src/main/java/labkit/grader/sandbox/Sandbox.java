@@ -12,12 +12,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import labkit.CacheFolder;
 import labkit.FileTree;
 import labkit.KitJar;
+import labkit.files.CacheFolder;
 import labkit.grader.grades.Isolation;
-import labkit.runner.workers.AwakeClock;
-import labkit.runner.workers.Jvm;
+import labkit.workers.AwakeClock;
+import labkit.workers.Jvm;
 import org.apache.commons.lang3.SystemUtils;
 
 /**

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import labkit.FileTree;
-import labkit.runner.UsageException;
-import labkit.runner.workers.AwakeClock;
-import labkit.runner.workers.Jvm;
-import labkit.runner.workers.OwnCpuTime;
-import labkit.runner.workers.Worker;
+import labkit.UsageException;
+import labkit.workers.AwakeClock;
+import labkit.workers.Jvm;
+import labkit.workers.OwnCpuTime;
+import labkit.workers.Worker;
 
 /**
  * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it

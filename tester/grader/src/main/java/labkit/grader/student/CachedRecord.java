@@ -4,8 +4,8 @@ import com.google.gson.Gson;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import labkit.CacheFolder;
 import labkit.KitVersion;
+import labkit.files.CacheFolder;
 import labkit.grader.grades.ShortHash;
 
 /** Keeps a record in a cache's JSON file, with a checksum. A damaged file counts as missing. */

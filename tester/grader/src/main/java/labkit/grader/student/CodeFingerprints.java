@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.FileTree;
-import labkit.SolutionSource;
 import labkit.grader.grades.ShortHash;
+import labkit.usercode.SolutionSource;
 
 /**
  * Hashes the part of a compiled solution that a test depends on, so that its results can outlive

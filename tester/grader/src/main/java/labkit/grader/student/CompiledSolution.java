@@ -8,25 +8,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import labkit.CacheFolder;
 import labkit.Lab;
 import labkit.TestName;
+import labkit.execution.TestFinder.Found;
+import labkit.files.CacheFolder;
 import labkit.grader.GradingSettings;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.student.CodeFingerprints.Entry;
 import labkit.grader.student.CodeFingerprints.Fingerprint;
 import labkit.grader.student.RunCache.Place;
 import labkit.grader.submissions.Submission;
-import labkit.runner.execution.TestFinder.Found;
 import labkit.solution.CompilerErrors;
 
 /** A student's code as one command compiles it, and the fingerprints of its parts. Thread-safe. */
@@ -84,7 +84,7 @@ final class CompiledSolution implements RunCache.Code {
   }
 
   /** Whether the packages that the run needs have compiled. */
-  boolean isCompiled(CompletedRun run) {
+  boolean isCompiled(StoredRun run) {
     return KitClasses.isCompiled(folder, run.key().raft(), settings.lab(run.key().test()));
   }
 

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import labkit.GeneratedFolder;
 import labkit.events.Screen;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.execution.Failure;
+import labkit.files.GeneratedFolder;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.FailedScenario;
+import labkit.verdict.FailedScenario;
 
 /** Lays out one failure for {@code make grade}: what happened, why, where, and how to replay it. */
 record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String>> codeNotes) {
@@ -28,12 +28,12 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
   private static final int MAX_NOTES = 3;
 
   /** Known as soon as the run ends, whereas the explanation takes a second run. */
-  List<String> message(CompletedRun failure) {
+  List<String> message(StoredRun failure) {
     return detail(cache.reportOn(failure).lines().getFirst());
   }
 
   /** What follows the message. The last row is the replay command. */
-  List<String> explanation(CompletedRun failure) {
+  List<String> explanation(StoredRun failure) {
     RunKey key = failure.key();
     FailureReport report = cache.reportOn(failure);
     Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
@@ -65,7 +65,7 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
   /**
    * The cache has a timeline for each version of the code. A fixed name lets a browser reload it.
    */
-  private Path publishTimeline(CompletedRun failure) {
+  private Path publishTimeline(StoredRun failure) {
     Path cached = cache.timelineFile(failure);
     Path folder = replays.request().project().timelines();
     try {

@@ -3,12 +3,12 @@ package labkit.grader.student;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.Outcome;
-import labkit.grader.grades.CompletedRun.RunKey;
-import labkit.runner.workers.FailedScenario;
-import labkit.runner.workers.Search;
-import labkit.runner.workers.TaskResult;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.Outcome;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.verdict.FailedScenario;
+import labkit.verdict.Search;
+import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +37,8 @@ record FailureReport(
   }
 
   /** From the worker's result for a graded run. */
-  static FailureReport of(CompletedRun run, TaskResult result) {
-    if (!result.isFailure() || run.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
+  static FailureReport of(StoredRun run, TaskResult result) {
+    if (!result.isFailure() || run.kind().equals(StoredRun.NOT_DETERMINISTIC)) {
       return of(run);
     }
     FailedScenario scenario = result.details().scenario();
@@ -69,7 +69,7 @@ record FailureReport(
   }
 
   /** For a run whose worker has reported no failure. */
-  static FailureReport of(CompletedRun run) {
+  static FailureReport of(StoredRun run) {
     List<String> lines = List.of("Fatal: " + run.reason());
     return new FailureReport(
         run.key(),

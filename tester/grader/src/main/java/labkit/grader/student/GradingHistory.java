@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.LabPart;
-import labkit.runner.workers.Search;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.verdict.Search;
 import org.jspecify.annotations.Nullable;
 
 /**

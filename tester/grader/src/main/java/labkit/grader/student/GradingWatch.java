@@ -2,10 +2,10 @@ package labkit.grader.student;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import labkit.UsageException;
 import labkit.command.HandoutGrader.Request;
 import labkit.command.WatchedFiles;
 import labkit.grader.Signals;
-import labkit.runner.UsageException;
 import labkit.runner.WatchScreen;
 
 /**

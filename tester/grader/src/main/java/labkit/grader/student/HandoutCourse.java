@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.command.HandoutGrader.Request;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
@@ -17,7 +18,6 @@ import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.WorkingCopy;
-import labkit.runner.UsageException;
 import labkit.solution.InputFiles;
 
 /** What a handout knows about how its course grades. */

@@ -3,9 +3,9 @@ package labkit.grader.student;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.TestName;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
+import labkit.grader.grades.StoredRun;
 
 /**
  * Decides when the audit and the race check start beside the last runs. They are a few long jobs,
@@ -34,7 +34,7 @@ final class HeadStart {
   }
 
   private static boolean looksFine(TestProgress test) {
-    return test.runs().stream().noneMatch(CompletedRun::hasFailed)
+    return test.runs().stream().noneMatch(StoredRun::hasFailed)
         && (!test.runs().isEmpty() || TestName.of(test.name()).isExploration());
   }
 

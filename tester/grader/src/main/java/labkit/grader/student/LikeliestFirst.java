@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import labkit.TestName;
 import labkit.grader.RunOrder;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.student.GradingHistory.Failed;
-import labkit.runner.workers.Search;
+import labkit.verdict.Search;
 
 /**
  * The order for a student who is waiting for the next failure: the likeliest and cheapest runs of
@@ -143,7 +143,7 @@ final class LikeliestFirst implements RunOrder {
       return Step.SLOW;
     }
     boolean needsOtherRaft =
-        test.failure().isEmpty() && test.runs().stream().anyMatch(CompletedRun::hasFailed);
+        test.failure().isEmpty() && test.runs().stream().anyMatch(StoredRun::hasFailed);
     if (suspectFor(test.name()).isPresent()) {
       return needsOtherRaft || !isRetried(test) ? Step.SUSPECT : Step.REST_OF_SUSPECT;
     }
@@ -261,18 +261,18 @@ final class LikeliestFirst implements RunOrder {
   }
 
   /** One for each failing test, in the order in which the tests are tried. */
-  List<CompletedRun> failuresOf(PartProgress part) {
+  List<StoredRun> failuresOf(PartProgress part) {
     return part.tests().stream()
         .filter(test -> test.failure().isPresent())
         .sorted(Comparator.comparingInt(test -> position(test.name())))
-        .map(test -> retriedRun(test).filter(CompletedRun::hasFailed).or(test::failure))
+        .map(test -> retriedRun(test).filter(StoredRun::hasFailed).or(test::failure))
         .flatMap(Optional::stream)
         .toList();
   }
 
   // ---- What failed last time
 
-  boolean isSuspect(CompletedRun run) {
+  boolean isSuspect(StoredRun run) {
     return suspectFor(run.key().test()).isPresent();
   }
 
@@ -294,7 +294,7 @@ final class LikeliestFirst implements RunOrder {
             .anyMatch(run -> seedNumber.equals(OptionalInt.of(run.key().seedNumber())));
   }
 
-  private Optional<CompletedRun> retriedRun(TestProgress test) {
+  private Optional<StoredRun> retriedRun(TestProgress test) {
     return suspectFor(test.name())
         .flatMap(
             suspect -> test.runs().stream().filter(it -> it.key().equals(suspect.key())).findAny());

@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.student.GradingHistory.Failed;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class LiveReport {
   private final FailureLines failureLines;
 
   /** A test also fails if its lab does not compile, but the compiler's message says why. */
-  private final Predicate<CompletedRun> isCompiled;
+  private final Predicate<StoredRun> isCompiled;
 
   private final StatusLine status;
   private final Consumer<String> out; // for results
@@ -34,8 +34,8 @@ final class LiveReport {
 
   // Guarded by this.
   private final List<String> compileErrors = new ArrayList<>();
-  private final Map<String, CompletedRun> shownByPart = new HashMap<>();
-  private @Nullable CompletedRun unexplained;
+  private final Map<String, StoredRun> shownByPart = new HashMap<>();
+  private @Nullable StoredRun unexplained;
   private boolean hasReportedSuspect;
   private boolean hasReportedIgnoredFiles;
 
@@ -45,7 +45,7 @@ final class LiveReport {
   LiveReport(
       LikeliestFirst order,
       FailureLines failureLines,
-      Predicate<CompletedRun> isCompiled,
+      Predicate<StoredRun> isCompiled,
       StatusLine status,
       Consumer<String> out,
       Consumer<String> err) {
@@ -105,13 +105,13 @@ final class LiveReport {
 
   private void reportIfCleared(TestProgress test) {
     if (test.failure().isPresent()
-        || (!test.isFinished() && test.runs().stream().anyMatch(CompletedRun::hasFailed))) {
+        || (!test.isFinished() && test.runs().stream().anyMatch(StoredRun::hasFailed))) {
       return; // it fails, at least on one of two Rafts
     }
     hasReportedSuspect = true;
     clearedTest = test.name();
     Failed suspect = order.suspectFor(test.name()).orElseThrow();
-    boolean hasPassed = test.runs().stream().anyMatch(CompletedRun::hasPassed);
+    boolean hasPassed = test.runs().stream().anyMatch(StoredRun::hasPassed);
     if (test.isFinished() && hasPassed) {
       remark(test.name() + " now passes.");
     } else if (hasPassed) {
@@ -127,7 +127,7 @@ final class LiveReport {
    * Prints the message of the failure that is due, if any, and returns it. No other is due until
    * the caller has called {@link #explain}.
    */
-  synchronized Optional<CompletedRun> announce(List<PartProgress> parts) {
+  synchronized Optional<StoredRun> announce(List<PartProgress> parts) {
     return due(parts).map(this::announce);
   }
 
@@ -140,8 +140,8 @@ final class LiveReport {
         && isCompiled.test(order.failuresOf(part).getFirst());
   }
 
-  private CompletedRun announce(PartProgress part) {
-    CompletedRun failure = order.failuresOf(part).getFirst();
+  private StoredRun announce(PartProgress part) {
+    StoredRun failure = order.failuresOf(part).getFirst();
     shownByPart.put(part.part().name(), failure);
     unexplained = failure;
     boolean failsAgain =
@@ -190,9 +190,9 @@ final class LiveReport {
   }
 
   /** One for each failing test, starting with the one that has been printed. */
-  synchronized List<CompletedRun> failuresOf(PartProgress part) {
-    List<CompletedRun> all = order.failuresOf(part);
-    CompletedRun shown = shownByPart.get(part.part().name());
+  synchronized List<StoredRun> failuresOf(PartProgress part) {
+    List<StoredRun> all = order.failuresOf(part);
+    StoredRun shown = shownByPart.get(part.part().name());
     return shown == null
         ? all
         : Stream.concat(

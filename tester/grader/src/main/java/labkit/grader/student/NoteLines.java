@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
 import labkit.events.Screen;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.NotedRuns;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.RunNote;
 import labkit.grader.grades.SkippedRuns;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 
 /** Lays out what keeps a pass of {@code make grade} from being clean: notes and skipped runs. */
 record NoteLines(
@@ -115,7 +115,7 @@ record NoteLines(
         .flatMap(test -> test.runs().stream())
         .filter(run -> run.key().seedNumber() == noted.run())
         .filter(run -> run.allNotes().contains(noted.note()))
-        .map(CompletedRun::key)
+        .map(StoredRun::key)
         .findFirst()
         .orElseThrow();
   }

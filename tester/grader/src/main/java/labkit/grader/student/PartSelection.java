@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.KitJar;
-import labkit.WithheldTests;
+import labkit.UsageException;
+import labkit.files.WithheldTests;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
-import labkit.runner.UsageException;
 
 /**
  * The names of the parts that a student's command grades.

@@ -6,12 +6,12 @@ import java.util.concurrent.CancellationException;
 import labkit.grader.RunRequest;
 import labkit.grader.RunStore;
 import labkit.grader.SubmissionRunner;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.sandbox.MachineException;
-import labkit.runner.workers.Search;
+import labkit.verdict.Search;
 
 /** Makes a student's runs. An exploration first gets a preview: only its likeliest scenarios. */
 record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, WorkShare work)
@@ -28,13 +28,13 @@ record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, 
   }
 
   @Override
-  public Optional<CompletedRun> runAndAdd(RunRequest whole, RunKey key, SubmissionRunner runner)
+  public Optional<StoredRun> runAndAdd(RunRequest whole, RunKey key, SubmissionRunner runner)
       throws IOException, MachineException {
     Optional<Search> preview = order.previewOf(key.test());
     RunRequest request = preview.map(whole::searching).orElse(whole);
     work.onRunStarted(key.test(), preview.isPresent() ? () -> 0 : runner::shareDone);
     order.onRunBegun(key.test());
-    CompletedRun run;
+    StoredRun run;
     try {
       run =
           status.whileDoing(

@@ -11,15 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.events.Notice;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.execution.Failure;
 import labkit.grader.grades.NotedRuns;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.RunNote;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.MachineException;
-import labkit.runner.execution.Failure;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 
 /**
  * Repeats a few passing runs under the race detector, which also finds static fields that servers
@@ -99,8 +99,8 @@ final class RaceCheck {
   private static Stream<RunKey> candidatesIn(PartProgress part) {
     return part.tests().stream()
         .filter(test -> TESTS.contains(test.name()))
-        .flatMap(test -> test.runs().stream().filter(CompletedRun::hasPassed).limit(1))
-        .map(CompletedRun::key);
+        .flatMap(test -> test.runs().stream().filter(StoredRun::hasPassed).limit(1))
+        .map(StoredRun::key);
   }
 
   /** Whether the later run's lab builds on the earlier one's, and so exercises its code too. */

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import labkit.CacheFolder;
+import labkit.files.CacheFolder;
 import labkit.grader.SubmissionRunner;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.RunNote;
 import labkit.grader.grades.ShortHash;
-import labkit.runner.workers.Search;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.verdict.Search;
 
 /**
  * A student's results, filed under the code that they depend on, so that every version with that
@@ -84,7 +84,7 @@ final class RunCache implements AutoCloseable {
     return journal;
   }
 
-  private static Stream<CompletedRun> runsIn(Path folder, GradingIdentity identity) {
+  private static Stream<StoredRun> runsIn(Path folder, GradingIdentity identity) {
     CacheFolder.markUsed(folder);
     try {
       return RunJournal.read(folder, identity, Isolation.NONE).all();
@@ -95,7 +95,7 @@ final class RunCache implements AutoCloseable {
   }
 
   /** Returns whether the run counts. A failure does only with its report. */
-  private boolean tryLoad(CompletedRun run) {
+  private boolean tryLoad(StoredRun run) {
     if (!subjects.contains(subjectOf(run.key()))) {
       return false;
     }
@@ -119,10 +119,10 @@ final class RunCache implements AutoCloseable {
     return Objects.requireNonNull(places.get(subjectOf(key)));
   }
 
-  private String folderOf(CompletedRun run) {
+  private String folderOf(StoredRun run) {
     boolean mayNameLine =
         run.hasFailed()
-            ? !run.kind().equals(CompletedRun.NOT_DETERMINISTIC)
+            ? !run.kind().equals(StoredRun.NOT_DETERMINISTIC)
             : !run.hasPassed()
                 || run.allNotes().stream().anyMatch(it -> it.severity() != RunNote.Severity.GAP);
     return mayNameLine ? placeOf(run.key()).byText : placeOf(run.key()).byBehavior;
@@ -133,7 +133,7 @@ final class RunCache implements AutoCloseable {
   }
 
   /** Adds the run that this runner has just made. */
-  void add(CompletedRun run, SubmissionRunner runner, Search.Scope scope) throws IOException {
+  void add(StoredRun run, SubmissionRunner runner, Search.Scope scope) throws IOException {
     if (!run.hasFailed()) {
       append(run);
       return;
@@ -159,7 +159,7 @@ final class RunCache implements AutoCloseable {
     reports.put(report.key(), report);
   }
 
-  void store(CompletedRun failure, FailureReport report) throws IOException {
+  void store(StoredRun failure, FailureReport report) throws IOException {
     requireIntactCode();
     update(failure, report);
     append(failure);
@@ -173,7 +173,7 @@ final class RunCache implements AutoCloseable {
     }
   }
 
-  synchronized void append(CompletedRun run) {
+  synchronized void append(StoredRun run) {
     String folder = folderOf(run);
     try {
       JournalWriter writer = writers.get(folder);
@@ -200,28 +200,28 @@ final class RunCache implements AutoCloseable {
 
   // ---- Reports
 
-  FailureReport reportOn(CompletedRun failure) {
+  FailureReport reportOn(StoredRun failure) {
     // Only a failure that the journal derives from two runs that disagree has no report.
     return reports.computeIfAbsent(failure.key(), _ -> FailureReport.of(failure));
   }
 
-  void update(CompletedRun failure, FailureReport report) {
+  void update(StoredRun failure, FailureReport report) {
     reports.put(failure.key(), report);
     if (!unstored.contains(failure.key())) {
       CachedRecord.write(reportFile(failure), report);
     }
   }
 
-  private Path reportFile(CompletedRun failure) {
+  private Path reportFile(StoredRun failure) {
     return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".json");
   }
 
-  Path timelineFile(CompletedRun failure) {
+  Path timelineFile(StoredRun failure) {
     return root.resolve(folderOf(failure), ShortHash.of(failure.key().toString()) + ".html");
   }
 
   /** Empty if there is no timeline. */
-  String timelineChecksum(CompletedRun failure) {
+  String timelineChecksum(StoredRun failure) {
     return CacheFolder.read(timelineFile(failure)).map(ShortHash::of).orElse("");
   }
 

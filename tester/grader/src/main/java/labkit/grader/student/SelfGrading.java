@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import labkit.SourceText;
+import labkit.UsageException;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
 import labkit.events.Screen;
@@ -33,8 +34,6 @@ import labkit.grader.WorkerTeam;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.Audits;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
@@ -43,15 +42,16 @@ import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
-import labkit.runner.UsageException;
-import labkit.runner.workers.TaskResult;
 import labkit.solution.InputFiles;
 import labkit.solution.SourceFingerprint;
+import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -343,7 +343,7 @@ final class SelfGrading {
     if (order.awaitsEarlierTest(parts)) {
       return; // its thread reports next
     }
-    for (Optional<CompletedRun> due = live.announce(grader.progress());
+    for (Optional<StoredRun> due = live.announce(grader.progress());
         due.isPresent();
         due = live.announce(grader.progress())) {
       addTraces(due.get(), runner);
@@ -376,7 +376,7 @@ final class SelfGrading {
   }
 
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */
-  private void addTraces(CompletedRun failure, SubmissionRunner runner) throws MachineException {
+  private void addTraces(StoredRun failure, SubmissionRunner runner) throws MachineException {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
       String program = new ReplayCommands(course, request).program(failure.key().raft());

@@ -12,7 +12,6 @@ import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
 import labkit.events.Screen;
 import labkit.grader.grades.AuditFile.Finding;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PlainText;
@@ -20,6 +19,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -236,7 +236,7 @@ final class StandingReport {
   }
 
   private void addFailures(PartProgress part) {
-    List<CompletedRun> failures = live.failuresOf(part);
+    List<StoredRun> failures = live.failuresOf(part);
     addFailure(failures.getFirst());
     if (failures.size() > 1) {
       lines.addAll(
@@ -252,9 +252,9 @@ final class StandingReport {
   }
 
   /** As many as fit on one line. */
-  private static String names(List<CompletedRun> failures) {
+  private static String names(List<StoredRun> failures) {
     List<String> names = new ArrayList<>();
-    for (CompletedRun run : failures) {
+    for (StoredRun run : failures) {
       String test = run.key().test();
       if (!names.isEmpty()
           && String.join(", ", names).length() + test.length() > MAX_NAMES_LENGTH) {
@@ -265,7 +265,7 @@ final class StandingReport {
     return String.join(", ", names);
   }
 
-  private void addFailure(CompletedRun run) {
+  private void addFailure(StoredRun run) {
     String test = run.key().test();
     Lab lab = course.testList().lab(test);
     if (!standing.isCompiled(lab, run.key().raft())) {

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import labkit.runner.ProgressLine;
-import labkit.runner.workers.AwakeClock;
+import labkit.workers.AwakeClock;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.FailableSupplier;
 

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.command.HandoutGrader;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.sandbox.MachineException;
-import labkit.runner.UsageException;
 import labkit.runner.WatchScreen;
 
 /** The commands that the grader adds to a handout: {@code make grade} and {@code make lab4a}. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.FileTree;
-import labkit.Sha256;
+import labkit.files.Sha256;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.StudentsFile.Student;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import labkit.Sha256;
+import labkit.files.Sha256;
 import labkit.grader.submissions.UploadContents.Source;
 import labkit.grader.submissions.UploadContents.Timing;
 import labkit.grader.submissions.UploadHistory.Arrival;

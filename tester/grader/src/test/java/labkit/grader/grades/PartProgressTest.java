@@ -34,7 +34,7 @@ class PartProgressTest {
 
   @Test
   void aFailureCountsBeforeTheEarlierSeedsHaveRun() throws IOException {
-    CompletedRun late = failed(BASIC, 3, "no");
+    StoredRun late = failed(BASIC, 3, "no");
 
     assertThat(failures(PLAN, List.of(late))).containsExactly(late);
   }
@@ -42,7 +42,7 @@ class PartProgressTest {
   @Test
   void aFailureOnTheGivenRaftCountsOnlyOnceTheStudentsRaftHasFailedToo() throws IOException {
     Plan plan = PLAN.withRaft(RaftSetting.BOTH);
-    CompletedRun onGiven = onRaft(RaftImplementation.GIVEN, failed(BASIC, 1, "no"));
+    StoredRun onGiven = onRaft(RaftImplementation.GIVEN, failed(BASIC, 1, "no"));
 
     assertThat(failures(plan, List.of(onGiven, passed(BASIC, 1)))).isEmpty();
     assertThat(failures(plan, List.of(onGiven, failed(BASIC, 2, "no")))).containsExactly(onGiven);
@@ -50,18 +50,17 @@ class PartProgressTest {
 
   @Test
   void aPartFailsFromTheStartUntilItsFirstTestHasPassedWithSomeSeed() throws IOException {
-    CompletedRun failure = failed(BASIC, 1, "no");
+    StoredRun failure = failed(BASIC, 1, "no");
 
     assertThat(firstPart(PLAN, List.of(failure)).failsFromTheStart()).isTrue();
     assertThat(firstPart(PLAN, List.of(failure, passed(BASIC, 3))).failsFromTheStart()).isFalse();
   }
 
-  private static List<CompletedRun> failures(Plan plan, List<CompletedRun> runs)
-      throws IOException {
+  private static List<StoredRun> failures(Plan plan, List<StoredRun> runs) throws IOException {
     return firstPart(plan, runs).failures();
   }
 
-  private static PartProgress firstPart(Plan plan, List<CompletedRun> runs) throws IOException {
+  private static PartProgress firstPart(Plan plan, List<StoredRun> runs) throws IOException {
     return PartProgress.of(scorer(plan), journalOf(runs)).getFirst();
   }
 
@@ -69,7 +68,7 @@ class PartProgressTest {
     return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key");
   }
 
-  private static RunJournal journalOf(List<CompletedRun> runs) {
+  private static RunJournal journalOf(List<StoredRun> runs) {
     RunJournal journal = new RunJournal();
     runs.forEach(journal::add);
     return journal;

@@ -11,7 +11,7 @@ import java.util.List;
 import labkit.Adaptations;
 import labkit.ProjectLayout;
 import labkit.Requirement;
-import labkit.runner.UsageException;
+import labkit.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

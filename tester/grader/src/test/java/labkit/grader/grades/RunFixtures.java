@@ -2,10 +2,10 @@ package labkit.grader.grades;
 
 import java.util.List;
 import labkit.events.Notice;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.Outcome;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.Outcome;
+import labkit.grader.grades.StoredRun.RunKey;
 
 /** Creates sample runs. */
 public final class RunFixtures {
@@ -14,14 +14,14 @@ public final class RunFixtures {
 
   private RunFixtures() {}
 
-  public static CompletedRun passed(String test, int seedIndex) {
+  public static StoredRun passed(String test, int seedIndex) {
     return run(test, seedIndex, Outcome.PASSED, "", "", "a" + seedIndex);
   }
 
-  public static CompletedRun noted(String test, int seedIndex, Notice... notices) {
+  public static StoredRun noted(String test, int seedIndex, Notice... notices) {
     RunKey key = new RunKey(test, RaftImplementation.OWN, seedIndex);
     List<RunNote> notes = RunNote.of(List.of(notices));
-    return new CompletedRun(
+    return new StoredRun(
         IDENTITY,
         key,
         Isolation.BOX,
@@ -38,41 +38,41 @@ public final class RunFixtures {
         notes);
   }
 
-  public static CompletedRun failed(String test, int seedIndex, String reason) {
+  public static StoredRun failed(String test, int seedIndex, String reason) {
     return run(test, seedIndex, Outcome.FAILED, "FATAL", reason, "f" + seedIndex);
   }
 
-  public static CompletedRun doesNotApply(String test, int seedIndex, String why) {
-    return run(test, seedIndex, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, why, "");
+  public static StoredRun doesNotApply(String test, int seedIndex, String why) {
+    return run(test, seedIndex, Outcome.SKIPPED, StoredRun.DOES_NOT_APPLY, why, "");
   }
 
-  public static CompletedRun crashed(String test, int seedIndex, String reason) {
+  public static StoredRun crashed(String test, int seedIndex, String reason) {
     return run(test, seedIndex, Outcome.CRASHED, "PANIC", reason, "");
   }
 
-  public static CompletedRun withIdentity(GradingIdentity identity, CompletedRun run) {
+  public static StoredRun withIdentity(GradingIdentity identity, StoredRun run) {
     return run(identity, run.key(), run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
-  public static CompletedRun onRaft(RaftImplementation raft, CompletedRun run) {
+  public static StoredRun onRaft(RaftImplementation raft, StoredRun run) {
     RunKey key = new RunKey(run.key().test(), raft, run.key().seedNumber());
     return run(run.identity(), key, run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
-  private static CompletedRun run(
+  private static StoredRun run(
       String test, int seedIndex, Outcome outcome, String kind, String reason, String hash) {
     return run(
         IDENTITY, new RunKey(test, RaftImplementation.OWN, seedIndex), outcome, kind, reason, hash);
   }
 
-  private static CompletedRun run(
+  private static StoredRun run(
       GradingIdentity identity,
       RunKey key,
       Outcome outcome,
       String kind,
       String reason,
       String hash) {
-    return new CompletedRun(
+    return new StoredRun(
         identity,
         key,
         Isolation.BOX,

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import labkit.grader.GoldenEntries;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.RunJournal.CountedRuns;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,9 +167,9 @@ class RunJournalTest {
 
   @Test
   void ignoresRunsWithWeakerIsolation() throws IOException {
-    CompletedRun run = passed("TestX", 1);
-    CompletedRun unisolated =
-        new CompletedRun(
+    StoredRun run = passed("TestX", 1);
+    StoredRun unisolated =
+        new StoredRun(
             IDENTITY,
             run.key(),
             Isolation.NONE,
@@ -194,11 +194,11 @@ class RunJournalTest {
   void treatsConflictingOutcomesAsAFailure() throws IOException {
     write("a", passed("TestX", 1), passed("TestX", 2));
     write("b", failed("TestX", 1, "no"), passed("TestX", 2));
-    CompletedRun one = read().find(key(1)).orElseThrow();
+    StoredRun one = read().find(key(1)).orElseThrow();
     write("a", failed("TestX", 1, "no"), passed("TestX", 2));
     write("b", passed("TestX", 1), passed("TestX", 2));
 
-    assertThat(one.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
+    assertThat(one.kind()).isEqualTo(StoredRun.NOT_DETERMINISTIC);
     assertThat(one.hasPassed()).isFalse();
     assertThat(read().find(key(1))).contains(one);
     assertThat(read().find(key(2)).orElseThrow().hasPassed()).isTrue();
@@ -227,23 +227,23 @@ class RunJournalTest {
 
   @Test
   void stopsAfterInitialFailures() {
-    List<CompletedRun> runs = new ArrayList<>();
+    List<StoredRun> runs = new ArrayList<>();
     for (int seedIndex = 1; seedIndex <= 4; seedIndex++) {
       runs.add(failed("TestX", seedIndex, "no"));
     }
-    CountedRuns stopped = countedRuns(runs.toArray(CompletedRun[]::new));
+    CountedRuns stopped = countedRuns(runs.toArray(StoredRun[]::new));
     runs.add(passed("TestX", 5)); // exists, but is past the stopping point
 
     assertThat(stopped.nextSeedNumber()).isEmpty();
-    assertThat(countedRuns(runs.toArray(CompletedRun[]::new))).isEqualTo(stopped);
+    assertThat(countedRuns(runs.toArray(StoredRun[]::new))).isEqualTo(stopped);
     runs.set(1, passed("TestX", 2));
-    assertThat(countedRuns(runs.toArray(CompletedRun[]::new)).nextSeedNumber())
+    assertThat(countedRuns(runs.toArray(StoredRun[]::new)).nextSeedNumber())
         .isEqualTo(OptionalInt.of(6));
   }
 
   @Test
   void stopsAfterSimilarCrashes() {
-    CompletedRun first = passed("TestX", 1);
+    StoredRun first = passed("TestX", 1);
 
     assertThat(
             countedRuns(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "exit"))
@@ -257,26 +257,26 @@ class RunJournalTest {
 
   @Test
   void theOrderOfLinesAndFilesChangesNothing() throws IOException {
-    List<CompletedRun> runs = new ArrayList<>();
+    List<StoredRun> runs = new ArrayList<>();
     for (int seedIndex = 1; seedIndex <= 20; seedIndex++) {
       runs.add(
           seedIndex % 3 == 0
               ? failed("TestX", seedIndex, "no " + seedIndex)
               : passed("TestX", seedIndex));
     }
-    CountedRuns expected = countedRuns(runs.toArray(CompletedRun[]::new));
+    CountedRuns expected = countedRuns(runs.toArray(StoredRun[]::new));
 
     for (int i = 0; i < 5; i++) {
       Collections.shuffle(runs, new Random(i));
-      write("a", runs.subList(0, 7 + i).toArray(CompletedRun[]::new));
-      write("b", runs.subList(5, 20).toArray(CompletedRun[]::new));
+      write("a", runs.subList(0, 7 + i).toArray(StoredRun[]::new));
+      write("b", runs.subList(5, 20).toArray(StoredRun[]::new));
       assertThat(read().countedRuns(TEST, RaftImplementation.OWN, STOPS)).isEqualTo(expected);
     }
   }
 
-  private static CountedRuns countedRuns(CompletedRun... runs) {
+  private static CountedRuns countedRuns(StoredRun... runs) {
     RunJournal journal = new RunJournal();
-    for (CompletedRun run : runs) {
+    for (StoredRun run : runs) {
       journal.add(run);
     }
     return journal.countedRuns(TEST, RaftImplementation.OWN, STOPS);
@@ -286,9 +286,9 @@ class RunJournalTest {
     return new RunKey("TestX", RaftImplementation.OWN, seedIndex);
   }
 
-  private Path write(String process, CompletedRun... runs) throws IOException {
+  private Path write(String process, StoredRun... runs) throws IOException {
     StringBuilder text = new StringBuilder();
-    for (CompletedRun run : runs) {
+    for (StoredRun run : runs) {
       text.append(JournalLine.format(run)).append('\n');
     }
     return Files.writeString(folder.resolve(RunJournal.PREFIX + process + RunJournal.SUFFIX), text);

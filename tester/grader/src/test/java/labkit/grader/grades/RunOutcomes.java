@@ -32,7 +32,7 @@ public final class RunOutcomes {
 
   public void add(RaftImplementation raft, String test, String runs) {
     for (int seedIndex = 1; seedIndex <= runs.length(); seedIndex++) {
-      CompletedRun run =
+      StoredRun run =
           switch (runs.charAt(seedIndex - 1)) {
             case 'P' -> RunFixtures.passed(test, seedIndex);
             case 'F' -> RunFixtures.failed(test, seedIndex, "two leaders");
@@ -42,7 +42,7 @@ public final class RunOutcomes {
     }
   }
 
-  public void add(CompletedRun run) {
+  public void add(StoredRun run) {
     journal.add(run);
   }
 

@@ -3,10 +3,10 @@ package labkit.grader.grades;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import labkit.Rules;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.PlanId;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.rules.Rules;
 
 /** Sample results with every field filled in, and sample plans. */
 public final class Samples {

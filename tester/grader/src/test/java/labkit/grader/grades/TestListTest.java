@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.Rules;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
+import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.execution.Failure;
+import labkit.execution.Failure.Kind;
 import labkit.grader.grades.RunFixtures;
-import labkit.runner.execution.Failure;
-import labkit.runner.execution.Failure.Kind;
-import labkit.runner.workers.TaskResult;
+import labkit.verdict.TaskResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.runner.ProgressLine;
-import labkit.runner.workers.Search;
+import labkit.verdict.Search;
 import org.junit.jupiter.api.Test;
 
 class LiveReportTest {
 
-  private static final CompletedRun FAILS_4A = RunFixtures.failed("TestBasic4A", 2, "early");
-  private static final CompletedRun FAILS_4B = RunFixtures.failed("TestBasic4B", 1, "late");
+  private static final StoredRun FAILS_4A = RunFixtures.failed("TestBasic4A", 2, "early");
+  private static final StoredRun FAILS_4B = RunFixtures.failed("TestBasic4B", 1, "late");
 
   private final List<String> printed = new ArrayList<>();
   private final RunJournal journal = new RunJournal();
@@ -91,9 +91,9 @@ class LiveReportTest {
   @Test
   void onlyAFailureInAnEarlierPartFollowsTheFirst() throws IOException {
     LiveReport live = report(orderAfter());
-    CompletedRun explored = RunFixtures.failed("TestExploreCalls4A", 1, "explored");
+    StoredRun explored = RunFixtures.failed("TestExploreCalls4A", 1, "explored");
 
-    for (CompletedRun run :
+    for (StoredRun run :
         List.of(RunFixtures.passed("TestBasic4A", 1), FAILS_4B, explored, FAILS_4A)) {
       finish(live, run);
     }
@@ -212,7 +212,7 @@ class LiveReportTest {
     return new LiveReport(order, lines, _ -> true, status, printed::add, printed::add);
   }
 
-  private void finish(LiveReport live, CompletedRun run) throws IOException {
+  private void finish(LiveReport live, StoredRun run) throws IOException {
     journal.add(run);
     live.update(parts());
     if (live.announce(parts()).isPresent()) {

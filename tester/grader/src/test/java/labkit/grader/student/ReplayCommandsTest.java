@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import labkit.events.Notice;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunNote;
 import labkit.grader.grades.RunNote.Severity;
-import labkit.runner.workers.FailedScenario;
-import labkit.runner.workers.Search;
+import labkit.grader.grades.StoredRun.RunKey;
+import labkit.verdict.FailedScenario;
+import labkit.verdict.Search;
 import org.junit.jupiter.api.Test;
 
 class ReplayCommandsTest {

@@ -10,12 +10,12 @@ import java.util.List;
 import labkit.FileTree;
 import labkit.grader.Reply;
 import labkit.grader.ScriptedRunnerTestBase;
-import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.StoredRun;
 import labkit.grader.student.RunCache.Place;
-import labkit.runner.workers.Search;
+import labkit.verdict.Search;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RunCacheTest extends ScriptedRunnerTestBase {
 
-  private static final CompletedRun PASS = RunFixtures.passed("TestA", 1);
-  private static final CompletedRun FAILURE = RunFixtures.failed("TestA", 2, "no");
+  private static final StoredRun PASS = RunFixtures.passed("TestA", 1);
+  private static final StoredRun FAILURE = RunFixtures.failed("TestA", 2, "no");
   private static final FailureReport REPORT =
       new FailureReport(
           FAILURE.key(), List.of("Fatal: no", "at Raft.java:7"), List.of(), null, false, "");
@@ -109,7 +109,7 @@ class RunCacheTest extends ScriptedRunnerTestBase {
 
   @Test
   void keepsNondeterminismButNoOtherFailureWhenLinesMove() throws IOException {
-    CompletedRun varying = PASS.asNondeterministic("it varies");
+    StoredRun varying = PASS.asNondeterministic("it varies");
     try (RunCache cache = open("text")) {
       cache.read();
       cache.store(FAILURE, REPORT);
@@ -123,7 +123,7 @@ class RunCacheTest extends ScriptedRunnerTestBase {
   @ValueSource(booleans = {false, true})
   void keepsAFailureUnlessTheWorkerDied(boolean dies) throws Exception {
     machine.replyInTurn(dies ? Reply.CRASH : Reply.failure("no leader"));
-    CompletedRun failure = run();
+    StoredRun failure = run();
     Lines code = new Lines("text", true);
 
     try (RunCache cache = open(code, failure.key().test())) {

@@ -21,8 +21,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.RunOrder;
-import labkit.grader.grades.CompletedRun;
-import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
@@ -38,6 +36,8 @@ import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.Scorer;
+import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.student.GradingHistory.Failed;
 import org.junit.jupiter.api.Test;
@@ -187,7 +187,7 @@ class RunOrderTest {
   @Test
   void theHistoryKnowsWhichPartsHavePassedAndWhichAreNotStarted() throws IOException {
     RunJournal journal = new RunJournal();
-    CompletedRun first = failed("TestConcurrent4A", 1, "no");
+    StoredRun first = failed("TestConcurrent4A", 1, "no");
     journal.add(first);
     journal.add(failed("TestBasic4B", 1, "no"));
     List<Failed> found = List.of(new Failed(first.key(), "new", null));
@@ -221,7 +221,7 @@ class RunOrderTest {
         Set.of());
   }
 
-  private static BiFunction<String, Integer, CompletedRun> failing(String failingTest) {
+  private static BiFunction<String, Integer, StoredRun> failing(String failingTest) {
     return (test, seed) -> test.equals(failingTest) ? failed(test, seed, "no") : passed(test, seed);
   }
 
@@ -230,7 +230,7 @@ class RunOrderTest {
   }
 
   /** The tests that one thread would run, in order. A preview is in parentheses. */
-  private static String runs(RunOrder order, BiFunction<String, Integer, CompletedRun> solution)
+  private static String runs(RunOrder order, BiFunction<String, Integer, StoredRun> solution)
       throws IOException {
     Scorer scorer = scorer();
     RunJournal journal = new RunJournal();

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.UserCode;
 import labkit.simulator.Simulation;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
-import labkit.CommonPool;
-import labkit.UserCode;
 import labkit.events.Plurals;
+import labkit.usercode.CommonPool;
+import labkit.usercode.UserCode;
 
 /**
  * Explains a real-time failure by noticing that the {@link CommonPool} is starved: tasks are queued

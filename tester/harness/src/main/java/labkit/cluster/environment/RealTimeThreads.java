@@ -19,11 +19,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.UserCode;
 import labkit.events.ThreadPosition;
 import labkit.events.ThreadPosition.Activity;
 import labkit.simulator.ThreadPositions;
 import labkit.simulator.WaitGraph.Wait;
+import labkit.usercode.UserCode;
 
 /**
  * Says what a real-time test's threads are doing in a solution's code. The JVM does not safely

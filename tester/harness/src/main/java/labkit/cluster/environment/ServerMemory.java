@@ -2,7 +2,7 @@ package labkit.cluster.environment;
 
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
-import labkit.ObjectSize;
+import labkit.usercode.ObjectSize;
 import org.apiguardian.api.API;
 
 /** Measures the memory that a server's data occupies. */

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import labkit.RemoteThrowable;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
@@ -18,6 +17,7 @@ import labkit.events.Event;
 import labkit.events.Notice;
 import labkit.simulator.NotSimulatedException;
 import labkit.simulator.Simulation;
+import labkit.usercode.RemoteThrowable;
 import labrpc.NetworkClosedException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package labkit.cluster.internal;
 
-import labkit.UserCode;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
+import labkit.usercode.UserCode;
 
 /**
  * Treats what a solution prints like its {@code Trace.log} lines: each line gets a time and a

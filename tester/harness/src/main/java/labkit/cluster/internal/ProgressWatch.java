@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.UserCode;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.environment.AllThreads;
 import labkit.cluster.environment.RealTimeDeadlock;
@@ -18,6 +17,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.Screen;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
+import labkit.usercode.UserCode;
 
 /**
  * Says once what a real-time test is waiting for, if it makes no progress for a long time. The

@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import labkit.CodeOrigin;
 import labkit.cluster.ThreadOwner;
 import labkit.events.EventLog;
+import labkit.usercode.CodeOrigin;
 import org.apache.commons.lang3.ArrayUtils;
 import org.jspecify.annotations.Nullable;
 

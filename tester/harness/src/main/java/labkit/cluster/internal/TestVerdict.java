@@ -12,14 +12,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import labkit.RemoteThrowable;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.ClusterControl;
 import labkit.events.Event;
+import labkit.events.EventHooks;
 import labkit.events.EventLog;
 import labkit.events.Harm;
-import labkit.simulator.Investigation;
+import labkit.usercode.RemoteThrowable;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -210,7 +210,7 @@ public final class TestVerdict {
     }
     if (events.diagnosis().hasListener() && mayBeHang) {
       events.diagnosis().setThreadsAtFailure(ServerThreads.positions(test));
-      Investigation.beforeFailure(events);
+      EventHooks.beforeFailure(events);
     }
     mode.warnings().forEach(events::add);
     String why =

@@ -1,7 +1,5 @@
 package labkit.cluster.internal;
 
-import labkit.RemoteThrowable;
-import labkit.UserCode;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
@@ -9,6 +7,8 @@ import labkit.events.BadIndex;
 import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.events.TestOutput;
+import labkit.usercode.RemoteThrowable;
+import labkit.usercode.UserCode;
 import labrpc.NetworkClosedException;
 import org.jspecify.annotations.Nullable;
 

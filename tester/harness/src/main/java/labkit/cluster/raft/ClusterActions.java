@@ -14,8 +14,8 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.CalmPeriod;
-import labkit.simulator.Fault;
 import labkit.simulator.Simulation;
+import labkit.simulator.choices.Fault;
 import org.apiguardian.api.API;
 import raft.RaftState;
 

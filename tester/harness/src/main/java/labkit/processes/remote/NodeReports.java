@@ -4,13 +4,13 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import labkit.RemoteThrowable;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import labkit.events.TestOutput;
 import labkit.processes.Connection;
 import labkit.processes.NodeProcess;
 import labkit.processes.Reports;
+import labkit.usercode.RemoteThrowable;
 import trace.Probe;
 
 /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import labkit.events.Event;
-import labkit.simulator.ChoiceKind;
+import labkit.simulator.choices.ChoiceKind;
 import labrpc.FaultInjector;
 import labrpc.NetworkObserver;
 import org.junit.jupiter.api.Test;

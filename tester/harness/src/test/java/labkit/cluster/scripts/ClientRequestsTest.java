@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.Rules;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
 import labkit.events.KvOperation;
+import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 
 /** A script's names for the clients' RPCs apply whatever a solution calls them. */

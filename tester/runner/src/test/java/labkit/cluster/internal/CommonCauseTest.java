@@ -6,7 +6,7 @@ import java.util.List;
 import labkit.cluster.CheckFailedError;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
-import labkit.runner.execution.FailureText;
+import labkit.execution.FailureText;
 import org.junit.jupiter.api.Test;
 
 class CommonCauseTest {

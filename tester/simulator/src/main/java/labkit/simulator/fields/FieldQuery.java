@@ -41,7 +41,7 @@ public record FieldQuery(List<Selector> selectors, @Nullable Stop stop) {
           parts.group(3).equals(ALL) ? null : parts.group(3));
     }
 
-    boolean includes(Caller owner) {
+    public boolean includes(Caller owner) {
       return server == null || owner.equals(Caller.server(server));
     }
 

@@ -24,13 +24,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.CodeOrigin;
+import labkit.usercode.CodeOrigin;
 import org.jspecify.annotations.Nullable;
 
 /** How to look inside the objects of one class, without blocking or running the solution's code. */
-final class Shape {
+public final class Shape {
 
-  enum Kind {
+  public enum Kind {
     /** An immutable value whose {@code toString} and {@code equals} belong to the JDK. */
     SCALAR,
     /** Shown only by its class's name. */
@@ -47,7 +47,7 @@ final class Shape {
   }
 
   /** An object's parts. Only a map's keys differ from its values. */
-  record Contents(@Nullable Object[] keys, @Nullable Object[] values) {}
+  public record Contents(@Nullable Object[] keys, @Nullable Object[] values) {}
 
   private static final Pattern SCALARS =
       Pattern.compile(
@@ -56,19 +56,19 @@ final class Shape {
   private static final Pattern WRAPPERS =
       Pattern.compile("java\\.util\\.Collections\\$(Synchronized|Unmodifiable).*");
 
-  final Kind kind;
-  final String name;
-  final boolean isMutable;
+  public final Kind kind;
+  public final String name;
+  public final boolean isMutable;
 
   /** The parts of a {@link Kind#DATA} or {@link Kind#OBJECT}. */
-  final List<Field> fields;
+  public final List<Field> fields;
 
   /** For a synchronized or unmodifiable wrapper, the field that holds the real collection. */
-  final Optional<Field> delegate;
+  public final Optional<Field> delegate;
 
   private final List<Field> locks;
 
-  Shape(Class<?> type, SolutionOutline solution) {
+  public Shape(Class<?> type, SolutionOutline solution) {
     boolean isPrecompiled = solution.isPrecompiled(elementType(type));
     kind = isPrecompiled ? Kind.OPAQUE : kindOf(type, solution);
     name = isPrecompiled ? "(precompiled)" : nameOf(type);
@@ -161,7 +161,7 @@ final class Shape {
   }
 
   /** The readable instance fields, starting with the inherited ones. */
-  static Stream<Field> instanceFields(@Nullable Class<?> type) {
+  public static Stream<Field> instanceFields(@Nullable Class<?> type) {
     return type == null
         ? Stream.empty()
         : Stream.concat(
@@ -169,12 +169,12 @@ final class Shape {
             readableFields(type).filter(field -> !Modifier.isStatic(field.getModifiers())));
   }
 
-  static Stream<Field> readableFields(Class<?> type) {
+  public static Stream<Field> readableFields(Class<?> type) {
     return Stream.of(type.getDeclaredFields())
         .filter(field -> !field.isSynthetic() && field.trySetAccessible());
   }
 
-  static @Nullable Object valueOf(Field field, Object object) {
+  public static @Nullable Object valueOf(Field field, Object object) {
     try {
       return field.get(object);
     } catch (IllegalAccessException e) {
@@ -182,12 +182,12 @@ final class Shape {
     }
   }
 
-  boolean isCollection() {
+  public boolean isCollection() {
     return kind == Kind.SEQUENCE || kind == Kind.SET || kind == Kind.MAP;
   }
 
   /** Null if the object cannot be read now. */
-  @Nullable Contents read(Object object) {
+  public @Nullable Contents read(Object object) {
     List<ReentrantLock> held = new ArrayList<>();
     try {
       // A blocking queue locks itself, which must not make this thread wait.

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.CodeOrigin;
-import labkit.UserCode;
+import labkit.usercode.CodeOrigin;
+import labkit.usercode.UserCode;
 
 /**
  * A solution's classes and fields, read from the class files without loading them. Class names are
@@ -198,7 +198,7 @@ public final class SolutionOutline {
             && !UserCode.jarOf(host.getName()).isEmpty());
   }
 
-  boolean isData(String name) {
+  public boolean isData(String name) {
     return encodedTypes.contains(name) || withSuperclasses(name).contains("java/lang/Record");
   }
 
@@ -215,12 +215,12 @@ public final class SolutionOutline {
     return type.isClassOrInterface() ? descriptor.substring(1, descriptor.length() - 1) : "";
   }
 
-  static String internalName(Class<?> type) {
+  public static String internalName(Class<?> type) {
     return type.getName().replace('.', '/');
   }
 
   /** An anonymous class keeps its enclosing class, as in {@code Raft$1}. */
-  static String simpleName(String name) {
+  public static String simpleName(String name) {
     return name.substring(name.lastIndexOf('/') + 1).replaceFirst(".*\\$\\d*(?=\\D)", "");
   }
 }

@@ -1,14 +1,13 @@
 /**
- * Records how a solution's own fields change during a simulated run, for {@code FIELD=}.
+ * Reads a solution's fields without running its code.
  *
- * <p>Read first: {@link labkit.simulator.fields.FieldQuery} (what the user asks for), {@link
- * labkit.simulator.fields.FieldRecorder} (follows one run) and {@link
- * labkit.simulator.fields.Mirror} (a copy of a value, with which the next one is compared). {@link
- * labkit.simulator.fields.SharedFields} reads values in the same way, to find state in static
- * fields.
+ * <p>{@link labkit.simulator.fields.SolutionOutline} lists them, and {@link
+ * labkit.simulator.fields.Shape} looks inside their values. {@link
+ * labkit.simulator.fields.SharedFields} uses both to find state in static fields, and so does the
+ * recorder behind {@code FIELD=}.
  *
  * <p>The solution's objects are compared by identity and never hashed, because assigning an
- * identity hash would change the run. {@link labkit.simulator.FieldRecording} calls this package.
+ * identity hash would change the run.
  */
 @NullMarked
 package labkit.simulator.fields;

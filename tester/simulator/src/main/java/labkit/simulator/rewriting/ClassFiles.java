@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import labkit.Standalone;
+import labkit.usercode.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public final class ClassFiles {
 
   private final ClassLoader loader;
 
-  ClassFiles(ClassLoader loader) {
+  public ClassFiles(ClassLoader loader) {
     this.loader = loader;
   }
 
@@ -107,7 +107,7 @@ public final class ClassFiles {
   }
 
   /** The class or interface that declares a field, if it is simulated. */
-  Optional<String> simulatedOwnerOf(FieldInstruction field) {
+  public Optional<String> simulatedOwnerOf(FieldInstruction field) {
     return simulatedSupertypes(field.owner().asInternalName())
         .filter(name -> info(name).fields.containsKey(keyOf(field)))
         .findFirst();

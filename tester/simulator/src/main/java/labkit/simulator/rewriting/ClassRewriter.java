@@ -18,9 +18,9 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.Objects;
-import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.RewrittenClass.HookLevel;
+import labkit.usercode.MethodReferenceRewriter;
 
 /**
  * Rewrites a class under test for simulation.

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
-import labkit.CodeOrigin;
 import labkit.KitJar;
-import labkit.Standalone;
+import labkit.usercode.CodeOrigin;
+import labkit.usercode.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**

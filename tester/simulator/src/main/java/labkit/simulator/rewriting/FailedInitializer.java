@@ -1,8 +1,8 @@
 package labkit.simulator.rewriting;
 
-import labkit.RemoteThrowable;
-import labkit.UserCode;
 import labkit.events.OneLine;
+import labkit.usercode.RemoteThrowable;
+import labkit.usercode.UserCode;
 
 /**
  * A class under test that failed to initialize before the first run.

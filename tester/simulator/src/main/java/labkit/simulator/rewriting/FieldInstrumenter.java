@@ -14,7 +14,7 @@ import labkit.simulator.hooks.AccessSite;
  * Emits one field access, with its race detection hooks. Strings name the hooks, which are in
  * {@link labkit.simulator.hooks.FieldHooks}. {@link ShadowFields} loads the field's access history.
  */
-final class FieldInstrumenter {
+public final class FieldInstrumenter {
 
   private final ClassFiles classes;
   private final CodeBuilder code;
@@ -41,11 +41,11 @@ final class FieldInstrumenter {
     allowsStaleReads = type.instrumentation() == RaceInstrumentation.RACES_AND_STALE_READS;
   }
 
-  static boolean isStatic(FieldInstruction field) {
+  public static boolean isStatic(FieldInstruction field) {
     return field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
   }
 
-  static boolean isWrite(FieldInstruction field) {
+  public static boolean isWrite(FieldInstruction field) {
     return field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
   }
 

@@ -115,11 +115,11 @@ public final class HookEmitter {
   }
 
   /** Calls a hook whose arguments are on the stack. */
-  static void call(CodeBuilder code, String name) {
+  public static void call(CodeBuilder code, String name) {
     hook(name).call(code);
   }
 
-  static void call(CodeBuilder code, String name, ConstantDesc lastArgument) {
+  public static void call(CodeBuilder code, String name, ConstantDesc lastArgument) {
     call(code.loadConstant(lastArgument), name);
   }
 
@@ -178,7 +178,7 @@ public final class HookEmitter {
       return TypeKind.from(types.get(i)).asLoadable();
     }
 
-    int nextFreeSlot() {
+    public int nextFreeSlot() {
       return slots[types.size()];
     }
 

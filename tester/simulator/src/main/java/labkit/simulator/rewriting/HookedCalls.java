@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
+import labkit.usercode.Standalone;
 
 /**
  * Decides which calls and method references in the code under test are replaced by hooks (the

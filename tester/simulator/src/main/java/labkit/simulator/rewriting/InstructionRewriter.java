@@ -25,10 +25,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import labkit.MethodReferenceRewriter;
-import labkit.Standalone;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
+import labkit.usercode.MethodReferenceRewriter;
+import labkit.usercode.Standalone;
 
 /**
  * Rewrites the instructions of one method in the code under test. Strings name hooks; see {@link

@@ -7,8 +7,8 @@ import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
-import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
+import labkit.usercode.Standalone;
 
 /**
  * Inserts hooks at the start of selected JDK methods. The number after a hook's name is the local

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Knows which operands of a JDK call may be different afterward. Naming too many is harmless. */
 public final class MutatingCalls {
 
-  static final int RECEIVER = -1;
+  public static final int RECEIVER = -1;
 
   /** The mutators of thread-safe collections, which the race detector need not know. */
   private static final Set<String> THREAD_SAFE_MUTATORS =
@@ -33,7 +33,7 @@ public final class MutatingCalls {
     return changedOperands(new ClassFiles(loader), type, method);
   }
 
-  static List<Integer> changedOperands(ClassFiles classes, ClassDesc type, String method) {
+  public static List<Integer> changedOperands(ClassFiles classes, ClassDesc type, String method) {
     String owner =
         classes.ancestors(type).stream()
             .filter(it -> it.startsWith("java/"))

@@ -13,8 +13,8 @@ import java.lang.classfile.instruction.LabelTarget;
 import java.lang.constant.ConstantDescs;
 import java.util.HashSet;
 import java.util.Set;
-import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.KitMethod;
+import labkit.usercode.MethodReferenceRewriter;
 
 /**
  * Instruments a class for race detection, if that is on. User classes report their accesses; see

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.Standalone;
+import labkit.usercode.Standalone;
 
 /**
  * The JDK calls that a simulation refuses, because they start real threads, wait for the outside

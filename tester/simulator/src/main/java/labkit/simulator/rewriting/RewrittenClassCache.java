@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import labkit.AtomicFile;
 import labkit.KitJar;
+import labkit.files.AtomicFile;
 
 /**
  * A disk cache of the rewritten JDK and kit classes. Rewriting them would take a third of a

@@ -19,9 +19,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labkit.Standalone;
 import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.InitializerHooks;
+import labkit.usercode.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**

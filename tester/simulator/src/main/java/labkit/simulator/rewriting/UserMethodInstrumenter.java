@@ -19,8 +19,8 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.List;
 import java.util.Optional;
-import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.AccessSite;
+import labkit.usercode.MethodReferenceRewriter;
 
 /** Adds race detection hooks to a method of a solution or test, through {@link HookEmitter}. */
 final class UserMethodInstrumenter implements CodeTransform {

@@ -1,7 +1,0 @@
-package labkit.advice;
-
-/** Whether the test may pause servers. If so, a server's silence is not a clue. */
-public enum Pace {
-  STEADY,
-  MAY_PAUSE
-}

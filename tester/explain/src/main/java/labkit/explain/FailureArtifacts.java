@@ -1,0 +1,88 @@
+package labkit.explain;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import labkit.events.RecordedRun;
+import labkit.execution.RunEvidence;
+import labkit.report.FailureSummary;
+import labkit.simulator.Simulation;
+import labkit.timeline.RunSummary;
+import labkit.timeline.SimilarRun;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WantedFiles.TimelinePolicy;
+import labkit.viewer.PlaygroundPage;
+import labkit.viewer.RunFiles;
+
+/**
+ * Produces the debugging aids for a finished test: the servers' state, the last events and the
+ * timeline. An error here is reported in one line.
+ */
+public final class FailureArtifacts {
+
+  private FailureArtifacts() {}
+
+  /** The notes on the evidence, to print below a failure. The rest is for the log. */
+  public static List<String> serverStateLines(RunEvidence run) {
+    return evidence(
+        () -> recording(run).map(it -> new FailureSummary(it).brief()).orElse(List.of()));
+  }
+
+  private static List<String> evidence(Supplier<List<String>> lines) {
+    try {
+      return lines.get();
+    } catch (RuntimeException e) {
+      return List.of("    cannot show the servers' state: " + e);
+    }
+  }
+
+  /** The run's recording, if the test had servers. */
+  private static Optional<RecordedRun> recording(RunEvidence run) {
+    return run.recording().filter(it -> it.log().hasServers());
+  }
+
+  /**
+   * Writes the timeline and the log if they are wanted, and returns a line that says where.
+   *
+   * @param similarRun a nearly identical run that passes, for the timeline to compare against
+   */
+  public static List<String> write(
+      WantedFiles wanted, RunEvidence run, RunSummary summary, Optional<SimilarRun> similarRun) {
+    boolean hasFailed =
+        summary.result() == RunSummary.Result.FAILED
+            || summary.result() == RunSummary.Result.INTERRUPTED;
+    boolean isWanted =
+        wanted.includesPassingRuns()
+            || (wanted.timelinePolicy() != TimelinePolicy.NONE && hasFailed);
+    Optional<RecordedRun> recording = recording(run);
+    // Simulated threads can't do this kind of I/O.
+    if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {
+      return List.of();
+    }
+    try {
+      if (wanted.timelinePolicy() == TimelinePolicy.PLAYGROUND_JSON) {
+        PlaygroundPage.writeData(
+            recording.get(), summary, Path.of(Objects.requireNonNull(wanted.timelineFile())));
+        return List.of();
+      }
+      Optional<Path> file = Optional.ofNullable(wanted.timelineFile()).map(Path::of);
+      RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
+      RunFiles files = new RunFiles(recording.get());
+      RunSummary full =
+          hasFailed
+              ? summary.plusLines(evidence(() -> new FailureSummary(files.timeline()).full()))
+              : summary;
+      if (wanted.timelinePolicy() == TimelinePolicy.FAILED_PAGE_ONLY) {
+        files.writePage(full, file.orElseThrow());
+        return List.of();
+      }
+      Path page = files.write(full, destination, wanted.rpcDetail(), similarRun).page();
+      return List.of("info: wrote history visualization to " + page);
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      return List.of("info: could not write the history visualization: " + e);
+    }
+  }
+}

@@ -1,0 +1,210 @@
+package labkit.explain;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import labkit.Adaptations;
+import labkit.events.Diagnosis;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.Harm;
+import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
+import labkit.events.Violation;
+import labkit.events.ViolationKind;
+import labkit.execution.Failure;
+import labkit.explain.code.Hints;
+import labkit.explain.code.Investigation;
+import labkit.explain.code.Investigation.Product;
+import labkit.explain.code.Lead;
+import labkit.timeline.CodeTrace;
+import labkit.usercode.ClassList;
+import labkit.usercode.CodeOrigin;
+import labkit.usercode.SolutionSource;
+import labkit.usercode.UserCode;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WorkerSetup;
+import org.apache.commons.lang3.Range;
+import org.apache.commons.lang3.StringUtils;
+
+/** Adds to a failure's report the lines of the solution that an {@link Investigation} finds. */
+final class FailureInvestigation {
+
+  /** With removing the hooks afterward, an ordinary failure takes at most five more seconds. */
+  private static final Duration MIN_CPU_LIMIT = Duration.ofSeconds(4);
+
+  /** A long run gets more time, because late lines are better than none. */
+  private static final Duration MAX_CPU_LIMIT = Duration.ofSeconds(12);
+
+  /** How many times as long as the original run its rerun may take. */
+  private static final int MAX_SLOWDOWN = 3;
+
+  /** By a lab's package, those that have probably passed their own labs' tests already. */
+  private static final Map<String, Set<String>> EARLIER_LAYERS =
+      Map.of(
+          "rsm", Set.of("raft"),
+          "kvraft", Set.of("raft"),
+          "shardkv", Set.of("raft", "rsm", "kvraft", "kvsrv"));
+
+  /** With its indentation, a place and its source fit in 100 columns. */
+  private static final int MAX_ROW_LENGTH = 96;
+
+  private static final int MIN_SOURCE_LENGTH = 40;
+
+  private FailureInvestigation() {}
+
+  static boolean isPossible(WorkerSetup setup) {
+    return setup.investigatesFailures() && !ClassList.SOLUTION.read().isEmpty();
+  }
+
+  /**
+   * Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline.
+   * {@code replay} repeats the run that produced the log, and returns its failure.
+   */
+  static List<String> explain(
+      WorkerSetup setup,
+      EventLog log,
+      Investigation.Question question,
+      ReportDraft report,
+      Supplier<Optional<Throwable>> replay) {
+    List<String> classes =
+        ClassList.SOLUTION.read().stream()
+            .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
+            .toList();
+    Set<Product> wanted = EnumSet.noneOf(Product.class);
+    Duration cpuLimit =
+        Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(report.runCpuTime().multipliedBy(MAX_SLOWDOWN));
+    if (Adaptations.current().showsSuspectLines()) {
+      wanted.add(Product.SUSPECT_LINES);
+    }
+    if (setup.artifacts().timelinePolicy() != WantedFiles.TimelinePolicy.NONE) {
+      wanted.add(Product.CODE_TRACE);
+      cpuLimit = cpuLimit.multipliedBy(2); // values take about as long again
+    }
+    Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
+    log.details().attach(CodeTrace.class, answer.trace());
+    List<String> lines = new ArrayList<>(answer.proof().stream().toList());
+    if (wanted.contains(Product.CODE_TRACE)) {
+      answer.problem().ifPresent(it -> report.addNote("note: " + it));
+    }
+    if (!answer.leads().isEmpty()) {
+      lines.add(Failure.SUSPECTS_HEADING);
+      answer.leads().forEach(lead -> lines.addAll(describe(lead)));
+    }
+    return lines;
+  }
+
+  /** For a violation that has not failed its run. */
+  static Investigation.Question questionAbout(
+      Violation violation, String testClass, String test, EventLog log) {
+    return new Investigation.Question(
+        Optional.of(violation),
+        find(log.entries(), entry -> entry.number() == violation.eventNumber()),
+        Optional.empty(),
+        /* hasThrown= */ false,
+        hints("", Optional.of(violation), testClass, test, log.diagnosis()),
+        violation.nanos());
+  }
+
+  static Investigation.Question questionAbout(
+      Failure failure, String testClass, String test, EventLog log) {
+    Diagnosis diagnosis = log.diagnosis();
+    Optional<Violation> violation = diagnosis.explanation().stream().findFirst();
+    List<RecordedEvent> entries = log.entries();
+    // One of the test's own checks may also fail inside a call from the solution.
+    boolean hasThrown =
+        failure.kind() == Failure.Kind.PANIC
+            || (failure.kind() == Failure.Kind.ASSERTION
+                && entries.stream().anyMatch(it -> it.event() instanceof Event.Threw));
+    return new Investigation.Question(
+        violation,
+        violation
+            .flatMap(it -> find(entries, entry -> entry.number() == it.eventNumber()))
+            .or(() -> impossibleResult(entries)),
+        diagnosis.openQuestion().filter(_ -> !hasThrown),
+        hasThrown,
+        hints(failure.reason(), violation, testClass, test, diagnosis),
+        diagnosis.failureNanos());
+  }
+
+  private static Hints hints(
+      String reason,
+      Optional<Violation> violation,
+      String testClass,
+      String test,
+      Diagnosis diagnosis) {
+    String text = reason + " " + violation.map(Violation::text).orElse("");
+    boolean isInRaft =
+        violation.stream()
+            .anyMatch(it -> it.kind() != ViolationKind.CUSTOM && !it.kind().isAboveRaft());
+    String lab = isInRaft ? "raft" : StringUtils.substringBefore(testClass, ".");
+    Set<String> earlier = EARLIER_LAYERS.getOrDefault(lab, Set.of());
+    return new Hints(
+        text,
+        test,
+        name ->
+            isInRaft
+                ? name.startsWith("raft.")
+                : !earlier.contains(StringUtils.substringBefore(name, ".")),
+        diagnosis
+            .failedCall()
+            .map(it -> List.of(it.server()))
+            .orElse(diagnosis.ranker().failureSubjects().servers()),
+        diagnosis.failedCall(),
+        topicOf(violation, diagnosis));
+  }
+
+  private static Hints.Topic topicOf(Optional<Violation> violation, Diagnosis diagnosis) {
+    if (diagnosis.hasMisdirectedResult()
+        && violation.stream().allMatch(it -> it.kind().isAboveRaft())) {
+      return Hints.Topic.HAND_OVER;
+    }
+    if (violation.isEmpty()) {
+      return diagnosis.ranker().failureDemonstrates(Harm.SPACE)
+          ? Hints.Topic.SIZE
+          : Hints.Topic.OTHER;
+    }
+    // This kind names a server only if that one should have campaigned.
+    return violation.get().kind() == ViolationKind.ENDLESS_ELECTIONS
+            && !violation.get().servers().isEmpty()
+        ? Hints.Topic.TIMER
+        : Hints.Topic.OTHER;
+  }
+
+  /** The result that has made the history illegal, if it is not linearizable. */
+  private static Optional<RecordedEvent> impossibleResult(List<RecordedEvent> entries) {
+    for (RecordedEvent entry : entries) {
+      if (entry.event() instanceof Event.NotLinearizable verdict
+          && !verdict.operations().isEmpty()) {
+        int operation = verdict.operations().getLast();
+        return find(
+            entries,
+            it -> it.event() instanceof Event.Returned end && end.operation() == operation);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<RecordedEvent> find(
+      List<RecordedEvent> entries, Predicate<RecordedEvent> wanted) {
+    return entries.stream().filter(wanted).findFirst();
+  }
+
+  private static List<String> describe(Lead lead) {
+    // Such a lambda usually runs long after the constructor has returned.
+    String prefix = lead.place().getMethodName().startsWith("lambda$new$") ? "a lambda in " : "";
+    String place = "  " + prefix + UserCode.describeMethod(lead.place());
+    int room = Math.max(MIN_SOURCE_LENGTH, MAX_ROW_LENGTH - place.length());
+    String source =
+        SolutionSource.statementAt(lead.place())
+            .map(text -> OneLine.of(" | " + text, room))
+            .orElse("");
+    return List.of(place + source, "    " + lead.fact());
+  }
+}

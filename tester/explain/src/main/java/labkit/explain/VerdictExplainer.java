@@ -1,0 +1,199 @@
+package labkit.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import labkit.events.Notice;
+import labkit.events.OneLine;
+import labkit.events.Screen;
+import labkit.events.TraceLevel;
+import labkit.events.Violation;
+import labkit.execution.Execution;
+import labkit.execution.Failure;
+import labkit.execution.FailureText;
+import labkit.execution.RunEvidence;
+import labkit.report.ScriptTranscript;
+import labkit.verdict.EarlyFailure;
+import labkit.verdict.Explanation;
+import labkit.verdict.Explanations;
+import labkit.verdict.ExplorationNotices;
+import labkit.verdict.Reruns;
+import labkit.verdict.TargetedFaults;
+import labkit.verdict.Task;
+import labkit.verdict.TaskResult;
+import labkit.verdict.Verdict;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.Minimization;
+
+/**
+ * Adds to a task's report what a student needs to understand its verdict: traces, the first
+ * violation, the faults that the failure needs, and the lines that led to it. It may describe a
+ * failure by a simpler run, but never makes a task pass or fail.
+ */
+final class VerdictExplainer implements Explanation {
+
+  /** The trace topic that prints the effect of each script line. */
+  private static final String SCRIPT_TOPIC = "script";
+
+  private final WorkerSetup setup;
+  private final Task task;
+  private final Explanations.Progress progress;
+  private final ReportDraft report;
+
+  VerdictExplainer(WorkerSetup setup, Task task, Explanations.Progress progress) {
+    this.setup = setup;
+    this.task = task;
+    this.progress = progress;
+    report = new ReportDraft(setup, task);
+  }
+
+  @Override
+  public Report explain(Verdict verdict, boolean mustPersist, Optional<Reruns> reruns) {
+    report.begin(verdict);
+    try {
+      addExplanation(verdict, mustPersist, reruns.map(it -> new DiagnosticReruns(it, setup, task)));
+    } catch (RuntimeException thrown) {
+      report.addNote(
+          "note: an internal error cut this report short: " + OneLine.of(thrown.toString()));
+    }
+    return report.finish(verdict);
+  }
+
+  @Override
+  public List<String> immediateLines(Failure reason) {
+    return report.immediateLines(reason);
+  }
+
+  @Override
+  public TaskResult.Details abort(Failure reason) {
+    return report.abort(reason);
+  }
+
+  /** Of the run that the report describes. */
+  RunEvidence evidence() {
+    return report.evidence();
+  }
+
+  private void addExplanation(
+      Verdict verdict, boolean mustPersist, Optional<DiagnosticReruns> reruns) {
+    Execution run = verdict.execution();
+    Throwable thrown = run.failure();
+    if (thrown == null) {
+      printTranscript(run.evidence());
+      verdict.attackNote().map(Notice::line).ifPresent(progress::print);
+      if (verdict.failure() == null && setup.reportsInFull()) {
+        reruns.ifPresent(it -> explainNote(verdict, mustPersist, it));
+      }
+    } else {
+      if (setup.rerunsForTraces(task) && reruns.isPresent()) {
+        announceRerun("rerunning it to record a full trace");
+        thrown = reruns.get().rerunWithTraces(run, thrown, report);
+      }
+      printTranscript(report.evidence());
+      report.restate(describe(run, thrown, reruns));
+    }
+    if (thrown != null || verdict.ground() == Verdict.Ground.STRICT_MONITORS) {
+      nameTrigger(run, reruns);
+    }
+    if (setup.fields().isPresent()) {
+      reruns.ifPresent(it -> it.recordFields(report.evidence()));
+    } else if (FailureInvestigation.isPossible(setup)) {
+      announceOpening(1);
+      reruns.ifPresent(it -> it.investigate(report));
+      announceOpening(Integer.MAX_VALUE);
+    }
+  }
+
+  /**
+   * Shows the violation for which a sweep or an exploration has given this run's replay command.
+   */
+  private void explainNote(Verdict verdict, boolean mustPersist, DiagnosticReruns reruns) {
+    Violation violation =
+        ExplorationNotices.notable(report.evidence().foundedViolations(), mustPersist).orElse(null);
+    if (violation == null || setup.monitorMode(task) != WorkerSetup.MonitorMode.ATTACK) {
+      return;
+    }
+    int columns = Screen.terminalColumns().orElse(Integer.MAX_VALUE);
+    Consumer<String> out = line -> Screen.wrap(line, 2, columns).forEach(progress::print);
+    if (verdict.attackNote().isEmpty()) {
+      out.accept(Notice.note(violation.headline() + ", but " + TargetedFaults.NOT_ATTACKED).line());
+    }
+    out.accept("    " + violation.line());
+    if (setup.fields().isEmpty() && FailureInvestigation.isPossible(setup)) {
+      reruns.investigate(violation, report).forEach(line -> out.accept("    " + line));
+    }
+  }
+
+  private void printTranscript(RunEvidence run) {
+    if (setup.topics().contains(SCRIPT_TOPIC) && setup.reportsInFull()) {
+      run.recording().map(ScriptTranscript::of).ifPresent(lines -> lines.forEach(progress::print));
+    }
+  }
+
+  /**
+   * Describes a failure, with its first invariant violation if known. A sweep over many seeds
+   * records too little for that, so the simulation is rerun with all monitors and advice.
+   */
+  private Failure describe(Execution outcome, Throwable thrown, Optional<DiagnosticReruns> reruns) {
+    TraceLevel recorded = setup.tracesForVerdict(task);
+    if (recorded != TraceLevel.NONE && recorded != TraceLevel.INVARIANTS_ONLY) {
+      return report.evidence().describeFailure(thrown);
+    }
+    // Without a hash, the run was in real time or nondeterministic, so it cannot be repeated.
+    if (outcome.hash() == null
+        || reruns.isEmpty()
+        || setup.tracing() == WorkerSetup.Tracing.FOR_BARE_VERDICTS) {
+      return FailureText.of(thrown);
+    }
+    Execution again = reruns.get().reruns().executeAgain(TraceLevel.MONITORS_ONLY);
+    if (!outcome.hash().equals(again.hash())) {
+      return FailureText.of(thrown);
+    }
+    report.describe(again.evidence());
+    return again.evidence().describeFailure(Objects.requireNonNullElse(again.failure(), thrown));
+  }
+
+  /** Names the stall that caused the failure, or else searches for the faults that did. */
+  private void nameTrigger(Execution outcome, Optional<DiagnosticReruns> reruns) {
+    Optional<String> stall = outcome.stalls().stall();
+    if (stall.isPresent()) {
+      // No minimization: with other delays, the point's number would select a different stall.
+      report.amendFailure(failure ->
+          failure.withLines(
+              Stream.concat(failure.lines().stream(), Stream.of("    stall: " + stall.get()))
+                  .toList()));
+      return;
+    }
+    Minimization search =
+        setup.simulation() == null ? Minimization.NONE : setup.simulation().minimization();
+    // The solution's lines say more, come sooner, and describe the run that the user asked for.
+    if (search == Minimization.IF_CHEAP && FailureInvestigation.isPossible(setup)) {
+      return;
+    }
+    // An exploration's replay command runs the whole scenario, so its report must describe that.
+    if (search != Minimization.NONE && !task.isExploredScenario()) {
+      announceRerun("searching for the faults and delays that trigger the failure");
+      reruns.ifPresent(it -> it.minimize(search, report));
+    }
+  }
+
+  private void announceRerun(String activity) {
+    progress.announce(DiagnosticReruns.earlyFailure(report.failure().orElseThrow(), report));
+    progress.setActivity(activity);
+  }
+
+  /** Lets the user start reading while the steps are recorded and the timeline is written. */
+  private void announceOpening(int lineCount) {
+    Failure failure = report.failure().orElse(null);
+    // Minimizing may change the seed, and an exploration adds to the report.
+    if (failure != null && !report.isMinimized() && !task.isExploredScenario()) {
+      List<String> lines = new ArrayList<>(report.evidence().notes());
+      failure.linesWithSeed(task.seed()).stream().limit(lineCount).forEach(lines::add);
+      progress.announce(
+          new EarlyFailure(failure.headlines().getLast(), /* isCostly= */ false, lines));
+    }
+  }
+}

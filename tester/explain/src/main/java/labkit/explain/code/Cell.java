@@ -1,0 +1,160 @@
+package labkit.explain.code;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** One object's field, one element of an array, or the contents of any other object. */
+final class Cell {
+
+  static final int WHOLE = -1;
+
+  /** Enough for the lines that write one field, and it bounds the cost of a write. */
+  private static final int MAX_EARLIER_WRITES = 6;
+
+  private static final List<String> BULK_REMOVALS =
+      List.of("clear", "removeAll", "removeIf", "retainAll");
+
+  enum Effect {
+    /** It stored the value that the cell already had. */
+    NONE,
+    CHANGES,
+    /** It removed elements from a collection, or replaced it with a smaller one. */
+    DISCARDS
+  }
+
+  /**
+   * A write, and through {@code earlier} the last write by each other site.
+   *
+   * @param value a number, a boolean, an enum constant or a class; null if there is none to show
+   * @param method the call that made the change, such as {@code clear}; empty for an assignment
+   * @param replaced the assignment before this one, if that one's data or effect has been lost
+   */
+  record Write(
+      Step step,
+      Cell cell,
+      @Nullable Object value,
+      String method,
+      Effect effect,
+      @Nullable Assignment replaced,
+      @Nullable Write earlier) {
+
+    boolean isChange() {
+      return effect != Effect.NONE;
+    }
+
+    private @Nullable Write without(Site site, int room) {
+      if (step.site.equals(site)) {
+        return earlier;
+      }
+      Write rest = earlier == null || room == 1 ? null : earlier.without(site, room - 1);
+      return new Write(step, cell, value, method, effect, replaced, rest);
+    }
+  }
+
+  /**
+   * Refers to no step, so that it keeps none from being garbage collected.
+   *
+   * @param wasWasted whether another method replaced its value before anything had read it
+   */
+  record Assignment(Site site, long nanos, boolean wasWasted) {}
+
+  /** The field, or the field in which the array or object was last stored. */
+  @Nullable Variable variable;
+
+  final int index;
+
+  @Nullable Write latest;
+
+  /** The latest write that made a difference. */
+  @Nullable Write latestChange;
+
+  /** Whether anything has read it since the latest write. */
+  boolean isRead;
+
+  private @Nullable Object value;
+
+  Cell(@Nullable Variable variable, int index) {
+    this.variable = variable;
+    this.index = index;
+  }
+
+  /** Numbers and strings are compared by value, because that runs none of the solution's code. */
+  @SuppressWarnings("ReferenceEquality")
+  Write assign(Step step, @Nullable Object newValue) {
+    boolean isPlain = newValue instanceof Number || newValue instanceof String;
+    boolean isChange = isPlain ? !Objects.equals(newValue, value) : newValue != value;
+    boolean discards = sizeOf(newValue).orElse(Integer.MAX_VALUE) < sizeOf(value).orElse(0);
+    value = newValue;
+    Object shown =
+        switch (newValue) {
+          case null -> Void.class;
+          case Integer _, Long _, Boolean _, Enum<?> _ -> newValue;
+          default -> newValue.getClass();
+        };
+    boolean isOldValueKnown = latest != null && latest.value != null; // not after Arrays.fill
+    Effect effect = isChange || !isOldValueKnown ? Effect.CHANGES : Effect.NONE;
+    return add(step, shown, "", discards ? Effect.DISCARDS : effect);
+  }
+
+  Write change(Step step, String method) {
+    return add(step, null, method, Effect.CHANGES);
+  }
+
+  /** Removing one key from a map is routine, unlike shortening a list or removing in bulk. */
+  Write call(Step step, String method, Object receiver) {
+    boolean discards =
+        BULK_REMOVALS.contains(method) || (receiver instanceof List && method.startsWith("remove"));
+    return add(step, null, method, discards ? Effect.DISCARDS : Effect.CHANGES);
+  }
+
+  /**
+   * Unknown unless it is one of the JDK's plain collections. Asking any other could take a lock.
+   */
+  static OptionalInt sizeOf(@Nullable Object object) {
+    if (object != null && object.getClass().getClassLoader() != null) {
+      return OptionalInt.empty();
+    }
+    return switch (object) {
+      case null -> OptionalInt.of(0);
+      case ArrayList<?> _, LinkedList<?> _, HashSet<?> _, ArrayDeque<?> _ ->
+          OptionalInt.of(((Collection<?>) object).size());
+      case HashMap<?, ?> _, TreeMap<?, ?> _, ConcurrentHashMap<?, ?> _ ->
+          OptionalInt.of(((Map<?, ?>) object).size());
+      default -> OptionalInt.empty();
+    };
+  }
+
+  /** A constructor's values are mere defaults, so replacing them wastes nothing. */
+  private @Nullable Assignment replacedBy(Site site, Effect effect) {
+    if (latest == null || latest.value == null || effect == Effect.NONE) {
+      return null;
+    }
+    Method earlier = latest.step.site.method;
+    boolean wasWasted =
+        !isRead && !earlier.isConstructor() && !earlier.sourceName.equals(site.method.sourceName);
+    return wasWasted || effect == Effect.DISCARDS
+        ? new Assignment(latest.step.site, latest.step.nanos, wasWasted)
+        : null;
+  }
+
+  private Write add(Step step, @Nullable Object shown, String method, Effect effect) {
+    Write earlier = latest == null ? null : latest.without(step.site, MAX_EARLIER_WRITES);
+    Assignment replaced = shown == null ? null : replacedBy(step.site, effect);
+    Write write = new Write(step, this, shown, method, effect, replaced, earlier);
+    isRead = false;
+    latest = write;
+    latestChange = write.isChange() ? write : latestChange;
+    return write;
+  }
+}

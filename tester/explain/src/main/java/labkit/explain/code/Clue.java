@@ -1,0 +1,81 @@
+package labkit.explain.code;
+
+/**
+ * A reason to suspect a line, with a strength between 0 and about 1. A line's odds grow
+ * exponentially with the weighted sum of its clues. docs/contributors/mutants.md says how the
+ * weights were fitted, and how to judge a change.
+ */
+public enum Clue {
+  // ---- From the slice of the wrong event, the exception or the lost wakeup
+
+  /**
+   * The failure points to it, as to the line that threw or to either end of a lost wakeup. It is
+   * always shown.
+   */
+  ORIGIN(1.3),
+
+  /** Some line of its method is in the slice, as one nearly always is in the faulty method. */
+  METHOD_IN_SLICE(1.9),
+
+  IN_SLICE(0.5),
+
+  /** It is close to the symptom and has rarely run, so it has had few chances to fail sooner. */
+  RARE_IN_SLICE(1.1),
+
+  WROTE_INTO_SLICE(0.9),
+
+  /** It wrote into the slice by dropping data. */
+  DISCARDED_DATA(3.4),
+
+  /** It wrote into the slice over a value that another method had set, and nothing had read. */
+  OVERWROTE_UNREAD_VALUE(7.3),
+
+  /** It replaced an object that it could have passed on with a new one of the same type. */
+  REBUILT_VALUE(5.2),
+
+  // ---- From the waiting threads, and the messages that are sent during a hang
+
+  IN_SLICE_OF_HANG(0.8),
+
+  /** A thread has been waiting in its method for a long time. */
+  IN_WAITING_METHOD(1.1),
+
+  // ---- From comparing parts of the run
+
+  RAN_NEAR_THE_SYMPTOM(1.2),
+  RAN_DURING_HANG(0.6),
+
+  /** It has mostly gone one way since the hang began, and rarely did before. */
+  NEW_HABIT(1.1),
+
+  /** Because of such a habit, it keeps assigning the value that a variable already has. */
+  FUTILE_WRITE(4.0),
+
+  /** Much other code had run before it first did. */
+  FIRST_RAN_LATE(1.3),
+
+  /** Hardly any code has run for the first time since it did. */
+  FIRST_RAN_LAST(1.7),
+
+  // ---- From the code alone
+
+  IN_SUSPECTED_LAYER(2.6),
+  TESTS(1.1),
+  COMPARES_ORDER(0.4),
+  COMPUTES(1.3),
+  REPEATS_LOOP(-0.5),
+  IN_METHOD_WITH_UNUSED_PARAMETER(2.0),
+
+  // ---- From the words that its identifiers share with the report
+
+  CLASS_MATCHES_FAILURE(0.5),
+  METHOD_MATCHES_FAILURE(1.0),
+  BODY_MATCHES_FAILURE(1.6),
+  MATCHES_TEST_NAME(1.7);
+
+  public final double weight;
+
+  Clue(double weight) {
+    this.weight = weight;
+  }
+}

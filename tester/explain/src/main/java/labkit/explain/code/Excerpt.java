@@ -1,0 +1,156 @@
+package labkit.explain.code;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the steps that the Code view keeps, so that its size does not depend on the run's: those
+ * that are the fewest clicks away from its starting points, and then the most recent ones.
+ */
+final class Excerpt {
+
+  private static final int MAX_NEAR_STEPS = 12_000;
+  private static final int MAX_STEPS = 18_000;
+
+  /** Elections, restarts and snapshots run such lines, and a student may go straight to those. */
+  private static final int MAX_RUNS_OF_RARE_SITE = 10;
+
+  private static final int CLICKS_TO_RARE_STEP = 4;
+  private static final int MAX_CHANGES_PER_READ = 3;
+  private static final int MAX_GUARDS_PER_READ = 4;
+
+  /** Leaves out a branch that is several calls away from the change. */
+  private static final double MIN_GUARD_WEIGHT = 0.3;
+
+  /** A stream may call a lambda for each entry of a log. */
+  private static final int MAX_CALLEES = 8;
+
+  private final Skips skips;
+  private final int lastNumber;
+  private final Map<Step, List<Step>> callees = new HashMap<>();
+  private final NavigableMap<Integer, Deque<Step>> byClicks = new TreeMap<>();
+  private final Set<Step> kept = new HashSet<>();
+
+  Excerpt(Recording recording, Collection<Step> starts) {
+
+    skips = recording.skips();
+    lastNumber = recording.steps.getLast().number;
+    starts.forEach(step -> offer(step, 0));
+    Map<Long, Step> lastCalls = new TreeMap<>(); // by method and server
+    for (Step step : recording.steps) {
+      if (step.position == 0) {
+        lastCalls.put(((long) step.site.number << Integer.SIZE) + step.server, step);
+        if (step.caller != null) {
+          callees.computeIfAbsent(step.caller, _ -> new ArrayList<>(1)).add(step);
+        }
+      }
+      if (step.site.count <= MAX_RUNS_OF_RARE_SITE) {
+        offer(step, CLICKS_TO_RARE_STEP);
+      }
+    }
+    lastCalls.values().forEach(step -> offer(step, CLICKS_TO_RARE_STEP));
+    keepNearest();
+    recording.steps.reversed().stream().takeWhile(_ -> kept.size() < MAX_STEPS).forEach(kept::add);
+  }
+
+  /** Oldest first. */
+  List<Step> steps() {
+    return kept.stream().sorted(Comparator.comparingInt(it -> it.number)).toList();
+  }
+
+  /** The branches that could have changed what was read, since it last changed. */
+  List<Step> guardsOf(Value read) {
+    if (read.variable == null || read.isChange || !read.isShown()) {
+      return List.of();
+    }
+    if (read.guards == null) {
+      read.guards = findGuards(read, read.variable);
+    }
+    return read.guards;
+  }
+
+  private List<Step> findGuards(Value read, Variable variable) {
+    int after = read.previousChange == null ? -1 : read.previousChange.step.number;
+    // A thread that is still waiting has missed everything up to the end.
+    boolean isWaiting = read.step.next == null && !read.step.site.exits.isEmpty();
+    return skips
+        .between(variable, read.step.server, after, isWaiting ? lastNumber : read.step.number)
+        .stream()
+        .filter(it -> it.skip().weight() >= MIN_GUARD_WEIGHT)
+        .sorted(Comparator.comparingDouble(it -> -it.skip().weight()))
+        .map(Skips.Skipped::step)
+        .distinct()
+        .limit(MAX_GUARDS_PER_READ)
+        .toList();
+  }
+
+  private void keepNearest() {
+    while (!byClicks.isEmpty() && kept.size() < MAX_NEAR_STEPS) {
+      int clicks = byClicks.firstKey();
+      Step step = byClicks.firstEntry().getValue().poll();
+      if (step == null) {
+        byClicks.remove(clicks);
+      } else {
+        keepIteration(step, clicks);
+      }
+    }
+  }
+
+  /** Keeps the steps that the view shows together. A loop's other iterations are a click away. */
+  private void keepIteration(Step step, int clicks) {
+    if (kept.contains(step)) {
+      return;
+    }
+    Step first = step;
+    while (first.previous != null && !first.startsIteration()) {
+      first = first.previous;
+    }
+    offer(first.previous, clicks + 1);
+    Step next = first;
+    do {
+      kept.add(next);
+      offerLinks(next, clicks + 1);
+      next = next.next;
+    } while (next != null && next.number <= lastNumber && !next.startsIteration());
+    offer(next, clicks + 1);
+    offer(step.caller, clicks + 1);
+    offer(step.call.first, clicks);
+    offer(step.call.last, clicks + 1);
+  }
+
+  private void offerLinks(Step step, int clicks) {
+    callees.getOrDefault(step, List.of()).stream()
+        .limit(MAX_CALLEES)
+        .forEach(it -> offer(it, clicks));
+    for (Value value : step.values()) {
+      if (value.isShown()) {
+        List<Value> chain = value.chain();
+        chain.forEach(link -> offer(link.step, link.equals(chain.getLast()) ? clicks : clicks + 1));
+        guardsOf(value).forEach(guard -> offer(guard, clicks + 1));
+        Value change = value.previousChange;
+        for (int i = 0;
+            change != null && i < MAX_CHANGES_PER_READ;
+            i++, change = change.previousChange) {
+          offer(change.step, clicks + 1);
+        }
+      }
+    }
+  }
+
+  private void offer(@Nullable Step step, int clicks) {
+    if (step != null && step.number <= lastNumber && !kept.contains(step)) {
+      byClicks.computeIfAbsent(clicks, _ -> new ArrayDeque<>()).add(step);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package labkit.explain.code;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import labkit.simulator.hooks.StepHooks;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the {@link Cell}s of a run's objects. */
+final class Heap {
+
+  /** A larger array counts as one cell. A smaller one usually has an element for each server. */
+  private static final int MAX_SEPARATE_ELEMENTS = 16;
+
+  /** What is known about one object. */
+  static final class Shadow {
+
+    /** Null if code outside the solution has created it. */
+    @Nullable Step creation;
+
+    /** Null unless the Code view follows values through it. */
+    @Nullable Contents values;
+
+    final Cell contents = new Cell(null, Cell.WHOLE);
+    private final List<Cell> parts = new ArrayList<>(0);
+
+    @Nullable Cell findField(Variable field) {
+      for (int i = 0; i < parts.size(); i++) {
+        if (field.equals(parts.get(i).variable)) {
+          return parts.get(i);
+        }
+      }
+      return null;
+    }
+
+    Cell field(Variable field) {
+      Cell cell = findField(field);
+      if (cell == null) {
+        cell = new Cell(field, Cell.WHOLE);
+        parts.add(cell);
+      }
+      return cell;
+    }
+
+    Cell element(int index) {
+      if (index < 0 || index >= MAX_SEPARATE_ELEMENTS) {
+        return contents;
+      }
+      while (parts.size() <= index) {
+        Cell cell = new Cell(null, parts.size());
+        cell.latest = latestOfAllElements;
+        parts.add(cell);
+      }
+      parts.get(index).variable = contents.variable;
+      return parts.get(index);
+    }
+
+    private Cell.@Nullable Write latestOfAllElements;
+
+    /** For a call such as {@code Arrays.fill}. */
+    void changeAllElements(Cell.Write write) {
+      latestOfAllElements = write;
+      parts.forEach(cell -> cell.change(write.step(), write.method()));
+    }
+  }
+
+  private final Shadow statics = new Shadow();
+
+  /** A restarted server gets a copy of its Persister, so all of them count as one object. */
+  private final Map<Integer, Shadow> disks = new HashMap<>();
+
+  /** The owner is null for a static field. */
+  Shadow of(@Nullable Object owner, int server) {
+    Shadow shadow = find(owner, server);
+    if (shadow == null) {
+      shadow = new Shadow();
+      if (owner != null) {
+        StepHooks.setTag(owner, shadow);
+      }
+    }
+    return shadow;
+  }
+
+  @Nullable Shadow find(@Nullable Object owner, int server) {
+    if (owner == null) {
+      return statics;
+    }
+    Shadow shadow = (Shadow) StepHooks.tagOf(owner);
+    if (shadow == null && owner.getClass().getName().equals("raft.Persister")) {
+      return disks.computeIfAbsent(server, _ -> new Shadow());
+    }
+    return shadow;
+  }
+
+  /** Makes a view, such as a sublist, share the cells of its collection. */
+  void alias(Object view, Shadow collection) {
+    StepHooks.setTag(view, collection);
+  }
+
+  /** False for values that many lines share, or that have no history of their own. */
+  static boolean hasIdentity(@Nullable Object object) {
+    return object != null
+        && !(object instanceof String
+            || object instanceof Integer
+            || object instanceof Long
+            || object instanceof Double
+            || object instanceof Boolean
+            || object instanceof Enum
+            || object instanceof Class
+            || object instanceof Thread);
+  }
+}

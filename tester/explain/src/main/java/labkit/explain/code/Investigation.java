@@ -1,0 +1,374 @@
+package labkit.explain.code;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.EventHooks;
+import labkit.events.EventLog;
+import labkit.events.OpenQuestion;
+import labkit.events.RecordedEvent;
+import labkit.events.ThreadPosition;
+import labkit.events.Violation;
+import labkit.simulator.InspectedThread;
+import labkit.simulator.Inspection;
+import labkit.simulator.SimulatedHost;
+import labkit.simulator.Simulation;
+import labkit.simulator.hooks.StepHooks;
+import labkit.timeline.CodeTrace;
+import labkit.usercode.UserCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the lines behind a failure, by repeating its run with the solution's steps recorded. The
+ * rerun is the same as the original until an experiment begins, and is abandoned as soon as it has
+ * shown the symptom. The solution's classes have the recorder's hooks only in the meantime.
+ */
+public final class Investigation {
+
+  /**
+   * What the original run has shown.
+   *
+   * @param violation the best explanation of its failure
+   * @param blamed the event that was wrong first
+   * @param holdup what kept it from making progress, if anything did
+   * @param hasThrown whether it ended with an exception, whose line the rerun must reach
+   */
+  public record Question(
+      Optional<Violation> violation,
+      Optional<RecordedEvent> blamed,
+      Optional<OpenQuestion> holdup,
+      boolean hasThrown,
+      Hints hints,
+      long failureNanos) {}
+
+  /**
+   * What the rerun has found.
+   *
+   * @param proof what an experiment has shown, if anything
+   * @param leads the likeliest first
+   * @param trace takes a while, so the lines can be printed first; call it at most once
+   * @param problem why something that was wanted is missing
+   */
+  public record Answer(
+      Optional<String> proof,
+      List<Lead> leads,
+      Supplier<Optional<CodeTrace>> trace,
+      Optional<String> problem) {
+
+    public Answer {
+      leads = List.copyOf(leads);
+    }
+  }
+
+  /** What an answer may contain besides a proof. */
+  public enum Product {
+    SUSPECT_LINES,
+    CODE_TRACE
+  }
+
+  /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
+  private static final long LOOK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final String NOT_REACHED =
+      "there is no Code view, because the rerun that records your code did not reach the failure, probably for lack of time; try a shorter test, or FIELD=";
+
+  /** Causes can form a cycle. */
+  private static final int MAX_CAUSES = 8;
+
+  private final Question question;
+  private final Recorder recorder;
+  private final LockOrigins locks = new LockOrigins();
+  private final Symptom symptom = new Symptom();
+  private final List<Lead> heldLocks = new ArrayList<>();
+
+  private @Nullable Recording recording;
+  private Optional<LostWakeup> lostWakeup = Optional.empty();
+
+  private @Nullable HangAnalysis hang;
+
+  private boolean hasFoundBlamed;
+  private boolean hasBegun;
+  private long nextLookNanos;
+  private long lastEventNanos;
+
+  private interface Experiment {
+    Optional<LostWakeup> run() throws InterruptedException;
+  }
+
+  private Investigation(Question question, Program program) {
+    this.question = question;
+
+    Optional<Violation> account =
+        question.holdup.flatMap(OpenQuestion::account).or(() -> question.violation);
+    long symptomNanos =
+        account
+            .map(it -> question.holdup.isPresent() ? it.sinceNanos() : it.nanos())
+            .or(() -> question.blamed.map(RecordedEvent::nanos))
+            .orElse(question.failureNanos);
+    recorder = new Recorder(program, new RunningThreads(), symptomNanos);
+    List<Integer> servers =
+        account.stream()
+            .flatMap(it -> Stream.concat(it.servers().stream(), it.subjects().servers().stream()))
+            .distinct()
+            .toList();
+    symptom.involve(servers.isEmpty() ? question.hints.servers() : servers);
+    if (question.holdup.isPresent()) {
+      account.ifPresent(it -> symptom.setStuckSince(it.sinceNanos()));
+    }
+  }
+
+  /**
+   * Finds no lines if the rerun does not reach the symptom in time.
+   *
+   * @param classes the internal names of the classes whose source the user has
+   * @param cpuLimit covers instrumenting the solution and the rerun
+   * @param replay repeats the run with its events checked by monitors, and returns its failure
+   */
+  public static Answer answer(
+      Question question,
+      List<String> classes,
+      Set<Product> wanted,
+      Duration cpuLimit,
+      Supplier<Optional<Throwable>> replay) {
+    Inspection.setCpuLimit(cpuLimit);
+    try {
+      Program program = new Program(classes, ClassLoader.getSystemClassLoader());
+      if (wanted.contains(Product.CODE_TRACE)) {
+        program.includeValues();
+      }
+      Investigation investigation = new Investigation(question, program);
+      if (!StepRecording.withHooks(program, () -> investigation.follow(replay))
+          && wanted.size() > 1) {
+        // A huge method may have room for the hooks for steps, but not for those for values.
+        return answer(question, classes, Set.of(Product.SUSPECT_LINES), cpuLimit, replay);
+      }
+      return investigation.conclusion(wanted);
+    } finally {
+      Inspection.setCpuLimit(null);
+    }
+  }
+
+  private void follow(Supplier<Optional<Throwable>> replay) {
+    EventHooks.setFailureObserver(this::beforeFailure);
+    EventHooks.setObserver(this::onEvent);
+    StepHooks.setStepListener(recorder);
+    try {
+      Optional<Throwable> failure = replay.get();
+      failure.ifPresent(thrown -> symptom.setThrownFrom(solutionFramesOf(thrown)));
+      // A test may stop recording before it fails, and a hang may outlast the CPU limit.
+      if (recording == null && (failure.isPresent() || hasFoundBlamed || isHangUnderWay())) {
+        recording = recorder.snapshot(lastEventNanos);
+      }
+    } finally {
+      StepHooks.setStepListener(null);
+      EventHooks.setObserver(null);
+      EventHooks.setFailureObserver(null);
+    }
+  }
+
+  private boolean isHangUnderWay() {
+    return question
+        .holdup
+        .flatMap(OpenQuestion::account)
+        .filter(it -> it.sinceNanos() < lastEventNanos)
+        .isPresent();
+  }
+
+  private static List<StackTraceElement> solutionFramesOf(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .toList()
+        .reversed()
+        .stream()
+        .map(it -> UserCode.solutionFrames(it.getStackTrace()))
+        .filter(frames -> !frames.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private Answer conclusion(Set<Product> wanted) {
+    if (recording == null) {
+      return new Answer(Optional.empty(), List.of(), Optional::empty, Optional.of(NOT_REACHED));
+    }
+    lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
+    // Waking threads throughout a slow run has changed its times.
+    boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
+    List<Lead> leads = List.of();
+    if (wanted.contains(Product.SUSPECT_LINES)) {
+      leads =
+          heldLocks.isEmpty()
+              ? Suspects.leads(recording, symptom, question.hints, showsTimes)
+              : heldLocks;
+    }
+    return new Answer(
+        lostWakeup.map(LostWakeup::proof),
+        leads,
+        wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty()
+            ? traceOf(recording, leads, showsTimes)
+            : Optional::empty,
+        recorder
+            .valueError()
+            .map(it -> "an internal error left the timeline without its Code view: " + it));
+  }
+
+  private Supplier<Optional<CodeTrace>> traceOf(
+      Recording steps, List<Lead> leads, boolean isSameRun) {
+    return () -> CodeTraces.of(steps, symptom, question.hints, leads, isSameRun);
+  }
+
+  private void beforeFailure(EventLog log) {
+    if (question.holdup.orElse(null) instanceof OpenQuestion.Stuck stuck
+        && Simulation.isRunning()
+        && !hasBegun
+        && log.nowNanos() == question.failureNanos) {
+      hasBegun = true;
+      conclude(examine(stuck, log));
+    }
+  }
+
+  private Experiment examine(OpenQuestion.Stuck stuck, EventLog log) {
+    HangAnalysis analysis = new HangAnalysis(stuck, log, locks);
+    hang = analysis;
+    return () -> {
+      takeSnapshot();
+      heldLocks.addAll(analysis.overdueLocks());
+      return analysis.proveLostWakeup();
+    };
+  }
+
+  private void onEvent(EventLog log, RecordedEvent entry) {
+    if (!Simulation.isRunning()) {
+      return;
+    }
+    if (recording != null) {
+      // The test may end before the experiment does, if it was waiting only for the woken thread.
+      if (hang != null && lostWakeup.isEmpty() && entry.event().isProgress()) {
+        lostWakeup = hang.lostWakeup();
+      }
+      return;
+    }
+    lastEventNanos = entry.nanos();
+    Optional<Anchor> cause = recorder.onEvent(entry.event());
+    if (!hasFoundBlamed && question.blamed.filter(it -> isSameEvent(it, entry)).isPresent()) {
+      hasFoundBlamed = true;
+      cause.ifPresent(symptom::blame);
+    }
+    if (hasSeenEnough(entry.nanos())) {
+      takeSnapshot();
+      Inspection.abandonRun();
+    } else if (entry.event() instanceof Event.Failed) {
+      takeSnapshot();
+    } else if (!hasBegun) {
+      question.holdup.ifPresent(holdup -> beginIfDue(holdup, log, entry));
+    }
+  }
+
+  /** What follows the first violation is a consequence, unless it is a hang or an exception. */
+  private boolean hasSeenEnough(long nanos) {
+    if (question.hasThrown || question.holdup.isPresent()) {
+      return false;
+    }
+    return question.blamed.isPresent()
+        ? hasFoundBlamed
+        : question.violation.filter(it -> nanos >= it.nanos()).isPresent();
+  }
+
+  /** Their numbers may differ, because the rerun records fewer kinds of events. */
+  private static boolean isSameEvent(RecordedEvent original, RecordedEvent entry) {
+    return original.nanos() == entry.nanos()
+        && original.event().getClass().equals(entry.event().getClass())
+        && original.event().bufferId() == entry.event().bufferId();
+  }
+
+  private void beginIfDue(OpenQuestion holdup, EventLog log, RecordedEvent entry) {
+    switch (holdup) {
+      case OpenQuestion.Stuck stuck -> {
+        Inspection.setLockListener(locks);
+        if (isTimeToLook(entry.nanos())
+            && new HangAnalysis(stuck, log, locks).canBeginEarly(question.violation)) {
+          begin(examine(stuck, log));
+        }
+      }
+      case OpenQuestion.Slow slow -> {
+        // Starting any sooner would change who wins the election.
+        if (entry.event() instanceof Event.Applied) {
+          begin(new SlownessExperiment(slow.threads())::run);
+        }
+      }
+    }
+  }
+
+  private boolean isTimeToLook(long nanos) {
+    boolean isDue = nanos >= nextLookNanos && nanos + LOOK_INTERVAL_NANOS < question.failureNanos;
+    nextLookNanos = isDue ? nanos + LOOK_INTERVAL_NANOS : nextLookNanos;
+    return isDue;
+  }
+
+  private void takeSnapshot() {
+    if (recording != null) {
+      return;
+    }
+    recording = recorder.snapshot(Simulation.nanosSinceStart());
+    InspectedThread failing = Inspection.runningThreadOrNull();
+    if (failing != null && !hasFoundBlamed && question.violation.isEmpty()) {
+      // A check that fails right after a call is probably about that call's result.
+      ThreadSteps.of(failing).recentReturn(Simulation.nanosSinceStart()).ifPresent(symptom::blame);
+    }
+    Predicate<ThreadPosition> stage = question.holdup.map(OpenQuestion::threads).orElse(_ -> false);
+    for (InspectedThread thread : Inspection.liveThreads()) {
+      thread
+          .waitingPosition()
+          .ifPresent(position -> symptom.addThread(ThreadSteps.of(thread), stage.test(position)));
+    }
+  }
+
+  /** Uses a thread of its own, because the calling thread may hold the solution's locks. */
+  private void begin(Experiment experiment) {
+    hasBegun = true;
+    Thread _ =
+        SimulatedHost.runOffHost(() ->
+            Thread.ofVirtual()
+                .name("experiment")
+                .inheritInheritableThreadLocals(false)
+                .start(() -> conclude(experiment)));
+  }
+
+  private void conclude(Experiment experiment) {
+    try {
+      lostWakeup = experiment.run();
+      takeSnapshot();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      Inspection.abandonRun();
+    }
+  }
+
+  private static final class RunningThreads implements Recorder.Threads {
+
+    @Override
+    public @Nullable ThreadSteps running() {
+      InspectedThread thread = Inspection.runningThreadOrNull();
+      return thread == null ? null : ThreadSteps.of(thread);
+    }
+
+    @Override
+    public int server() {
+      InspectedThread thread = Inspection.runningThreadOrNull();
+      return thread == null ? Caller.TESTER : thread.server().orElse(Caller.TESTER);
+    }
+
+    @Override
+    public long nowNanos() {
+      return Simulation.nanosSinceStart();
+    }
+  }
+}

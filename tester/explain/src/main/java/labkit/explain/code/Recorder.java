@@ -1,0 +1,230 @@
+package labkit.explain.code;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.simulator.hooks.StepHooks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the steps of one run. Its events carry dependences across the network. It needs no lock,
+ * because only one simulated thread runs at a time.
+ */
+public final class Recorder implements StepHooks.Listener {
+
+  /** What the recorder needs to know about the thread that is running. */
+  public interface Threads {
+
+    /** Null if no simulated thread is running. */
+    @Nullable ThreadSteps running();
+
+    /** {@link Caller#TESTER} for a client. */
+    int server();
+
+    long nowNanos();
+  }
+
+  /** Older steps forget what they depend on, which bounds the memory at about 100 MB. */
+  private static final int MAX_STEPS = 400_000;
+
+  /** A rarer line's values cost little, and are the likeliest to matter. */
+  private static final int MIN_RUNS_TO_SKIM = 2000;
+
+  private static final Set<String> NOT_TO_THE_SERVICE = Set.of("ClientEnd", "Persister");
+
+  private static final class Rpc {
+
+    final ThreadSteps caller;
+    final Step request;
+    @Nullable Step reply;
+
+    Rpc(ThreadSteps caller, Step request) {
+      this.caller = caller;
+      this.request = request;
+    }
+  }
+
+  final Program program;
+  final Heap heap = new Heap();
+  final Lambdas lambdas = new Lambdas();
+  final ValueStore values;
+
+  /**
+   * Whether the snapshot has been taken. What an experiment does afterward is not part of the run.
+   */
+  boolean isOver;
+
+  /** Kept rather than thrown, or it would pass for the solution's exception. */
+  @Nullable Throwable valueError;
+
+  private final Threads threads;
+
+  /** A ring buffer, once it is full. */
+  private final List<Step> steps = new ArrayList<>();
+
+  private final Map<Long, Rpc> inFlight = new HashMap<>();
+
+  /** By site, sender and receiver. */
+  private final Map<List<Integer>, Message> lastMessages = new HashMap<>();
+
+  /** By server, its last step that handed something to the service. */
+  private final Map<Integer, Step> lastHandOvers = new HashMap<>();
+
+  /** By class name, the last step that created one; absent if several sites do. */
+  private final Map<String, Optional<Step>> creations = new HashMap<>();
+
+  /** By server, the number of the first step after its last crash that a restart has followed. */
+  private final Map<Integer, Integer> restarts = new HashMap<>();
+
+  private final Map<Integer, Integer> crashes = new HashMap<>();
+  private final Map<Integer, Integer> crashCounts = new HashMap<>();
+
+  /** The snapshot will be taken no earlier than this. */
+  private final long symptomNanos;
+
+  private int stepCount;
+
+  public Recorder(Program program, Threads threads, long symptomNanos) {
+    this.symptomNanos = symptomNanos;
+    this.program = program;
+    this.threads = threads;
+    values = new ValueStore(program, heap);
+  }
+
+  @Override
+  public StepHooks.Frame enter(int number, @Nullable Object @Nullable [] captured) {
+    ThreadSteps thread = threads.running();
+    if (thread == null) {
+      return StepHooks.Frame.UNRECORDED;
+    }
+    Step creator = captured == null ? null : lambdas.creatorOf(number, captured);
+    return new Activation(this, thread, threads.server(), program.methods.get(number), creator);
+  }
+
+  @Override
+  public StepHooks.Frame current() {
+    ThreadSteps thread = threads.running();
+    return thread == null || thread.top == null ? StepHooks.Frame.UNRECORDED : thread.top;
+  }
+
+  boolean isRecordingValues() {
+    return !isOver && valueError == null;
+  }
+
+  /** What has cut the recording of values short, if anything. */
+  public Optional<Throwable> valueError() {
+    return Optional.ofNullable(valueError);
+  }
+
+  Step newStep(Site site, int thread, int server) {
+    Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
+    if (steps.size() < MAX_STEPS) {
+      steps.add(step);
+    } else {
+      Step oldest = steps.set(step.number % MAX_STEPS, step);
+      oldest.forgetPast();
+      step.isSkimmed =
+          site.count > MIN_RUNS_TO_SKIM
+              && symptomNanos - step.nanos > 2 * (step.nanos - oldest.nanos);
+    }
+    return step;
+  }
+
+  int incarnationOf(int server) {
+    return crashCounts.getOrDefault(server, 0);
+  }
+
+  void onCreated(Class<?> type, Step step) {
+    Optional<Step> earlier = creations.get(type.getName());
+    boolean isOnlySite =
+        earlier == null || (earlier.isPresent() && earlier.get().site.equals(step.site));
+    creations.put(type.getName(), isOnlySite ? Optional.of(step) : Optional.empty());
+  }
+
+  /** For an object that was decoded: a step at the only site that creates its kind, if any. */
+  @Nullable Step originOfCopy(Class<?> type) {
+    return creations.getOrDefault(type.getName(), Optional.empty()).orElse(null);
+  }
+
+  void onForeignCall(Step step, ForeignCall call) {
+    Variable channel = call.channel();
+    if (channel != null && call.isOutput() && !NOT_TO_THE_SERVICE.contains(channel.name())) {
+      lastHandOvers.put(step.server, step);
+    }
+  }
+
+  /**
+   * Call this on the thread that records the event.
+   *
+   * @return the step that caused the event, if the solution did
+   */
+  public Optional<Anchor> onEvent(Event event) {
+    ThreadSteps thread = threads.running();
+    if (thread == null) {
+      return Optional.empty();
+    }
+    Step step = thread.position().orElse(thread.latest);
+    switch (event) {
+      case Event.Sent sent when step != null -> {
+        inFlight.put(sent.rpc(), new Rpc(thread, step));
+        step.sentRpc = thread.top == null ? step.sentRpc : sent.rpc();
+        onMessage(step, sent.to());
+      }
+      case Event.Delivered delivered -> {
+        Rpc rpc = inFlight.get(delivered.rpc());
+        thread.request = rpc == null ? null : rpc.request;
+        thread.requestId = delivered.rpc();
+      }
+      case Event.Answered answered when step != null -> {
+        Rpc rpc = inFlight.get(answered.rpc());
+        if (rpc != null) { // else it is the test's own request, or a duplicate
+          rpc.reply = step;
+          onMessage(step, rpc.request.server);
+        }
+      }
+      case Event.Arrived arrived -> {
+        Rpc rpc = inFlight.remove(arrived.rpc());
+        if (rpc != null) {
+          rpc.caller.reply = rpc.reply;
+        }
+      }
+      case Event.Crashed(int server) -> {
+        crashes.put(server, stepCount);
+        crashCounts.put(server, incarnationOf(server) + 1);
+      }
+      case Event.Started(int server) -> restarts.put(server, crashes.getOrDefault(server, 0));
+      case Event.Lost lost -> inFlight.remove(lost.rpc());
+      default -> {}
+    }
+    Step cause =
+        switch (event) {
+          case Event.Delivered _ -> thread.request;
+          case Event.Applied _, Event.SnapshotApplied _ -> lastHandOvers.get(event.bufferId());
+          default -> step;
+        };
+    return Optional.ofNullable(cause).map(Anchor::new);
+  }
+
+  private void onMessage(Step step, int to) {
+    lastMessages.put(List.of(step.site.number, step.server, to), new Message(step, to));
+  }
+
+  /** The steps up to a moment, as far as they are still kept. */
+  public Recording snapshot(long endNanos) {
+    isOver = true;
+    List<Step> kept = new ArrayList<>(steps);
+    Collections.rotate(kept, -stepCount);
+    return new Recording(
+        program,
+        kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(),
+        lastMessages.values().stream().filter(it -> it.step().nanos <= endNanos).toList(),
+        Map.copyOf(restarts),
+        endNanos);
+  }
+}

@@ -1,0 +1,111 @@
+package labkit.explain.code;
+
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A straight run of instructions from one line. Each execution of it is a {@link Step}. */
+final class Site {
+
+  /** Its index in {@link Program#sites}. */
+  final int number;
+
+  final Method method;
+
+  /** Its index in {@link Method#sites}. */
+  final int index;
+
+  /** The index of its first instruction in the method. */
+  final int start;
+
+  /** Where its statement starts. */
+  int line;
+
+  /** Whether it finishes an expression that the previous site has begun. */
+  boolean continuesExpression;
+
+  boolean returnsValue;
+
+  final List<Instruction> code = new ArrayList<>();
+  final List<Integer> localsRead = new ArrayList<>();
+  final List<Integer> localsWritten = new ArrayList<>();
+
+  /** The solution's methods that it may call, or hand to other code as a lambda. */
+  final List<Method> callees = new ArrayList<>();
+
+  /** What it may change by itself. */
+  final List<Variable> effects = new ArrayList<>();
+
+  final List<Edge> exits = new ArrayList<>();
+
+  /** The ways out of branches that decide whether it runs. */
+  final List<Edge> guards = new ArrayList<>();
+
+  /** How often the recorded run has executed it, and when it first did. */
+  int count;
+
+  long firstNanos;
+
+  @Nullable Step latest;
+
+  /** One way to continue after a site. */
+  static final class Edge {
+
+    final Site from;
+    final Site to;
+
+    /** How often the recorded run has taken it, and when it first did. */
+    int count;
+
+    long firstNanos;
+
+    Edge(Site from, Site to) {
+      this.from = from;
+      this.to = to;
+    }
+  }
+
+  Site(int number, Method method, int start, int line) {
+    this.number = number;
+    this.method = method;
+    this.start = start;
+    this.line = line;
+    index = method.sites.size();
+  }
+
+  boolean isBranch() {
+    return exits.size() > 1;
+  }
+
+  /** Whether it only leaves a block, as the code of a closing brace does. */
+  boolean isEmpty() {
+    return code.stream()
+        .allMatch(it ->
+            it instanceof LoadInstruction
+                || it.opcode() == Opcode.RETURN
+                || it.opcode() == Opcode.GOTO
+                || it.opcode() == Opcode.MONITOREXIT);
+  }
+
+  boolean isOnLineOf(Site other) {
+    return line == other.line && method.sourceName.equals(other.method.sourceName);
+  }
+
+  StackTraceElement place() {
+    return new StackTraceElement(method.owner.replace('/', '.'), method.name, method.file, line);
+  }
+
+  /** Overridden because all identity hashes are 1 in this JVM. */
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Site site && site.number == number;
+  }
+}

@@ -1,0 +1,216 @@
+package labkit.explain.code;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a {@link Site}, with the earlier steps that it depends on. If a call in the
+ * middle of a site provides a newer value, another step continues it.
+ */
+final class Step {
+
+  /** How a step depends on an earlier one. */
+  enum Link {
+    /** Through a local variable, or an earlier part of the same expression. */
+    LOCAL,
+    /** Through an argument, a captured value or a request. */
+    ARGUMENT,
+    /** Through a method's result or a reply. */
+    RESULT,
+    /** The earlier one wrote a field, an element or a collection that this one reads. */
+    STATE,
+    /** The earlier one created an object that this one reads. */
+    CREATION
+  }
+
+  /**
+   * One of a step's inputs. They form a list.
+   *
+   * @param source null for a cell that nothing has written
+   * @param cell what was read, if the link is {@link Link#STATE}
+   * @param write the cell's latest write at that time
+   */
+  record Input(
+      Link link,
+      @Nullable Step source,
+      @Nullable Cell cell,
+      Cell.@Nullable Write write,
+      @Nullable Input next) {}
+
+  /** What the steps of one call of a method share. */
+  static final class Call {
+    final Step first;
+    Step last;
+    boolean hasReturned;
+
+    /** How often its server had crashed. */
+    int incarnation;
+
+    /** The ID of the request, if the method is its handler. */
+    long handledRpc = NO_RPC;
+
+    Call(Step first) {
+      this.first = first;
+      last = first;
+    }
+  }
+
+  static final long NO_RPC = -1;
+
+  private static final int MAX_PARTS = 16;
+
+  /** Its position in the run. */
+  final int number;
+
+  final Site site;
+  final int thread;
+
+  /** {@link labkit.events.Caller#TESTER} for a client. */
+  final int server;
+
+  final long nanos;
+
+  /** The branch that let it run, if any did. */
+  @Nullable Step guard;
+
+  /** The call that it is part of, or what sent the request or created the lambda. */
+  @Nullable Step caller;
+
+  @Nullable Input inputs;
+
+  /** How it continued, if it is the last step of its site. */
+  Site.@Nullable Edge exit;
+
+  /** The last change that it made. */
+  Cell.@Nullable Write write;
+
+  /** A lower bound on the size of the collection that it changed, before it did. */
+  int size;
+
+  /** The type of the last object that it created. */
+  @Nullable Class<?> created;
+
+  // Its place in its call, and its values. Only the Code view needs these.
+  Call call;
+  int position;
+  @Nullable Step previous;
+  @Nullable Step next;
+  @Nullable Value lastValue;
+  long sentRpc = NO_RPC;
+  boolean isForgotten;
+
+  /** Whether it records only its writes, because it will probably be forgotten. */
+  boolean isSkimmed;
+
+  Step(int number, Site site, int thread, int server, long nanos) {
+    this.number = number;
+    this.site = site;
+    this.thread = thread;
+    this.server = server;
+    this.nanos = nanos;
+    call = new Call(this);
+  }
+
+  /** Makes this the next step of another step's call. */
+  void follow(Step before) {
+    call = before.call;
+    call.last = this;
+    position = before.position + 1;
+    previous = before;
+    before.next = before.isForgotten ? null : this;
+  }
+
+  /** Whether its call has just jumped backward. */
+  boolean startsIteration() {
+    return previous != null && previous.exit != null && site.index <= previous.site.index;
+  }
+
+  /** Oldest first. */
+  List<Value> values() {
+    List<Value> all = new ArrayList<>();
+    for (Value value = lastValue; value != null; value = value.previous) {
+      all.add(value);
+    }
+    return all.reversed();
+  }
+
+  List<Input> allInputs() {
+    List<Input> all = new ArrayList<>();
+    for (Input input = inputs; input != null; input = input.next) {
+      all.add(input);
+    }
+    return all.reversed();
+  }
+
+  /** This step and the earlier ones of the same statement, newest first. */
+  List<Step> statement() {
+    List<Step> parts = new ArrayList<>(List.of(this));
+    for (int i = 0; i < parts.size() && i < MAX_PARTS; i++) {
+      for (Input input : parts.get(i).allInputs()) {
+        Step source = input.source;
+        if (input.link == Link.LOCAL
+            && source != null
+            && source.site.line == site.line
+            && !parts.contains(source)) {
+          parts.add(source);
+        }
+      }
+    }
+    return parts;
+  }
+
+  /** The call in the solution that this step's method is running for, on the same thread. */
+  Optional<Step> directCaller() {
+    for (Step outer = caller; outer != null && outer.thread == thread; outer = outer.caller) {
+      if (!outer.site.method.isGenerated()
+          && !outer.site.method.sourceName.equals(site.method.sourceName)) {
+        return Optional.of(outer);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * If it has built an object out of another method's object of that type, the step behind that.
+   */
+  Optional<Step> rebuilt() {
+    if (created == null || created.getClassLoader() == null) {
+      return Optional.empty();
+    }
+    return statement().stream()
+        .flatMap(part -> part.allInputs().stream())
+        .filter(input -> input.link == Link.CREATION)
+        .flatMap(input -> Stream.ofNullable(input.source))
+        .filter(source -> Objects.equals(source.created, created))
+        .filter(source -> !source.site.method.sourceName.equals(site.method.sourceName))
+        .findFirst();
+  }
+
+  /** Lets the steps before it be garbage collected. It can still be a cell's latest write. */
+  void forgetPast() {
+    guard = null;
+    caller = null;
+    inputs = null;
+    previous = null;
+    next = null;
+    isForgotten = true;
+    for (Value value = lastValue; value != null; value = value.previous) {
+      value.forgetPast();
+    }
+  }
+
+  /** Overridden because all identity hashes are 1 in this JVM. */
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Step step && step.number == number;
+  }
+}

@@ -1,0 +1,238 @@
+package labkit.explain.code;
+
+import java.util.List;
+import java.util.function.Predicate;
+import labkit.timeline.CodeTrace.Origin;
+import org.jspecify.annotations.Nullable;
+
+/** Records the values in one call of one method, and links each to the one that it came from. */
+final class ValueFrame {
+
+  final OutgoingCall outgoing;
+
+  private final ValueStore store;
+  private final Method method;
+  private final int server;
+  private final @Nullable ValueFrame parent;
+
+  /** For a lambda, the step that has captured its values. */
+  private final @Nullable Step creator;
+
+  private final Registers registers;
+
+  /** By slot. */
+  private final @Nullable Value[] locals;
+
+  private int parametersRead;
+
+  ValueFrame(
+      ValueStore store,
+      Method method,
+      int server,
+      @Nullable ValueFrame parent,
+      @Nullable Step creator) {
+    this.store = store;
+    this.method = method;
+    this.server = server;
+    this.parent = parent;
+    this.creator = creator;
+    registers = new Registers(store, server, method.expressions.size());
+    outgoing = new OutgoingCall(store, server, registers);
+    locals = new Value[method.localCount];
+  }
+
+  /** The step is null for a parameter, because those are reported before the first step. */
+  void onEvaluated(@Nullable Step step, int number, @Nullable Object result) {
+    if (step != null) {
+      readParametersOnce(step.call.first);
+    }
+    Expression expression = method.expressions.get(number);
+    registers.objects[expression.register()] = result;
+    if (step != null) {
+      registers.values[expression.register()] =
+          step.isSkimmed ? skim(step, expression, result) : evaluate(step, expression, result);
+    }
+  }
+
+  /** Records only what later steps may read from the heap. */
+  private @Nullable Value skim(Step step, Expression expression, @Nullable Object result) {
+    Value unknown = store.unrecorded(expression, step);
+    switch (expression.kind) {
+      case SET_FIELD, SET_ELEMENT, NEW, LAMBDA -> {
+        return evaluate(step, expression, result);
+      }
+      case SET_LOCAL -> locals[expression.slot] = unknown;
+      case CALL -> outgoing.call = null;
+      case RETURN -> {
+        if (parent != null) {
+          parent.outgoing.returned = unknown;
+        }
+      }
+      default -> {}
+    }
+    return unknown;
+  }
+
+  private @Nullable Value evaluate(Step step, Expression expression, @Nullable Object result) {
+    return switch (expression.kind) {
+      case PARAMETER, COMPUTED, UNINITIALIZED -> null;
+      case CONVERSION -> registers.values[expression.operands.getFirst().register()];
+      case LOCAL ->
+          expression.isShown
+              ? registers.newValue(step, expression, result).copiedFrom(locals[expression.slot])
+              : locals[expression.slot];
+      case FIELD ->
+          registers.readPart(
+              registers.newValue(step, expression, result),
+              result,
+              expression.name,
+              expression.variable);
+      case ELEMENT ->
+          registers.readPart(
+              registers.newValue(step, expression, result),
+              result,
+              registers.index(expression),
+              expression.variable);
+      case SET_LOCAL -> setLocal(step, expression, result);
+      case SET_FIELD, SET_ELEMENT -> setPart(step, expression);
+      case RETURN -> returnResult(step, expression);
+      case NEW -> create(step, expression, result);
+      case LAMBDA -> {
+        for (int i = 0; i < expression.operands.size(); i++) {
+          registers.passOn(step, expression, i);
+        }
+        yield null;
+      }
+      case CALL -> {
+        outgoing.call = null;
+        yield expression.hasResult()
+            ? outgoing.linkResult(registers.newValue(step, expression, result), result)
+            : null;
+      }
+    };
+  }
+
+  // ---- Variables
+
+  private Value setLocal(Step step, Expression expression, @Nullable Object result) {
+    Value source =
+        expression.operands.isEmpty()
+            ? null
+            : registers.values[expression.operands.getFirst().register()];
+    Value value = registers.newValue(step, expression, result).copiedFrom(source);
+    locals[expression.slot] = value;
+    return value;
+  }
+
+  private @Nullable Value setPart(Step step, Expression expression) {
+    Object owner = expression.hasReceiver() ? registers.object(expression, 0) : null;
+    if (owner == null && expression.hasReceiver()) {
+      return null; // the superclass's constructor has not run yet
+    }
+    Value value = registers.lastOperandAs(step, expression);
+    if (expression.kind == Expression.Kind.SET_FIELD) {
+      store.assign(value, owner, expression.name, expression.variable);
+    } else {
+      value.key = registers.index(expression);
+      store.assign(value, owner, value.key, store.variableOf(owner, server));
+    }
+    return value;
+  }
+
+  private Value create(Step step, Expression expression, @Nullable Object object) {
+    outgoing.call = null;
+    if (!Heap.hasIdentity(object)) {
+      return registers.newValue(step, expression, object);
+    }
+    Contents contents = store.contentsOf(object, server);
+    expression.fieldOperands.forEach(
+        (field, i) -> contents.parts.putIfAbsent(field, registers.operand(step, expression, i)));
+    contents.creation = registers.newValue(step, expression, object);
+    return contents.creation;
+  }
+
+  // ---- As the callee
+
+  private void readParametersOnce(Step step) {
+    while (parametersRead < method.parameters.size()) {
+      int i = parametersRead++;
+      Expression parameter = method.parameters.get(i);
+      if (step.isSkimmed) {
+        locals[parameter.slot] = store.unrecorded(parameter, step);
+        continue;
+      }
+      Value value = registers.newValue(step, parameter, registers.objects[parameter.number]);
+      locals[parameter.slot] = value;
+      Value argument = argument(step, i);
+      if (argument != null
+          && (argument.origin == Origin.FORGOTTEN
+              || Previews.mayBeSame(argument.preview, value.preview))) {
+        value.copiedFrom(argument);
+      } else if (!value.tryLinkCreation()) {
+        Value similar =
+            parameter.isShown ? store.lookalike(value, registers.objects[parameter.number]) : null;
+        // The Persister never calls back.
+        if (similar == null
+            || similar.expression.isPersisterCall()
+            || !value.tryLink(Origin.LOOKALIKE, similar)) {
+          value.origin = Origin.OUTSIDE;
+        }
+      }
+    }
+  }
+
+  private @Nullable Value argument(Step step, int position) {
+    int fromEnd = method.parameters.size() - position;
+    if (position < method.capturedCount) {
+      List<Value> captured =
+          operandsIn(
+              creator, it -> it.kind == Expression.Kind.LAMBDA && it.name.equals(method.name));
+      return position < captured.size() ? captured.get(position) : null;
+    } else if (parent != null
+        && parent.outgoing.call != null
+        && step.caller != null
+        && isCalledDirectly()) {
+      int index = parent.outgoing.call.operands.size() - fromEnd;
+      return index < 0 ? null : parent.registers.operand(step.caller, parent.outgoing.call, index);
+    }
+    List<Value> sent =
+        parent == null && fromEnd == 1 && position > 0
+            ? operandsIn(step.caller, Expression::isRpc)
+            : List.of();
+    return sent.isEmpty() ? null : sent.getLast();
+  }
+
+  private static List<Value> operandsIn(@Nullable Step step, Predicate<Expression> isWanted) {
+    return step == null
+        ? List.of()
+        : step.values().stream()
+            .filter(it -> it.isOperand && isWanted.test(it.expression))
+            .toList();
+  }
+
+  /** False if unrecorded code is in between, which may have passed other arguments. */
+  private boolean isCalledDirectly() {
+    if (parent == null || parent.outgoing.call == null) {
+      return false;
+    }
+    Object receiver =
+        parent.outgoing.call.hasReceiver()
+            ? parent.registers.object(parent.outgoing.call, 0)
+            : null;
+    return (receiver != null && receiver.getClass().isHidden())
+        || (parent.outgoing.call.name.equals(method.name)
+            && (method.isStatic
+                || method.isConstructor()
+                || OutgoingCall.isIdentical(receiver, registers.objects[0])));
+  }
+
+  private Value returnResult(Step step, Expression expression) {
+    Value value = registers.lastOperandAs(step, expression);
+    if (parent != null && isCalledDirectly()) {
+      parent.outgoing.returned = value;
+    } else if (registers.object(expression, 0) instanceof byte[] snapshot) {
+      store.handOut(value, snapshot);
+    }
+    return value;
+  }
+}

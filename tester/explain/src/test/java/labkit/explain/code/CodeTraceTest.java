@@ -1,0 +1,123 @@
+package labkit.explain.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.TraceLevel;
+import labkit.explain.code.Investigation.Product;
+import labkit.simulator.Simulation;
+import labkit.simulator.SimulationOptions;
+import labkit.timeline.CodeTrace;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import simulated.Journeys;
+
+@Tag("simulated")
+class CodeTraceTest {
+  private static final Investigation.Question QUESTION =
+      new Investigation.Question(
+          Optional.empty(), Optional.empty(), Optional.empty(), false, Hints.NONE, Long.MAX_VALUE);
+
+  static {
+    Simulation.prepare("simulated.Journeys");
+  }
+
+  private static Simulation.Outcome simulate(String route) {
+    return Simulation.run(
+        1,
+        SimulationOptions.DEFAULT,
+        () -> {
+          EventLog log = new EventLog(Simulation::nanosSinceStart, TraceLevel.EVENTS_ONLY);
+          new Journeys().travel(route);
+          log.end(new Event.Failed("wrong"));
+        });
+  }
+
+  private static CodeTrace record(String route, Set<Product> wanted) {
+    Simulation.Outcome original = simulate(route);
+    assertThat(original.failure()).isNull();
+    return Investigation.answer(
+            QUESTION,
+            InvestigationTest.classesIn(Journeys.class),
+            wanted,
+            Duration.ofMinutes(1),
+            () -> {
+              assertThat(simulate(route).hash()).as("the recorded run").isEqualTo(original.hash());
+              return Optional.empty();
+            })
+        .trace()
+        .get()
+        .orElseThrow();
+  }
+
+  private static CodeTrace.Value producerOfArrival(CodeTrace trace) {
+    CodeTrace.Value arrival =
+        trace.values().stream()
+            .filter(it -> methodOf(trace, it).equals("Journeys.arrive"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(arrival.name() + " = " + arrival.text()).isEqualTo("value = 7");
+    assertThat(arrival.route()).isEqualTo(CodeTrace.Origin.COPY);
+    return trace.values().get(arrival.producer());
+  }
+
+  private static String methodOf(CodeTrace trace, CodeTrace.Value value) {
+    return trace
+        .methods()
+        .get(trace.sites().get(trace.steps().get(value.step()).site()).method())
+        .name();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"record", "conditional", "thread", "codec", "list", "queue"})
+  void skipsPlainCopies(String route) {
+    CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
+    assertThat(methodOf(trace, producerOfArrival(trace))).isEqualTo("Journeys.produce");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"field", "increment", "map", "array", "future"})
+  void stopsWhereAValueWasStored(String route) {
+    CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
+    CodeTrace.Value stored = producerOfArrival(trace);
+    assertThat(methodOf(trace, stored)).isEqualTo("Journeys.store");
+    assertThat(methodOf(trace, trace.values().get(stored.producer())))
+        .isEqualTo("Journeys.produce");
+  }
+
+  @Test
+  void keepsAnExcerptOfALongRunAndSaysWhereTheRecordEnds() {
+    CodeTrace trace = record("long run", Set.of(Product.CODE_TRACE));
+    assertThat(trace.steps()).hasSizeLessThan(20_000);
+    assertThat(methodOf(trace, producerOfArrival(trace))).isEqualTo("Journeys.store");
+    assertThat(producerOfArrival(trace).origin()).isEqualTo(CodeTrace.Origin.FORGOTTEN);
+  }
+
+  @Test
+  void hasSuspectLinesOnlyIfTheyAreWanted() {
+    assertThat(record("field", Set.of(Product.values())).starts())
+        .anyMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
+    assertThat(record("field", Set.of(Product.CODE_TRACE)).starts())
+        .noneMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
+  }
+
+  @Test
+  void saysSoIfTheRerunEndsBeforeTheFailure() {
+    Investigation.Answer answer =
+        Investigation.answer(
+            QUESTION,
+            InvestigationTest.classesIn(Journeys.class),
+            Set.of(Product.CODE_TRACE),
+            Duration.ofMinutes(1),
+            Optional::empty);
+
+    assertThat(answer.trace().get()).isEmpty();
+    assertThat(answer.problem().orElseThrow()).startsWith("there is no Code view");
+  }
+}

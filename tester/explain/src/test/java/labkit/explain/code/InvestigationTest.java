@@ -1,0 +1,274 @@
+package labkit.explain.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import labkit.events.Event;
+import labkit.events.EventHooks;
+import labkit.events.EventListener;
+import labkit.events.EventLog;
+import labkit.events.Harm;
+import labkit.events.OpenQuestion;
+import labkit.events.RecordedEvent;
+import labkit.events.ThreadPosition;
+import labkit.events.TraceLevel;
+import labkit.events.Violation;
+import labkit.simulator.SimulatedHost;
+import labkit.simulator.Simulation;
+import labkit.simulator.SimulationOptions;
+import labkit.usercode.UserCode;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import simulated.HangSamples;
+
+@Tag("simulated")
+class InvestigationTest {
+
+  private static final Violation ACCOUNT =
+      new Violation(0, 100_000_000, Violation.Certainty.OBSERVED, "", "stuck", "", List.of(0));
+  private static final OpenQuestion STUCK = new OpenQuestion.Stuck(Optional.of(ACCOUNT), _ -> true);
+
+  private static final OpenQuestion SLOW = new OpenQuestion.Slow(Optional.of(ACCOUNT), _ -> true);
+
+  static {
+    Simulation.prepare("simulated.HangSamples");
+  }
+
+  /** Offers a server some work, and fails two seconds later. It is stuck until the work is done. */
+  private static final class Run implements EventListener {
+    private final Supplier<HangSamples.Server> factory;
+    private final int offers;
+
+    /** How often the test first checks whether it can finish. */
+    private int polls;
+
+    private boolean needsMoreThreads;
+    private boolean isDone;
+    private long failureNanos;
+
+    Run(Supplier<HangSamples.Server> factory, int offers) {
+      this.factory = factory;
+      this.offers = offers;
+    }
+
+    long simulate() {
+      isDone = false;
+      EventHooks.setListenerFactory((_, _) -> this);
+      return Simulation.run(1, SimulationOptions.DEFAULT, this::body).hash();
+    }
+
+    private void body() throws InterruptedException {
+      EventLog log = new EventLog(Simulation::nanosSinceStart, TraceLevel.MONITORS_ONLY);
+      log.add(new Event.Applied(0, 1, "the first command"));
+      SimulatedHost host = Simulation.newHost("S0", 0);
+      Thread.startVirtualThread(() -> {
+        host.adoptCurrentThread();
+        serve(factory.get());
+      });
+      for (int i = 0; i < polls; i++) {
+        Thread.sleep(100);
+        log.add(new Event.Step("polling", Event.StepResult.NONE));
+        if (isDone) {
+          return;
+        }
+      }
+      Thread.sleep(Duration.ofSeconds(2));
+      failureNanos = log.nowNanos();
+      EventHooks.beforeFailure(log);
+    }
+
+    private void serve(HangSamples.Server server) {
+      HangSamples.startWorker(server, () -> isDone = true);
+      try {
+        for (int i = 0; i < offers; i++) {
+          Thread.sleep(100);
+          server.offer();
+        }
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
+
+    List<String> answer(OpenQuestion question, Duration cpuLimit) {
+      long hash = simulate();
+      Investigation.Answer answer =
+          Investigation.answer(
+              new Investigation.Question(
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(question),
+                  /* hasThrown= */ false,
+                  Hints.NONE,
+                  failureNanos),
+              classesIn(HangSamples.class),
+              EnumSet.allOf(Investigation.Product.class),
+              cpuLimit,
+              () -> {
+                simulate();
+                return Optional.empty();
+              });
+      assertThat(simulate()).as("the same run after the investigation").isEqualTo(hash);
+      return describe(answer);
+    }
+
+    @Override
+    public Optional<Violation> account(long nanos, @Nullable Harm harm, List<ThreadPosition> all) {
+      return Optional.of(ACCOUNT).filter(_ -> !isDone || needsMoreThreads);
+    }
+
+    @Override
+    public void onEvent(RecordedEvent entry) {}
+
+    @Override
+    public List<Violation> violations() {
+      return List.of();
+    }
+  }
+
+  private static List<String> answer(OpenQuestion question, Supplier<HangSamples.Server> server) {
+    int offers = question instanceof OpenQuestion.Slow ? 15 : 1;
+    return new Run(server, offers).answer(question, Duration.ofMinutes(1));
+  }
+
+  static List<String> classesIn(Class<?> samples) {
+    return Stream.of(samples.getNestMembers()).map(it -> it.getName().replace('.', '/')).toList();
+  }
+
+  /** Without the samples' outer class, and without times and line numbers. */
+  static List<String> describe(Investigation.Answer answer) {
+    Stream<String> leads =
+        answer.leads().stream()
+            .map(it ->
+                UserCode.methodName(it.place())
+                    + ": "
+                    + it.fact().replaceFirst("^(on|at) [^:]*: ", ""));
+    return Stream.concat(answer.proof().stream(), leads)
+        .map(it -> it.replaceAll("(HangSamples|WrongResults)\\.", ""))
+        .map(it -> it.replaceAll("\\d\\.\\d+ s", "T").replaceAll("line \\d+", "line N"))
+        .toList();
+  }
+
+  @Test
+  void provesAMissingNotify() {
+    assertThat(answer(STUCK, HangSamples.NoNotify::new))
+        .startsWith(
+            "lost wakeup: a rerun woke a waiting thread, and that got things moving again",
+            "NoNotify.offer: set offered to 1, but the waiting thread was not woken")
+        .contains("NoNotify.work: a thread began to wait here");
+  }
+
+  @Test
+  void provesAMissingNotifyEvenIfTheTestThenFinishes() {
+    Run run = new Run(HangSamples.NoNotify::new, 1);
+    run.polls = 60;
+
+    assertThat(run.answer(STUCK, Duration.ofMinutes(1)))
+        .startsWith("lost wakeup: a rerun woke a waiting thread, and that got things moving again");
+  }
+
+  @Test
+  void provesAMissingSignalEvenIfWakingOneThreadDoesNotEndTheHang() {
+    Run run = new Run(HangSamples.NoSignal::new, 1);
+    run.needsMoreThreads = true;
+
+    assertThat(run.answer(STUCK, Duration.ofMinutes(1)))
+        .startsWith("lost wakeup: a rerun woke a waiting thread, and it stopped waiting");
+  }
+
+  @Test
+  void namesTheBranchThatSkippedASignal() {
+    assertThat(answer(STUCK, HangSamples.SkippedNotify::new))
+        .anyMatch(it -> it.startsWith("SkippedNotify.notifyIfFull: skipped a signal on line N"));
+  }
+
+  @Test
+  void blamesTheWriterIfItsSignalWentElsewhere() {
+    assertThat(answer(STUCK, HangSamples.WrongMonitor::new))
+        .contains("WrongMonitor.offer: set offered to 1, but the waiting thread was not woken");
+  }
+
+  @Test
+  void namesTheMethodThatEnteredAMonitorAndWhereItIsBlocked() {
+    List<String> lines = answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.BlockedInMonitor::new);
+
+    assertThat(lines.getFirst()).startsWith("BlockedInMonitor.offer: took a lock at T");
+    assertThat(lines.get(1)).startsWith("BlockedInMonitor.block: is where that thread is now");
+  }
+
+  @Test
+  void namesTheBranchThatSkippedTheReleaseOfAPermit() {
+    assertThat(answer(STUCK, HangSamples.LeakedPermit::new))
+        .anyMatch(it -> it.matches("LeakedPermit.send: skipped .*isLost = true from line N.*"));
+  }
+
+  @Test
+  void namesTheCodeThatCanceledATimer() {
+    assertThat(answer(STUCK, HangSamples.CanceledTimer::new))
+        .contains("CanceledTimer.offer: called cancel() on timer");
+  }
+
+  @Test
+  void provesAMissingSignalEvenIfNoStageIsKnown() {
+    assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.NoSignal::new))
+        .startsWith(
+            "lost wakeup: a rerun woke a waiting thread, and it stopped waiting",
+            "NoSignal.offer: set hasWork to true, but the waiting thread was not woken");
+  }
+
+  @Test
+  void provesThatASlowStageLacksASignal() {
+    assertThat(answer(SLOW, HangSamples.NoSignal::new))
+        .startsWith(
+            "lost wakeup: a rerun woke a waiting thread after each change, and it stopped waiting 10 times out of 10",
+            "NoSignal.offer: set hasWork to true, but the waiting thread was not woken");
+  }
+
+  @Test
+  void claimsNoLostWakeupIfWakingTheThreadDoesNotHelp() {
+    assertThat(answer(STUCK, HangSamples.WrongCondition::new))
+        .noneMatch(it -> it.contains("wake") || it.contains("woken"))
+        .anyMatch(it -> it.matches("WrongCondition.work: .*offered = 1 from line N in offer at T"));
+    assertThat(answer(SLOW, HangSamples.WrongCondition::new)).noneMatch(it -> it.contains("wake"));
+  }
+
+  @Test
+  void findsTheArrayElementThatWasNeverCleared() {
+    assertThat(answer(STUCK, HangSamples.StuckFlag::new))
+        .anyMatch(
+            it -> it.matches("StuckFlag.offer: set busy.0. to true,.* still had that value at T"));
+  }
+
+  @Test
+  void findsTheAssignmentThatKeepsChangingNothing() {
+    assertThat(answer(STUCK, HangSamples.FutileRetry::new))
+        .startsWith(
+            "FutileRetry.backOff: set next to 2, which changed nothing; called from line N in work");
+  }
+
+  @Test
+  void namesTheConditionThatEndedAThread() {
+    assertThat(answer(STUCK, HangSamples.EarlyReturn::new))
+        .anyMatch(it -> it.matches("EarlyReturn.work: .*hasWork = true from line N in offer at T"));
+    assertThat(answer(STUCK, HangSamples.ImmediateReturn::new))
+        .anyMatch(it -> it.startsWith("ImmediateReturn.work: went on to line N"));
+  }
+
+  @Test
+  void namesTheLineThatTookALeakedLock() {
+    assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.LeakedLock::new))
+        .singleElement()
+        .asString()
+        .startsWith("LeakedLock.offer: took a lock at T");
+  }
+
+  @Test
+  void givesUpAtItsCpuLimit() {
+    assertThat(new Run(HangSamples.NoNotify::new, 1).answer(STUCK, Duration.ZERO)).isEmpty();
+  }
+}

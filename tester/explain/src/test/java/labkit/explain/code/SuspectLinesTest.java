@@ -1,0 +1,178 @@
+package labkit.explain.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
+import labkit.events.TraceLevel;
+import labkit.simulator.Simulation;
+import labkit.simulator.SimulationOptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import simulated.WrongResults;
+
+/** The lines behind a wrong result. No name helps here, because the hints are empty. */
+@Tag("simulated")
+class SuspectLinesTest {
+
+  static {
+    Simulation.prepare("simulated.WrongResults");
+  }
+
+  private static final class Run {
+
+    private final Supplier<WrongResults.Server> server;
+    private Optional<RecordedEvent> result = Optional.empty();
+
+    Run(Supplier<WrongResults.Server> server) {
+      this.server = server;
+    }
+
+    Simulation.Outcome simulate() {
+      return Simulation.run(1, SimulationOptions.DEFAULT, this::body);
+    }
+
+    private void body() throws InterruptedException {
+      EventLog log = new EventLog(Simulation::nanosSinceStart, TraceLevel.EVENTS_ONLY);
+      try {
+        int answer = server.get().answer(handler -> call(log, handler));
+        log.add(new Event.Returned(0, Event.Answer.DONE, String.valueOf(answer)));
+        result = Optional.of(log.entries().getLast());
+      } finally {
+        log.end(new Event.Failed("wrong"));
+      }
+    }
+
+    private static int call(EventLog log, IntSupplier handler) throws InterruptedException {
+      AtomicInteger reply = new AtomicInteger();
+      log.add(new Event.Sent(1, Caller.client(0), 0, "handle", MessageJson.NONE));
+      Thread.startVirtualThread(
+              () -> {
+                log.add(new Event.Delivered(1, 0));
+                reply.set(handler.getAsInt());
+                log.add(new Event.Answered(1, 0, MessageJson.NONE));
+                log.add(new Event.Arrived(1, Caller.client(0)));
+              })
+          .join();
+      return reply.get();
+    }
+  }
+
+  private static List<String> leads(Supplier<WrongResults.Server> server) {
+    Run run = new Run(server);
+    Simulation.Outcome original = run.simulate();
+    Investigation.Question question =
+        new Investigation.Question(
+            Optional.empty(),
+            run.result,
+            Optional.empty(),
+            original.failure() != null,
+            Hints.NONE,
+            0);
+    Investigation.Answer answer =
+        Investigation.answer(
+            question,
+            InvestigationTest.classesIn(WrongResults.class),
+            EnumSet.allOf(Investigation.Product.class),
+            Duration.ofMinutes(1),
+            () -> Optional.ofNullable(run.simulate().failure()));
+    assertThat(run.simulate().hash()).as("the same run afterward").isEqualTo(original.hash());
+    return InvestigationTest.describe(answer);
+  }
+
+  @Test
+  void findsTheAssignmentThatReplacedLoadedData() {
+    assertThat(leads(WrongResults.Overwritten::new))
+        .startsWith(
+            "Overwritten.reset: replaced data, which Overwritten.load had set at T, and so dropped elements");
+  }
+
+  @Test
+  void saysWhichLineSetTheReplacedDataEvenIfItIsTheSameLine() {
+    assertThat(leads(WrongResults.OverwrittenTwice::new))
+        .contains(
+            "OverwrittenTwice.install: replaced data, which OverwrittenTwice.install had set at T, and so dropped elements");
+  }
+
+  @Test
+  void findsTheAssignmentThatReplacedAValueBeforeItWasRead() {
+    assertThat(leads(WrongResults.Forgetful::new))
+        .startsWith("Forgetful.reset: set vote to -1, replacing what Forgetful.load had set at T");
+  }
+
+  @Test
+  void findsARemovalThroughAViewAfterManyOtherChanges() {
+    assertThat(leads(WrongResults.Truncated::new))
+        .contains("Truncated.stepDown: called clear() on entries; called from line N in answer");
+  }
+
+  @Test
+  void namesTheLayerThatDidNotPassAValueOn() {
+    assertThat(leads(WrongResults.Rewrapped::new))
+        .contains(
+            "Rewrapped.handle: built a new Reply instead of passing on the one from Rewrapped.execute");
+  }
+
+  @Test
+  void followsAReplyBackToTheStateBehindIt() {
+    assertThat(leads(WrongResults.Remote::new))
+        .contains("Remote.bump: set version to 2; called from line N in answer");
+  }
+
+  @Test
+  void findsTheBranchThatSkippedAnUpdate() {
+    assertThat(leads(WrongResults.NeverUpdated::new))
+        .contains("NeverUpdated.observe: skipped a change to term on line N; term = 1 from line N");
+  }
+
+  @Test
+  void startsWithTheLineThatThrew() {
+    assertThat(leads(WrongResults.Throws::new))
+        .startsWith(
+            "Throws.answer: the exception came from here; next = 2 from line N in advance at T")
+        .contains("Throws.advance: set next to 2; called from line N in answer");
+  }
+
+  @Test
+  void namesTheCallerOfAnExceptionAndClaimsNoSkipOfAChangeThatWasMade() {
+    List<String> leads = leads(WrongResults.ChangedAnyway::new);
+    assertThat(leads.getFirst())
+        .contains("the exception came from here, called from line N in answer");
+    assertThat(leads).noneMatch(it -> it.contains("skipped"));
+  }
+
+  @Test
+  void doesNotTakeACollectionOfUnknownSizeForAnEmptyOne() {
+    assertThat(leads(WrongResults.Copied::new))
+        .isNotEmpty()
+        .noneMatch(it -> it.contains("dropped"));
+  }
+
+  @Test
+  void namesTheLineThatFirstCompletedTheFutureBehindAResult() {
+    assertThat(leads(WrongResults.HandedOver::new))
+        .contains("HandedOver.answer: used a result handed over by line N in deliver");
+  }
+
+  @Test
+  void findsTheSameLinesAgainAfterARunWithManyObjects() {
+    List<String> first = leads(WrongResults.Wasteful::new);
+    assertThat(leads(WrongResults.Wasteful::new)).isNotEmpty().isEqualTo(first);
+  }
+
+  @Test
+  void showsTheFieldBehindAConditionThatIsStoredInAVariable() {
+    assertThat(leads(WrongResults.HalfChecked::new))
+        .anyMatch(it -> it.startsWith("HalfChecked.answer: vote = -1 from line N"));
+  }
+}

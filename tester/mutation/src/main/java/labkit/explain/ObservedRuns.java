@@ -1,0 +1,94 @@
+package labkit.explain;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.events.EventLog;
+import labkit.events.FieldHistory;
+import labkit.events.Violation;
+import labkit.execution.Failure;
+import labkit.execution.SimulatedTestExecutor;
+import labkit.explain.fields.FieldRecording;
+import labkit.explain.fields.FieldSelection;
+import labkit.simulator.fields.FieldQuery;
+import labkit.simulator.fields.SolutionOutline;
+import labkit.usercode.ClassList;
+import labkit.verdict.Explanation;
+import labkit.verdict.Explanations;
+import labkit.verdict.Judge;
+import labkit.verdict.ReplayLine;
+import labkit.verdict.Task;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.SimulationSetup;
+import org.apache.commons.lang3.Validate;
+
+/** Runs and explains tests in this JVM as a replay's worker does, but keeps each run's events. */
+public final class ObservedRuns {
+  private static final List<String> ALL_FIELDS = List.of("all");
+  private static final Duration HANG_TIMEOUT = Duration.ofMinutes(1);
+
+  private final SolutionOutline solution =
+      new SolutionOutline(ClassList.SOLUTION.read(), List.of());
+  private final WorkerSetup setup;
+  private final SimulatedTestExecutor executor;
+  private final Judge judge;
+
+  public record Run(Optional<Failure> failure, EventLog log) {
+    /** For a run that has passed, what the kit would have said had it failed at its last event. */
+    public List<String> report() {
+      return failure
+          .map(Failure::lines)
+          .orElseGet(() ->
+              Stream.concat(
+                      log.diagnosis().explanation().stream(),
+                      log.diagnosis().account(log.entries().getLast().nanos(), List.of()).stream())
+                  .map(Violation::line)
+                  .toList());
+    }
+  }
+
+  public ObservedRuns(String testClass) throws ClassNotFoundException {
+    FieldRecording.enable(select(ALL_FIELDS)); // classes get their hooks as they are loaded
+    SimulationSetup simulation = SimulationSetup.defaults(HANG_TIMEOUT);
+    // Asking for a timeline records the Code view's values. No file is written.
+    setup =
+        WorkerSetup.forSweep(testClass, simulation)
+            .forKnownFailure(HANG_TIMEOUT, WantedFiles.DEFAULT);
+    executor =
+        new SimulatedTestExecutor(
+            Class.forName(testClass, false, ObservedRuns.class.getClassLoader()),
+            simulation.options(),
+            simulation.runs());
+    judge = new Judge(setup, executor, () -> {});
+  }
+
+  private FieldSelection select(Collection<String> fields) {
+    return new FieldSelection(
+        solution, new FieldQuery(fields.stream().map(FieldQuery.Selector::parse).toList(), null));
+  }
+
+  public Run run(String test, long seed) {
+    Task task = new Task(seed, test, seed, new ReplayLine(null, "", List.of(), ""));
+    VerdictExplainer explainer = new VerdictExplainer(setup, task, new Explanations.Progress() {});
+    Explanation.Report report =
+        explainer.explain(judge.judge(task), judge.mustPersist(task), judge.rerunsOf(task));
+    return new Run(report.failure(), explainer.evidence().log().orElseThrow());
+  }
+
+  /** Repeats the run as {@code FIELD=} does. */
+  public FieldHistory history(Run run, Collection<String> fields) {
+    if (fields.isEmpty()) {
+      Validate.validState(executor.repeat(run.log), "the run could not be repeated");
+      return FieldHistory.NONE;
+    }
+    FieldRecording.enable(select(fields));
+    try {
+      return FieldRecording.record(() -> executor.repeat(run.log));
+    } finally {
+      FieldRecording.enable(select(ALL_FIELDS));
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package labkit.verdict;
+
+import java.util.List;
+import java.util.Optional;
+import labkit.execution.Failure;
+
+/**
+ * What a student needs to understand the verdict on one run. {@link #explain} is called on the
+ * task's thread, and the other methods on the thread that stops the task.
+ */
+public interface Explanation {
+
+  /**
+   * What to show besides the verdict.
+   *
+   * @param failure a fuller description of the verdict's failure, perhaps by a simpler run
+   */
+  record Report(Optional<Failure> failure, TaskResult.Details details) {}
+
+  /** {@code reruns} is empty unless the run was a simulation that can be repeated. */
+  Report explain(Verdict verdict, boolean mustPersist, Optional<Reruns> reruns);
+
+  /** What to print as soon as the task is stopped. This takes under a second. */
+  List<String> immediateLines(Failure reason);
+
+  /** The details of a task that was stopped for this reason, which can take much longer. */
+  TaskResult.Details abort(Failure reason);
+}

@@ -1,0 +1,73 @@
+package labkit.workers;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+
+/** Reports {@code System.exit} and signals, but not Runtime.halt, before they end the process. */
+public final class ExitDetector extends Handler {
+
+  /** Called on the exiting thread. The process ends when the method returns. */
+  public interface Listener {
+
+    /** The code under test made a call such as {@code System.exit(3)}. */
+    void exitCalled(String call, Throwable stack);
+
+    /** The status is 128 plus the signal's number. */
+    void signalReceived(int status, String name);
+
+    /**
+     * The fallback for any other exit. Exit calls are detected through the JDK's log of them, so
+     * they end up here too if the solution has reset the loggers.
+     */
+    void shuttingDown();
+  }
+
+  private static final Map<Integer, String> SIGNAL_NAMES_BY_STATUS =
+      Map.of(129, "hangup", 130, "interrupt", 143, "terminated");
+
+  // The JDK logs every System.exit here, including its own after a signal, on the calling thread
+  // and with a throwable such as "Runtime.exit(3)". Kept in a field because an unreferenced logger
+  // loses its handlers.
+  private static final Logger EXIT_LOGGER = Logger.getLogger("java.lang.Runtime");
+
+  private final Listener listener;
+
+  private ExitDetector(Listener listener) {
+    this.listener = listener;
+  }
+
+  public static void install(Listener listener) {
+    EXIT_LOGGER.setLevel(Level.FINE);
+    EXIT_LOGGER.setUseParentHandlers(false);
+    EXIT_LOGGER.addHandler(new ExitDetector(listener));
+    Runtime.getRuntime().addShutdownHook(new Thread(listener::shuttingDown));
+  }
+
+  @Override
+  public void publish(LogRecord record) {
+    Throwable stack = record.getThrown();
+    if (stack == null) {
+      return;
+    }
+    String message = String.valueOf(stack.getMessage());
+    boolean isSignal =
+        Arrays.stream(stack.getStackTrace())
+            .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
+    if (isSignal) {
+      int status = Integer.parseInt(message.replaceAll("\\D", ""));
+      listener.signalReceived(status, SIGNAL_NAMES_BY_STATUS.getOrDefault(status, message));
+    } else {
+      listener.exitCalled(message.replace("Runtime", "System"), stack);
+    }
+  }
+
+  @Override
+  public void flush() {}
+
+  @Override
+  public void close() {}
+}

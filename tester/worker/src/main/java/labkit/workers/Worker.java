@@ -1,0 +1,428 @@
+package labkit.workers;
+
+import com.google.gson.Gson;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import labkit.execution.Failure;
+import labkit.execution.TestMethod;
+import labkit.verdict.EarlyFailure;
+import labkit.verdict.Task;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WorkerSetup;
+import org.apache.commons.lang3.ObjectUtils;
+import org.apache.commons.lang3.RandomStringUtils;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.ThreadUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parent's handle on a worker, a process that runs one test at a time. A worker exits when its
+ * input closes, so it never outlives its parent.
+ *
+ * <p>One thread runs tasks; any thread may call {@link #stop} and {@link #close}.
+ */
+public final class Worker implements AutoCloseable {
+
+  /** The worker cannot start, so nothing can be run; the message says why. */
+  public static class NotStartedException extends Exception {
+
+    private static final long serialVersionUID = 1;
+
+    NotStartedException(String reason) {
+      super(reason);
+    }
+  }
+
+  /** The worker started, but cannot run the requested setup. */
+  public static final class RefusedException extends NotStartedException {
+
+    private static final long serialVersionUID = 1;
+
+    RefusedException(String reason) {
+      super(reason);
+    }
+  }
+
+  /** Receives a worker's messages other than results, on the thread that awaits the result. */
+  public interface Listener {
+
+    default void printed(String line) {}
+
+    /** Something failed while no test was running. */
+    default void failedOutsideTests(Failure failure) {}
+
+    /** The running test has failed, and its worker is about to rerun it for the report. */
+    default void failed(EarlyFailure failure) {}
+
+    /**
+     * Called every few seconds during a long task.
+     *
+     * @param activity a progress line while it analyzes a failure; empty while the test runs
+     */
+    default void stillRunning(String activity) {}
+
+    /** The running test has used far more CPU time than it should. Called once for a task. */
+    default void slowRun(SlowRun run) {}
+  }
+
+  /** A test that is still running, and the lines of a note on where it spends its time. */
+  public record SlowRun(String test, List<String> note) {}
+
+  /** A line of JSON with at most one field set. With none, it asks for the initializer order. */
+  record Request(@Nullable Task task, @Nullable Stop stop, @Nullable Switch switchTo) {}
+
+  /** See {@link #trySwitchTo}. */
+  record Switch(WorkerSetup setup, List<String> freshOrder) {}
+
+  record Stop(Failure reason, boolean wantsThreadDump) {}
+
+  private static final Gson GSON = new Gson();
+  private static final int TOKEN_LENGTH = 24;
+  private static final int MAX_LINE_BYTES = 4 << 20;
+  private static final int MAX_STRAY_LINES = 5;
+  private static final int MAX_STRAY_LINE_LENGTH = 400;
+  private static final Duration NO_LIMIT = Duration.ofDays(365);
+  private static final Duration EXIT_STATUS_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1);
+
+  /** The exit statuses after SIGHUP, SIGINT and SIGTERM, which reach the whole process group. */
+  public static final Set<Integer> SIGNAL_STATUSES = Set.of(129, 130, 143);
+
+  private static final int SIGKILL_STATUS = 137;
+  private static final int OUT_OF_MEMORY_STATUS = 3; // set by -XX:+ExitOnOutOfMemoryError
+
+  private static final String NO_SYSTEM_MEMORY =
+      "insufficient memory for the Java Runtime Environment";
+
+  private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
+
+  private final Process process;
+  private final Listener listener;
+  private final BoundedLineReader lines;
+  private final OutputCapture output;
+  private final KeepAliveWatchdog watchdog;
+
+  /** A random prefix on every message, so that other output can't be mistaken for a message. */
+  private final String token;
+
+  /** Output that was not a message, such as a JVM error. It may explain the worker's death. */
+  private final List<String> strayLines = new ArrayList<>();
+
+  private List<TestMethod> tests;
+  private volatile Duration cpuTime = Duration.ZERO;
+  private volatile long heapMb;
+  private boolean hasEnded;
+
+  private volatile String activity = "";
+  private volatile double shareDone;
+
+  /**
+   * Waits until the worker is ready for a task. The process must have stderr redirected to stdout,
+   * and is killed if it stays silent for longer than the timeout.
+   */
+  public Worker(Process process, WorkerSetup setup, Listener listener, Duration timeout)
+      throws NotStartedException {
+    this.process = process;
+    this.listener = listener;
+    token = RandomStringUtils.secure().nextAlphanumeric(TOKEN_LENGTH);
+    output = new OutputCapture(listener::printed);
+    lines = new BoundedLineReader(process.getInputStream(), MAX_LINE_BYTES);
+    watchdog = new KeepAliveWatchdog(timeout, process::destroyForcibly);
+    watchdog.resume();
+    send(token);
+    send(GSON.toJson(setup));
+    tests = awaitReady();
+    watchdog.pause();
+  }
+
+  public static Worker start(
+      List<String> command, WorkerSetup setup, Listener listener, Duration timeout)
+      throws NotStartedException {
+    return new Worker(startProcess(command), setup, listener, timeout);
+  }
+
+  /** Starts a worker process, which then waits for its setup. */
+  public static Process startProcess(List<String> command) throws NotStartedException {
+    try {
+      return Jvm.processBuilder(command).redirectErrorStream(true).start();
+    } catch (IOException e) {
+      throw new NotStartedException("could not start the test process: " + e.getMessage());
+    }
+  }
+
+  /** A worker in this process. It has no timeout, because a debugger may suspend it. */
+  public static Worker inThisProcess(WorkerSetup setup, Listener listener)
+      throws NotStartedException {
+    try {
+      return new Worker(new InProcessWorker(), setup, listener, NO_LIMIT);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private List<TestMethod> awaitReady() throws NotStartedException {
+    for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
+      if (message.tests() != null) {
+        return message.tests();
+      }
+      if (message.refusal() != null) {
+        throw new RefusedException(message.refusal());
+      }
+    }
+    close();
+    String reason = watchdog.hasTimedOut ? "it did not respond" : String.join("; ", strayLines);
+    throw new NotStartedException("could not start the test process: " + reason);
+  }
+
+  /** The worker's tests, in run order. */
+  public List<TestMethod> tests() {
+    return tests;
+  }
+
+  /**
+   * Asks in which order this worker's simulated runs repeat the static initializers of the code
+   * under test. Empty if that cannot be determined, for example because one of them fails.
+   */
+  public List<String> initializerOrder() {
+    watchdog.resume();
+    send(GSON.toJson(new Request(null, null, null)));
+    for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
+      if (message.initializerOrder() != null) {
+        watchdog.pause();
+        return message.initializerOrder();
+      }
+    }
+    return List.of();
+  }
+
+  /**
+   * Makes a simulating worker run another test class, which saves warming up a new JVM.
+   *
+   * @param freshOrder the {@link #initializerOrder} of a worker that started with this setup
+   * @return false if its runs might differ from that worker's; it must then be closed
+   */
+  public boolean trySwitchTo(WorkerSetup setup, List<String> freshOrder) {
+    watchdog.resume();
+    send(GSON.toJson(new Request(null, null, new Switch(setup, freshOrder))));
+    try {
+      tests = awaitReady();
+      watchdog.pause();
+      return true;
+    } catch (NotStartedException _) {
+      return false;
+    }
+  }
+
+  /** Whether the worker was killed for not responding. */
+  public boolean hasTimedOut() {
+    return watchdog.hasTimedOut;
+  }
+
+  public boolean hasEnded() {
+    return hasEnded;
+  }
+
+  /**
+   * The CPU time that the worker has last reported, which it does with each result and every few
+   * seconds in between. Any thread may call this.
+   */
+  public Duration cpuTime() {
+    return cpuTime;
+  }
+
+  /**
+   * A progress line while the worker explores or analyzes a failure; empty while a test runs. Any
+   * thread may call this.
+   */
+  public String activity() {
+    return activity;
+  }
+
+  /** How far the latest exploration has got, from 0 to 1. Any thread may call this. */
+  public double shareDone() {
+    return shareDone;
+  }
+
+  /** The size of its heap, which it reports with its CPU time. Any thread may call this. */
+  public long heapMb() {
+    return heapMb;
+  }
+
+  /** Whether its JVM says that the system refused it memory. The code under test can say so too. */
+  public boolean wasRefusedMemory() {
+    return strayLines.stream().anyMatch(line -> line.contains(NO_SYSTEM_MEMORY));
+  }
+
+  /** Whether a user or the kernel sent the worker SIGKILL. */
+  public boolean wasKilled() {
+    return !watchdog.hasTimedOut && awaitExitStatus() == SIGKILL_STATUS;
+  }
+
+  /** Whether the worker has died because its heap was full. */
+  public boolean ranOutOfMemory() {
+    return awaitExitStatus() == OUT_OF_MEMORY_STATUS;
+  }
+
+  /** Runs a task and waits for its result; empty if the worker has died without one. */
+  public Optional<TaskResult> run(Task task) {
+    return run(task, NO_LIMIT);
+  }
+
+  /** The same, but kills the worker once its {@link #cpuTime} has passed the deadline. */
+  public Optional<TaskResult> run(Task task, Duration cpuDeadline) {
+    strayLines.clear();
+    activity = "";
+    shareDone = 0;
+    output.resetLimit();
+    watchdog.resume();
+    send(GSON.toJson(new Request(task, null, null)));
+    for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
+      if (message.result() != null) {
+        watchdog.pause();
+        return Optional.of(validate(task, message.result()));
+      }
+      if (cpuTime.compareTo(cpuDeadline) > 0) {
+        close();
+        break;
+      }
+    }
+    hasEnded = true;
+    return Optional.empty();
+  }
+
+  private TaskResult validate(Task task, TaskResult result) {
+    hasEnded = result.kind() == TaskResult.Kind.WORKER_EXITED;
+    if (result.task() == task.number() || (hasEnded && result.task() == 0)) {
+      return result;
+    }
+    hasEnded = true;
+    close();
+    return TaskResult.workerExited(
+        task.number(),
+        Failure.of(Failure.Kind.PANIC, "the test process returned a result for the wrong run"));
+  }
+
+  /** Asks the worker to stop its task, and to report the current state as the result. */
+  public void stop(Failure reason, boolean wantsThreadDump) {
+    send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump), null)));
+  }
+
+  private synchronized void send(String line) {
+    try {
+      OutputStream to = process.getOutputStream();
+      to.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+      to.flush();
+    } catch (IOException _) {
+      // The process has ended, which the next read will discover.
+    }
+  }
+
+  /** Reads the next message and notifies the listener; null at the end of the stream. */
+  private @Nullable WorkerMessage nextMessage() {
+    try {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        watchdog.reset();
+        WorkerMessage message =
+            line.startsWith(token) ? WorkerMessage.parse(line.substring(token.length())) : null;
+        if (message == null) {
+          recordStrayLine(line);
+          continue;
+        }
+        updateFigures(message);
+        if (message.printed() != null) {
+          listener.printed(message.printed());
+        }
+        if (message.failure() != null) {
+          listener.failedOutsideTests(message.failure());
+        }
+        if (message.earlyFailure() != null) {
+          listener.failed(message.earlyFailure());
+        }
+        if (message.slowRun() != null) {
+          listener.slowRun(message.slowRun());
+        }
+        if (message.isKeepAlive()) {
+          listener.stillRunning(activity);
+        }
+        return message;
+      }
+    } catch (IOException _) {
+      // The process ended or closed its output.
+    }
+    return null;
+  }
+
+  private void updateFigures(WorkerMessage message) {
+    if (message.cpuMs() != null) {
+      // Two threads report it, so the readings may arrive out of order.
+      cpuTime = ObjectUtils.max(cpuTime, Duration.ofMillis(message.cpuMs()));
+    }
+    if (message.heapMb() != null) {
+      heapMb = message.heapMb();
+    }
+    if (message.activity() != null) {
+      activity = message.activity();
+    }
+    if (message.shareDone() != null) {
+      shareDone = message.shareDone();
+    }
+  }
+
+  // Stray lines come from the JVM itself, a debugger, or code that writes to the file descriptor.
+  private void recordStrayLine(String line) {
+    output.accept(line);
+    if (strayLines.size() < MAX_STRAY_LINES && line.chars().anyMatch(Character::isLetter)) {
+      strayLines.add(StringUtils.abbreviate(line.strip(), MAX_STRAY_LINE_LENGTH));
+    }
+  }
+
+  public Failure causeOfDeath() {
+    int status = awaitExitStatus();
+    if (watchdog.hasTimedOut) {
+      return Failure.of(
+          Failure.Kind.PANIC,
+          "the test process did not respond for %d s of real time and was killed"
+              .formatted(watchdog.timeout.toSeconds()));
+    }
+    if (SIGNAL_STATUSES.contains(status)) {
+      ThreadUtils.sleepQuietly(SIGNAL_DELAY); // the same signal may be about to end this process
+    }
+    String detail = strayLines.isEmpty() ? "" : ": " + String.join("; ", strayLines);
+    return Failure.of(
+        Failure.Kind.PANIC, "the test process died with exit status " + status + detail);
+  }
+
+  private int awaitExitStatus() {
+    try {
+      if (!AwakeClock.SYSTEM.waitFor(process, EXIT_STATUS_TIMEOUT)) {
+        process.destroyForcibly(); // it closed its output but kept running
+      }
+      return process.waitFor();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("nobody interrupts this thread", e);
+    }
+  }
+
+  /** Closes the worker's input, which makes it exit, and waits up to a minute for that. */
+  public void awaitExit() throws InterruptedException {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException _) {
+      // It has already exited.
+    }
+    AwakeClock.SYSTEM.waitFor(process, EXIT_TIMEOUT);
+  }
+
+  @Override
+  public void close() {
+    watchdog.stop();
+    process.destroyForcibly();
+  }
+}

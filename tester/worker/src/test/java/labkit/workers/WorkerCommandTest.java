@@ -1,0 +1,29 @@
+package labkit.workers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import labkit.cluster.ProcessMode.Which;
+import labkit.rules.Rules;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkerCommandTest {
+
+  @Test
+  void hidesTheMachineOnlyUnderTheNewerRules() {
+    assertThat(WorkerCommand.optionsFor(Rules.V1_6_0)).isEmpty();
+    assertThat(WorkerCommand.optionsFor(Rules.V1_7_0)).contains("-Xshare:off");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6144, 8, NONE, 512",
+    "6144, 4, NONE, 1280",
+    "6144, 4, ALL, 768",
+    "65536, 2, NONE, 3072"
+  })
+  void parallelWorkersShareTheMemory(long usableMb, int workers, Which processes, int heapMb) {
+    assertThat(WorkerCommand.parallelHeapMb(usableMb, workers, processes)).isEqualTo(heapMb);
+  }
+}
