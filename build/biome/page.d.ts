@@ -7,7 +7,7 @@ interface RunData {
   verdict: {
     result: 'PASSED' | 'FAILED' | 'INTERRUPTED' | 'SKIPPED';
     sentence: string;
-    lines: string[];
+    lines: { role: string; indent: number; text: string; source?: string }[];
     found: string[];
     failedLine: number;
   };

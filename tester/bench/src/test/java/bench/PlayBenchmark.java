@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import labkit.events.Report;
 import labkit.execution.ScriptRunner;
 import labkit.execution.ScriptRunner.ScriptRun;
 import labkit.script.ScriptFile;
@@ -19,7 +20,7 @@ final class PlayBenchmark {
 
   private static final int ROUNDS = 15;
   private static final RunSummary PASSED =
-      new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true);
+      new RunSummary(RunSummary.Result.PASSED, "", Report.EMPTY, "", true);
 
   private PlayBenchmark() {}
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.MoreOf;
-import labkit.execution.Failure;
+import labkit.events.Report;
 import labkit.mutation.Claim;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class ReportChecksTest {
         MutantSearch.runFromKnownSeed(mutant).report().orElseThrow().lines().stream()
             .map(String::strip)
             .toList();
-    assertThat(report.get(report.indexOf(Failure.SUSPECTS_HEADING) + 1))
+    assertThat(report.get(report.indexOf(Report.SUSPECTS_HEADING) + 1))
         .as("%s", report)
         .startsWith(place);
   }

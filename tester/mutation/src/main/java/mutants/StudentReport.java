@@ -2,10 +2,13 @@ package mutants;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.verdict.ReplayLine;
 import labkit.verdict.TaskResult;
-import labkit.verdict.TaskResult.MinimizedFailure;
+import labkit.verdict.TaskResult.MinimizedRun;
 
 /** What a student sees after simulating one failing seed, without the line about the timeline. */
 record StudentReport(List<String> lines, int printedByTest) {
@@ -18,18 +21,16 @@ record StudentReport(List<String> lines, int printedByTest) {
   }
 
   static StudentReport of(List<String> printed, TaskResult result, int seed, ReplayLine replay) {
-    TaskResult.Details details = result.details();
-    MinimizedFailure minimized =
-        details.minimized() == null
-            ? new MinimizedFailure(List.of(), seed, "")
-            : details.minimized();
+    MinimizedRun run =
+        Objects.requireNonNullElse(result.details().minimized(), new MinimizedRun(seed, ""));
+    Report report = result.report().onScreen().withSeed(run.seed());
     List<String> lines = new ArrayList<>(printed);
-    lines.addAll(details.notes());
-    lines.addAll(result.requireFailure().linesWithSeed(minimized.seed()));
-    minimized.lines().forEach(line -> lines.add("    " + line));
-    lines.addAll(details.serverStateLines());
-    lines.add("    replay: " + replay.forSeed(minimized.seed(), minimized.only()));
-    lines.addAll(details.fileLines());
+    lines.addAll(
+        report
+            .without(Role.FILE)
+            .plus(Report.replay(Report.INDENT, replay.forSeed(run.seed(), run.only())))
+            .plus(report.only(Role.FILE))
+            .text());
     return new StudentReport(lines, printed.size());
   }
 

@@ -10,6 +10,8 @@ import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
@@ -30,7 +32,6 @@ public final class FailureSummary {
   private static final int MAX_CALLS = 4;
   private static final int MAX_HISTORY_LINES = 9;
   private static final String LAST_CALLS = "last calls between the layers of S";
-  private static final String INDENT = "    ";
 
   private final Timeline timeline;
   private final Cause cause;
@@ -44,7 +45,7 @@ public final class FailureSummary {
     cause = Cause.of(timeline);
   }
 
-  public List<String> full() {
+  public Report full() {
     return indented(
         Stream.of(
                 notes(),
@@ -58,7 +59,7 @@ public final class FailureSummary {
   }
 
   /** What a student must not miss: notes, and the RPC counts if there were too many. */
-  public List<String> brief() {
+  public Report brief() {
     return indented(Stream.concat(notes().stream(), rpcCounts().stream()).toList());
   }
 
@@ -157,7 +158,7 @@ public final class FailureSummary {
         calls.reversed().stream()
             .limit(MAX_CALLS)
             .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
-            .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
+            .map(line -> OneLine.of(line, Screen.COLUMNS - Report.INDENT))
             .toList();
     return section(heading, lines.reversed());
   }
@@ -181,7 +182,7 @@ public final class FailureSummary {
         : Stream.concat(Stream.of(heading + ":"), lines.stream()).toList();
   }
 
-  private static List<String> indented(List<String> lines) {
-    return lines.stream().map(INDENT::concat).toList();
+  private static Report indented(List<String> lines) {
+    return Report.of(Role.NOTE, Report.INDENT, lines);
   }
 }

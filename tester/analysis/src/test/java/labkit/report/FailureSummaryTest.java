@@ -262,8 +262,11 @@ class FailureSummaryTest {
         .as("the wording does not decide")
         .isEmpty();
     script.recording().log().diagnosis().ranker().setFailureHarm(Harm.MESSAGES);
-    assertGolden("too-many-rpcs", new FailureSummary(script.recording()).full());
-    assertThat(new FailureSummary(new SyntheticRun().start(1).fail("no leader").recording()).full())
+    assertGolden("too-many-rpcs", new FailureSummary(script.recording()).full().text());
+    assertThat(
+            new FailureSummary(new SyntheticRun().start(1).fail("no leader").recording())
+                .full()
+                .text())
         .noneMatch(line -> line.contains("RPCs"));
   }
 
@@ -277,16 +280,16 @@ class FailureSummaryTest {
     run.step("C0 sends S1 Store.remove {'server':0}: {'outcome':'WRONG_LEADER'}");
     run.step("C0 sends S0 Store.addLearner {'server':2}: delivered");
 
-    assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief());
+    assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief().text());
   }
 
   @Test
   void mentionsASubmitThatGaveUpOnlyIfItsServerStillLed() {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("C0 calls submit(Inc[]) to S0; S0 rsm start 1 7 t1; S0 rsm refuse 1");
-    assertThat(new FailureSummary(run.run().recording()).brief()).isEmpty();
+    assertThat(new FailureSummary(run.run().recording()).brief().text()).isEmpty();
     run.step("S0 rsm start 2 8 t1");
-    assertThat(new FailureSummary(run.run().recording()).brief())
+    assertThat(new FailureSummary(run.run().recording()).brief().text())
         .anyMatch(it -> it.contains("entry 7"));
   }
 
@@ -295,7 +298,7 @@ class FailureSummaryTest {
     script.recording().log().diagnosis().waive(Assumption.FIXED_MEMBERSHIP);
     script.start(5).add(new Event.ScriptLine(1, "voters 2", new Action.Voters(2)));
     script.partition(List.of(List.of(0, 1), List.of(2, 3, 4))).fail("no");
-    assertThat(new FailureSummary(script.recording()).full())
+    assertThat(new FailureSummary(script.recording()).full().text())
         .anyMatch(it -> it.contains("members: voters S0 S1;"))
         .noneMatch(it -> it.contains("isolated"));
   }

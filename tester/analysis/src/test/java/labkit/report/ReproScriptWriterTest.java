@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Event;
+import labkit.events.Report;
 import labkit.events.ServerId;
 import labkit.script.ScriptCommand;
 import labkit.timeline.RunSummary;
@@ -37,7 +38,7 @@ class ReproScriptWriterTest {
   private static String scriptOf(SyntheticRun run) {
     ScriptCommand command = new ScriptCommand("make", "", "raft1");
     RunSummary summary =
-        new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, command);
+        new RunSummary(RunSummary.Result.FAILED, "no", Report.EMPTY, "", true, command);
     return ReproScriptWriter.of(run.timeline(), summary, Path.of("run.play")).orElseThrow().text();
   }
 }

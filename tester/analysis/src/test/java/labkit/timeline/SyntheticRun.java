@@ -17,6 +17,7 @@ import labkit.events.MessageDetail;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
 import labkit.events.ServerId;
 import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
@@ -33,7 +34,7 @@ import labkit.rules.Rules;
 public final class SyntheticRun {
 
   public static final RunSummary PASSED =
-      new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true);
+      new RunSummary(RunSummary.Result.PASSED, "", Report.EMPTY, "", true);
 
   private static final long STEP_NANOS = 1_000_000;
 
@@ -242,7 +243,11 @@ public final class SyntheticRun {
   public static RunSummary failed(String... lines) {
     String reason = lines.length == 0 ? "" : lines[0];
     return new RunSummary(
-        RunSummary.Result.FAILED, reason, List.of(lines), "make SEED=17 kvraft1", true);
+        RunSummary.Result.FAILED,
+        reason,
+        Report.of(Report.Role.MESSAGE, 0, List.of(lines)),
+        "make SEED=17 kvraft1",
+        true);
   }
 
   public static Event deadlock() {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.execution.Failure;
+import labkit.events.Report;
 import mutants.Catalog;
 import mutants.Patch;
 import mutants.PatchedSolution;
@@ -32,7 +32,7 @@ public final class CodeCostBenchmark {
 
   /** What the timed lines of output contain. */
   private static final List<String> MILESTONES =
-      List.of("seed 1: ", Failure.SUSPECTS_HEADING, "info: wrote");
+      List.of("seed 1: ", Report.SUSPECTS_HEADING, "info: wrote");
 
   private record Replay(PatchedSolution solution, String test, String lab) {}
 

@@ -3,13 +3,15 @@ package labkit.events;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /** The terminal window that a failure report should fit in. */
 public final class Screen {
 
   public static final int ROWS = 24;
   public static final int COLUMNS = 120;
+
+  /** How much further a wrapped line's later rows are usually indented. */
+  public static final int HANG = 2;
 
   private static final int MIN_COLUMNS = 40;
 
@@ -45,14 +47,8 @@ public final class Screen {
     return rows;
   }
 
-  /** Wraps a report's lines, except for its replay commands, which have to be copied whole. */
-  public static List<String> fit(List<String> lines, int columns) {
-    return lines.stream()
-        .flatMap(it ->
-            it.stripLeading().startsWith("replay: ")
-                ? Stream.of(it)
-                : wrap(it, 2, columns).stream())
-        .toList();
+  public static List<String> wrap(List<String> lines, int columns) {
+    return lines.stream().flatMap(line -> wrap(line, HANG, columns).stream()).toList();
   }
 
   /** Wraps a sentence that ends in a command, which gets its own row rather than being broken. */

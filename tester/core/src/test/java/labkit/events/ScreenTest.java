@@ -2,7 +2,6 @@ package labkit.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScreenTest {
@@ -20,8 +19,6 @@ class ScreenTest {
 
   @Test
   void neverBreaksACommand() {
-    assertThat(Screen.fit(List.of("S0 has voted twice", "  replay: make SEED=1 raft1"), 12))
-        .containsExactly("S0 has voted", "  twice", "  replay: make SEED=1 raft1");
     assertThat(Screen.wrapBefore("Next: run", "make lab3a", 19))
         .containsExactly("Next: run", "    make lab3a");
     assertThat(Screen.wrapBefore("Next: run", "make lab3a", 20))

@@ -11,11 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.events.Screen;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PlanFormatter;
-import org.apache.commons.text.WordUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +52,7 @@ final class PlanChanges {
     }
     return changes.ownersByChange.entrySet().stream()
         .map(change -> change.getKey() + ": " + String.join(", ", change.getValue()))
-        .map(line -> INDENT + WordUtils.wrap(line, LINE_WIDTH, "\n" + INDENT + INDENT, false))
-        .flatMap(String::lines)
+        .flatMap(line -> Screen.wrap(INDENT + line, INDENT.length(), LINE_WIDTH).stream())
         .toList();
   }
 

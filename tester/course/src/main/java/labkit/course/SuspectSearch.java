@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.events.Report.Role;
 import labkit.grader.GradingSettings;
 import labkit.grader.SubmissionRunner;
 import labkit.grader.compilation.KitClasses;
@@ -46,8 +47,7 @@ record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImpl
               new RunKey(test, raft, seed),
               seed)
           .filter(it -> it.kind() == TaskResult.Kind.FAILED)
-          .map(it ->
-              replay.withSuspects(it.requireFailure().suspectLines()).withReport(reportOn(it)))
+          .map(it -> replay.withSuspects(it.report().suspectLines()).withReport(reportOn(it)))
           .orElse(replay);
     } finally {
       FileTree.delete(origins);
@@ -58,7 +58,7 @@ record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImpl
     return new Report(
         StoredViolation.of(rerun.requireFailure()).encode(),
         rerun.requireFailure().reason(),
-        Stream.concat(rerun.details().serverStateLines().stream(), rerun.noteLines().stream())
+        Stream.concat(rerun.report().only(Role.NOTE).text().stream(), rerun.noteLines().stream())
             .map(String::strip)
             .limit(RunNote.MAX_KEPT)
             .toList());

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.execution.RunEvidence;
 import labkit.report.FailureSummary;
 import labkit.simulator.Simulation;
@@ -26,16 +28,16 @@ public final class FailureArtifacts {
   private FailureArtifacts() {}
 
   /** The notes on the evidence, to print below a failure. The rest is for the log. */
-  public static List<String> serverStateLines(RunEvidence run) {
+  public static Report serverNotes(RunEvidence run) {
     return evidence(
-        () -> recording(run).map(it -> new FailureSummary(it).brief()).orElse(List.of()));
+        () -> recording(run).map(it -> new FailureSummary(it).brief()).orElse(Report.EMPTY));
   }
 
-  private static List<String> evidence(Supplier<List<String>> lines) {
+  private static Report evidence(Supplier<Report> report) {
     try {
-      return lines.get();
+      return report.get();
     } catch (RuntimeException e) {
-      return List.of("    cannot show the servers' state: " + e);
+      return Report.of(Role.NOTE, Report.INDENT, "cannot show the servers' state: " + e);
     }
   }
 
@@ -73,7 +75,7 @@ public final class FailureArtifacts {
       RunFiles files = new RunFiles(recording.get());
       RunSummary full =
           hasFailed
-              ? summary.plusLines(evidence(() -> new FailureSummary(files.timeline()).full()))
+              ? summary.plus(evidence(() -> new FailureSummary(files.timeline()).full()))
               : summary;
       if (wanted.timelinePolicy() == TimelinePolicy.FAILED_PAGE_ONLY) {
         files.writePage(full, file.orElseThrow());

@@ -1,7 +1,6 @@
 package labkit.explain;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,11 @@ import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.events.Report;
+import labkit.events.Report.Line;
+import labkit.events.Report.Role;
+import labkit.events.Report.Visibility;
+import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.execution.Failure;
@@ -52,10 +56,10 @@ final class FailureInvestigation {
           "kvraft", Set.of("raft"),
           "shardkv", Set.of("raft", "rsm", "kvraft", "kvsrv"));
 
-  /** With its indentation, a place and its source fit in 100 columns. */
-  private static final int MAX_ROW_LENGTH = 96;
+  /** With their indentation and separator, a place and its source fit in 100 columns. */
+  private static final int MAX_ROW_LENGTH = 91;
 
-  private static final int MIN_SOURCE_LENGTH = 40;
+  private static final int MIN_SOURCE_LENGTH = 37;
 
   private FailureInvestigation() {}
 
@@ -67,7 +71,7 @@ final class FailureInvestigation {
    * Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline.
    * {@code replay} repeats the run that produced the log, and returns its failure.
    */
-  static List<String> explain(
+  static Report explain(
       WorkerSetup setup,
       EventLog log,
       Investigation.Question question,
@@ -89,13 +93,17 @@ final class FailureInvestigation {
     }
     Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
     log.details().attach(CodeTrace.class, answer.trace());
-    List<String> lines = new ArrayList<>(answer.proof().stream().toList());
+    Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
     if (wanted.contains(Product.CODE_TRACE)) {
       answer.problem().ifPresent(it -> report.addNote("note: " + it));
     }
     if (!answer.leads().isEmpty()) {
-      lines.add(Failure.SUSPECTS_HEADING);
-      answer.leads().forEach(lead -> lines.addAll(describe(lead)));
+      lines =
+          answer.leads().stream()
+              .map(FailureInvestigation::describe)
+              .reduce(
+                  lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING),
+                  Report::plus);
     }
     return lines;
   }
@@ -196,15 +204,17 @@ final class FailureInvestigation {
     return entries.stream().filter(wanted).findFirst();
   }
 
-  private static List<String> describe(Lead lead) {
+  private static Report describe(Lead lead) {
     // Such a lambda usually runs long after the constructor has returned.
     String prefix = lead.place().getMethodName().startsWith("lambda$new$") ? "a lambda in " : "";
-    String place = "  " + prefix + UserCode.describeMethod(lead.place());
+    String place = prefix + UserCode.describeMethod(lead.place());
     int room = Math.max(MIN_SOURCE_LENGTH, MAX_ROW_LENGTH - place.length());
     String source =
-        SolutionSource.statementAt(lead.place())
-            .map(text -> OneLine.of(" | " + text, room))
-            .orElse("");
-    return List.of(place + source, "    " + lead.fact());
+        SolutionSource.statementAt(lead.place()).map(text -> OneLine.of(text, room)).orElse(null);
+    int indent = Report.INDENT + Screen.HANG;
+    return new Report(
+        List.of(
+            new Line(Role.SUSPECT, indent, place, source, Visibility.ALWAYS),
+            new Line(Role.FACT, indent + Screen.HANG, lead.fact())));
   }
 }

@@ -9,6 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Violation;
 import labkit.execution.Failure;
 import labkit.execution.RunEvidence;
@@ -17,11 +19,13 @@ import labkit.explain.fields.FieldReport;
 import labkit.timeline.RunSummary;
 import labkit.timeline.RunSummary.Result;
 import labkit.timeline.SimilarRun;
+import labkit.verdict.EarlyFailure;
 import labkit.verdict.Explanation;
+import labkit.verdict.Explanations;
 import labkit.verdict.Reruns;
 import labkit.verdict.Task;
 import labkit.verdict.TaskResult.Details;
-import labkit.verdict.TaskResult.MinimizedFailure;
+import labkit.verdict.TaskResult.MinimizedRun;
 import labkit.verdict.Verdict;
 import labkit.verdict.WorkerSetup;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Collects what is known about a verdict, then builds its report and, if the settings call for one,
  * writes its timeline (an HTML visualization).
  *
- * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
+ * <p>Confined to the task's thread, except for {@link #showAtOnce} and {@link #abort}.
  */
 final class ReportDraft {
 
@@ -43,7 +47,9 @@ final class ReportDraft {
 
   private Duration runCpuTime = Duration.ZERO;
   private @Nullable Failure failure;
-  private @Nullable MinimizedFailure minimized;
+  private @Nullable MinimizedRun minimized;
+  private Report triggers = Report.EMPTY;
+  private Report notes = Report.EMPTY;
   private Optional<SimilarRun> similarRun = Optional.empty();
   private volatile @Nullable SavedFailure saved;
 
@@ -79,7 +85,7 @@ final class ReportDraft {
   }
 
   void addNote(String note) {
-    evidence = evidence.withNote(note);
+    notes = notes.plus(Role.NOTE, Report.INDENT, note);
   }
 
   /** Describes the verdict's failure more fully, or by another run. */
@@ -105,7 +111,8 @@ final class ReportDraft {
   }
 
   /** Records which injected faults the failure needs, and a similar passing run if any. */
-  void setMinimized(MinimizedFailure minimized, Optional<SimilarRun> similarRun) {
+  void setMinimized(MinimizedRun minimized, List<String> lines, Optional<SimilarRun> similarRun) {
+    triggers = Report.of(Role.TRIGGER, Report.INDENT, lines);
     this.minimized = minimized;
     this.similarRun = similarRun;
   }
@@ -114,63 +121,64 @@ final class ReportDraft {
     return minimized != null;
   }
 
-  Explanation.Report finish(Verdict verdict) {
-    String skipReason = verdict.execution().skipReason();
-    Details details = Details.NONE;
-    if (failure != null) {
-      details = details(failure);
-    } else if (skipReason == null) {
-      details = Details.ofFiles(writeArtifacts(evidence, Result.PASSED, "", List.of()));
-    } else if (evidence.log().flatMap(log -> log.details().skipReason()).isPresent()) {
-      String reason = "does not apply: " + skipReason;
-      details = Details.ofFiles(writeArtifacts(evidence, Result.SKIPPED, reason, List.of()));
-    }
-    return new Explanation.Report(failure(), details);
+  /** What can be printed of the failure before its report is complete. */
+  Report opening() {
+    return remarksOn(evidence).plus(failure().orElseThrow().report().withSeed(task.seed()));
   }
 
-  private Details details(Failure cause) {
-    List<String> lines = new ArrayList<>(cause.linesForLog());
-    String replay = replay();
-    if (minimized != null) {
-      lines.addAll(minimized.lines());
-      replay = task.replay().forSeed(minimized.seed(), minimized.only());
+  private static Report remarksOn(RunEvidence run) {
+    return Report.of(Role.REMARK, 0, run.notes());
+  }
+
+  Explanation.Account finish(Verdict verdict) {
+    String skipReason = verdict.execution().skipReason();
+    Report details = Report.EMPTY;
+    if (failure != null) {
+      details = detailsOf(failure);
+    } else if (skipReason == null) {
+      details = notes.plus(write(evidence, summary(Result.PASSED, "", Report.EMPTY)));
+    } else if (evidence.log().flatMap(log -> log.details().skipReason()).isPresent()) {
+      String reason = "does not apply: " + skipReason;
+      details = write(evidence, summary(Result.SKIPPED, reason, Report.EMPTY));
     }
-    List<String> notes = evidence.notes();
-    lines.addAll(notes);
-    if (!replay.equals(replay())) {
-      lines.add("original run: " + replay());
+    return new Explanation.Account(failure(), new Details(details, minimized));
+  }
+
+  private Report detailsOf(Failure cause) {
+    Report details = remarksOn(evidence).plus(triggers).plus(notes);
+    Report whole = cause.report().plus(details);
+    if (!replay().equals(originalReplay())) {
+      whole = whole.plus(Role.COMMAND, 0, "original run: " + originalReplay());
     }
-    List<String> files =
-        write(evidence, summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
-    return new Details(
-        notes, minimized, serverStateLines(evidence), files, /* wasCpuBound= */ false);
+    Report files = write(evidence, summary(Result.FAILED, cause.reason(), whole));
+    return details.plus(serverNotes(evidence)).plus(files);
   }
 
   // ---- Aborted tasks
 
   /**
-   * The lines to print as soon as the task is stopped: its failure if one is known, or else, after
-   * an interrupt, a thread dump and the first violation. This takes under a second even on a busy
-   * machine, whereas the timeline can take much longer.
+   * Shows the task's failure if one is known, or else, after an interrupt, a thread dump and the
+   * first violation. This takes under a second even on a busy machine, whereas the timeline can
+   * take much longer.
    */
-  List<String> immediateLines(Failure cause) {
+  void showAtOnce(Failure cause, Explanations.Progress progress) {
     SavedFailure known = saved;
     if (known != null) {
-      return known.failure.linesWithSeed(task.seed());
+      Report report = known.failure.report().withSeed(task.seed());
+      progress.announce(new EarlyFailure(known.failure.summary(), /* isUrgent= */ true, report));
+    } else if (cause.kind() == Failure.Kind.STOPPED) {
+      List<String> threads = ThreadDump.take();
+      if (!threads.isEmpty()) {
+        progress.print("where the threads are now:");
+        threads.forEach(line -> progress.print("  " + line));
+      }
+      cause
+          .explainedBy(violationsWithinTimeout())
+          .report()
+          .only(Role.DIAGNOSIS)
+          .text()
+          .forEach(progress::print);
     }
-    if (cause.kind() != Failure.Kind.STOPPED) {
-      return List.of();
-    }
-    List<String> lines = new ArrayList<>();
-    List<String> threads = ThreadDump.take();
-    if (!threads.isEmpty()) {
-      lines.add("where the threads are now:");
-      threads.forEach(line -> lines.add("  " + line));
-    }
-    cause.explainedBy(violationsWithinTimeout()).lines().stream()
-        .skip(cause.lines().size())
-        .forEach(lines::add);
-    return lines;
   }
 
   private static List<Violation> violationsWithinTimeout() {
@@ -199,34 +207,40 @@ final class ReportDraft {
   }
 
   private Details abortedDetails(Result result, Failure shown, RunEvidence run) {
-    List<String> files = writeArtifacts(run, result, shown.reason(), shown.linesForLog());
-    return new Details(run.notes(), null, serverStateLines(run), files, /* wasCpuBound= */ false);
+    Report files = write(run, summary(result, shown.reason(), shown.report()));
+    return new Details(remarksOn(run).plus(serverNotes(run)).plus(files), null);
   }
 
   // ---- Artifacts
 
-  private List<String> serverStateLines(RunEvidence run) {
-    return setup.reportsInFull() ? FailureArtifacts.serverStateLines(run) : List.of();
+  private Report serverNotes(RunEvidence run) {
+    return setup.reportsInFull() ? FailureArtifacts.serverNotes(run) : Report.EMPTY;
   }
 
-  /** Writes the timeline, if this result gets one, and returns lines that say where it is. */
-  private List<String> writeArtifacts(
-      RunEvidence run, Result result, String reason, List<String> lines) {
-    return write(run, summary(result, reason, lines, replay()), Optional.empty());
-  }
-
-  private List<String> write(RunEvidence run, RunSummary summary, Optional<SimilarRun> similar) {
+  /** Writes the timeline, if this result gets one, and says where it is. */
+  private Report write(RunEvidence run, RunSummary summary) {
     List<String> lines = new ArrayList<>(FieldReport.linesFor(run, setup, summary));
-    lines.addAll(FailureArtifacts.write(setup.artifacts(), run, summary, similar));
-    return lines;
+    lines.addAll(FailureArtifacts.write(setup.artifacts(), run, summary, similarRun));
+    return Report.of(Role.FILE, 0, lines);
   }
 
-  private RunSummary summary(Result result, String reason, List<String> lines, String replay) {
+  private RunSummary summary(Result result, String reason, Report report) {
     return new RunSummary(
-        result, reason, lines, replay, setup.simulation() != null, task.replay().scriptCommand());
+        result,
+        reason,
+        report,
+        replay(),
+        setup.simulation() != null,
+        task.replay().scriptCommand());
   }
 
   private String replay() {
+    return minimized == null
+        ? originalReplay()
+        : task.replay().forSeed(minimized.seed(), minimized.only());
+  }
+
+  private String originalReplay() {
     String allowedFaults = setup.simulation() == null ? "" : setup.simulation().only();
     return task.replay().forSeed(task.seed(), allowedFaults);
   }

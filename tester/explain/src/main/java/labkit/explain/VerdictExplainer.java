@@ -1,13 +1,12 @@
 package labkit.explain;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import labkit.events.Notice;
 import labkit.events.OneLine;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
@@ -51,7 +50,7 @@ final class VerdictExplainer implements Explanation {
   }
 
   @Override
-  public Report explain(Verdict verdict, boolean mustPersist, Optional<Reruns> reruns) {
+  public Account explain(Verdict verdict, boolean mustPersist, Optional<Reruns> reruns) {
     report.begin(verdict);
     try {
       addExplanation(verdict, mustPersist, reruns.map(it -> new DiagnosticReruns(it, setup, task)));
@@ -63,8 +62,8 @@ final class VerdictExplainer implements Explanation {
   }
 
   @Override
-  public List<String> immediateLines(Failure reason) {
-    return report.immediateLines(reason);
+  public void showAtOnce(Failure reason, Explanations.Progress atOnce) {
+    report.showAtOnce(reason, atOnce);
   }
 
   @Override
@@ -101,9 +100,9 @@ final class VerdictExplainer implements Explanation {
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
     } else if (FailureInvestigation.isPossible(setup)) {
-      announceOpening(1);
+      announceOpening(it -> it.only(Role.REMARK, Role.MESSAGE));
       reruns.ifPresent(it -> it.investigate(report));
-      announceOpening(Integer.MAX_VALUE);
+      announceOpening(UnaryOperator.identity());
     }
   }
 
@@ -116,15 +115,19 @@ final class VerdictExplainer implements Explanation {
     if (violation == null || setup.monitorMode(task) != WorkerSetup.MonitorMode.ATTACK) {
       return;
     }
-    int columns = Screen.terminalColumns().orElse(Integer.MAX_VALUE);
-    Consumer<String> out = line -> Screen.wrap(line, 2, columns).forEach(progress::print);
+    Report note = Report.EMPTY;
     if (verdict.attackNote().isEmpty()) {
-      out.accept(Notice.note(violation.headline() + ", but " + TargetedFaults.NOT_ATTACKED).line());
+      note =
+          Report.of(
+              Role.REMARK,
+              0,
+              Notice.note(violation.headline() + ", but " + TargetedFaults.NOT_ATTACKED).line());
     }
-    out.accept("    " + violation.line());
+    note = note.plus(Role.DIAGNOSIS, Report.INDENT, violation.line());
     if (setup.fields().isEmpty() && FailureInvestigation.isPossible(setup)) {
-      reruns.investigate(violation, report).forEach(line -> out.accept("    " + line));
+      note = note.plus(reruns.investigate(violation, report));
     }
+    note.rows(Screen.terminalColumns().orElse(Integer.MAX_VALUE)).forEach(progress::print);
   }
 
   private void printTranscript(RunEvidence run) {
@@ -161,10 +164,8 @@ final class VerdictExplainer implements Explanation {
     Optional<String> stall = outcome.stalls().stall();
     if (stall.isPresent()) {
       // No minimization: with other delays, the point's number would select a different stall.
-      report.amendFailure(failure ->
-          failure.withLines(
-              Stream.concat(failure.lines().stream(), Stream.of("    stall: " + stall.get()))
-                  .toList()));
+      report.amendFailure(
+          it -> it.plus(Report.of(Role.TRIGGER, Report.INDENT, "stall: " + stall.get())));
       return;
     }
     Minimization search =
@@ -186,14 +187,15 @@ final class VerdictExplainer implements Explanation {
   }
 
   /** Lets the user start reading while the steps are recorded and the timeline is written. */
-  private void announceOpening(int lineCount) {
+  private void announceOpening(UnaryOperator<Report> selection) {
     Failure failure = report.failure().orElse(null);
     // Minimizing may change the seed, and an exploration adds to the report.
     if (failure != null && !report.isMinimized() && !task.isExploredScenario()) {
-      List<String> lines = new ArrayList<>(report.evidence().notes());
-      failure.linesWithSeed(task.seed()).stream().limit(lineCount).forEach(lines::add);
       progress.announce(
-          new EarlyFailure(failure.headlines().getLast(), /* isCostly= */ false, lines));
+          new EarlyFailure(
+              failure.headlines().getLast(),
+              /* isUrgent= */ false,
+              selection.apply(report.opening())));
     }
   }
 }

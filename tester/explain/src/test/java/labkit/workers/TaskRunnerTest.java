@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
@@ -67,9 +68,13 @@ class TaskRunnerTest {
     TestOutput.begin();
   }
 
+  private void showOpening(WorkerMessage message) {
+    printed.addAll(Objects.requireNonNull(message.earlyFailure()).opening().text());
+  }
+
   private void stopSearch(WorkerMessage message) {
     if (message.activity() != null) {
-      TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), printed::add);
+      TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), this::showOpening);
       printed.addAll(result.requireFailure().lines());
     }
   }

@@ -141,9 +141,8 @@ final class ScriptedProcess extends Process {
   }
 
   private static TaskResult result(Task task, Kind kind, @Nullable Failure failure, String hash) {
-    Details none = new Details(List.of(), null, List.of(), List.of(), /* wasCpuBound= */ false);
     return new TaskResult(
-        task.number(), kind, null, failure, 0, hash, List.of(), WorkDone.ONE_RPC, none);
+        task.number(), kind, null, failure, 0, hash, List.of(), WorkDone.ONE_RPC, Details.NONE);
   }
 
   @Override

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import labkit.ProjectLayout;
 import labkit.cluster.CheckFailedError;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.execution.FailureText;
@@ -35,9 +37,10 @@ class FailureSimulatorTest {
 
   @Test
   void marksTheDiagnosisAndCutsItToFitTheScreen() {
-    Failure verbose = fatal("b").withLines(Collections.nCopies(40, "Fatal: b"));
+    Failure verbose = fatal("b").plus(Report.of(Role.DETAIL, 0, Collections.nCopies(40, "more")));
 
-    List<String> lines = FailureSimulator.lines(failed(TIMEOUT), failed(verbose), 3, "make it");
+    List<String> lines =
+        FailureSimulator.diagnosis(failed(TIMEOUT), failed(verbose), 3, "make it").text();
 
     assertThat(lines.getFirst()).startsWith("    simulation: seed 3 ");
     assertThat(lines.subList(1, lines.size())).allMatch(line -> line.startsWith("    | "));
@@ -50,7 +53,7 @@ class FailureSimulatorTest {
     TaskResult result = simulator().diagnose(new Run("TestHangsWithServers", 7), failed(TIMEOUT));
 
     assertThat(result.requireFailure()).isEqualTo(TIMEOUT);
-    assertThat(String.join("\n", result.details().simulationLines()))
+    assertThat(String.join("\n", result.report().only(Role.SIMULATION).text()))
         .contains("| Fatal: test took longer", "| replay: make SIM=1 SEED=1 ");
   }
 

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
@@ -42,7 +44,7 @@ class PerRunReportTest {
     assertThat(printed().lines())
         .filteredOn(
             line -> line.matches(" +(replay|to search for a failing seed): .*TestFails3A.*"))
-        .map(line -> line.startsWith(PerRunReport.HUNT_PREFIX) ? "search" : "replay")
+        .map(line -> line.contains("to search for") ? "search" : "replay")
         .containsExactly(commands.split(" "));
   }
 
@@ -50,11 +52,18 @@ class PerRunReportTest {
   @CsvSource({"1f2e3d4c5b, false", "9f2e3d4c5b, true"})
   void aReplaySaysIfItIsNotTheGradedRun(String hash, boolean differs) {
     progress = progress("-sim", "-hash=1f2e3d");
-    TaskResult.Details none = new TaskResult.Details(List.of(), null, List.of(), List.of(), false);
     end(
         "TestA",
         new TaskResult(
-            1, TaskResult.Kind.PASSED, null, null, 0, hash, List.of(), WorkDone.NONE, none));
+            1,
+            TaskResult.Kind.PASSED,
+            null,
+            null,
+            0,
+            hash,
+            List.of(),
+            WorkDone.NONE,
+            TaskResult.Details.NONE));
 
     assertThat(printed().contains("not the same run")).isEqualTo(differs);
   }
@@ -81,7 +90,7 @@ class PerRunReportTest {
     progress = progress("-sim");
     progress.runStarted(new Run("TestA", 7));
 
-    progress.failed(new EarlyFailure("Fatal: an entry is lost", /* isCostly= */ true));
+    progress.failed(new EarlyFailure("Fatal: an entry is lost", /* isUrgent= */ true));
     assertThat(printed()).contains("Fatal: an entry is lost");
 
     progress.aborted(Failure.of(Failure.Kind.STOPPED, "signal: interrupt"));
@@ -92,10 +101,13 @@ class PerRunReportTest {
   void anInterruptDoesNotRepeatTheLinesThatWereAnnounced() {
     progress = progress("-v");
     progress.runStarted(new Run("TestA", 7));
+    Report message = Report.of(Role.MESSAGE, 0, "seed 7: Fatal: lost");
+    progress.failed(new EarlyFailure("Fatal: lost", /* isUrgent= */ false, message));
     progress.failed(
-        new EarlyFailure("Fatal: lost", /* isCostly= */ false, List.of("seed 7: Fatal: lost")));
-    progress.printed("seed 7: Fatal: lost");
-    progress.printed("    first wrong: S0");
+        new EarlyFailure(
+            "Fatal: lost",
+            /* isUrgent= */ true,
+            message.plus(Role.DIAGNOSIS, 4, "first wrong: S0")));
     progress.aborted(Failure.of(Failure.Kind.STOPPED, "signal: interrupt"));
 
     assertThat(printed()).containsOnlyOnce("Fatal: lost").contains("first wrong: S0");
@@ -165,9 +177,9 @@ class PerRunReportTest {
     assertion.setStackTrace(frames);
     exception.setStackTrace(frames);
 
-    assertThat(FailureText.of(assertion, violations).briefLines())
+    assertThat(FailureText.of(assertion, violations).brief().text())
         .containsExactly("    Peer.java:7: sum", "        expected 2");
-    assertThat(FailureText.of(exception, violations).briefLines())
+    assertThat(FailureText.of(exception, violations).brief().text())
         .containsExactly(
             "panic: java.lang.IllegalStateException", "    raft.Peer.start(Peer.java:7)");
   }
@@ -218,6 +230,12 @@ class PerRunReportTest {
         List.of(),
         WorkDone.NONE,
         new TaskResult.Details(
-            List.of("notes"), null, List.of("the servers"), List.of("the page"), isSlow));
+            Report.of(Role.REMARK, 0, "notes")
+                .plus(Role.NOTE, 0, "the servers")
+                .plus(Role.FILE, 0, "the page"),
+            null,
+            isSlow,
+            isSlow,
+            null));
   }
 }

@@ -73,7 +73,7 @@ public final class ObservedRuns {
   public Run run(String test, long seed) {
     Task task = new Task(seed, test, seed, new ReplayLine(null, "", List.of(), ""));
     VerdictExplainer explainer = new VerdictExplainer(setup, task, new Explanations.Progress() {});
-    Explanation.Report report =
+    Explanation.Account report =
         explainer.explain(judge.judge(task), judge.mustPersist(task), judge.rerunsOf(task));
     return new Run(report.failure(), explainer.evidence().log().orElseThrow());
   }

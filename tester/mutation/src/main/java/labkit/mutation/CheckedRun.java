@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.execution.Failure;
 import labkit.explain.ObservedRuns;
 import labkit.explain.fields.FieldRecording;
 import labkit.timeline.CodeTrace;
@@ -33,7 +32,7 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
     for (int seed : job.seeds) {
       ObservedRuns.Run run = runs.run(job.test, seed);
       SecondWitness witness =
-          new SecondWitness(run.failure().map(Failure::suspectLines).orElse(List.of()));
+          new SecondWitness(run.failure().map(it -> it.report().suspectLines()).orElse(List.of()));
       List<Claim> claims = new ArrayList<>(job.innocent.check(run.report()));
       if (run.failure().isPresent()) {
         try (LineTrace trace = new LineTrace(witness::needsLinesAt)) {

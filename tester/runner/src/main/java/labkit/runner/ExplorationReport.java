@@ -1,12 +1,12 @@
 package labkit.runner;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import labkit.events.Notice;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
@@ -52,28 +52,26 @@ final class ExplorationReport extends PerTestReport {
   }
 
   @Override
-  List<String> summarize(TestTally tally, int nameWidth) {
+  Report summarize(TestTally tally, int nameWidth) {
     String test = tally.test.name();
     Finished done = finished.get(test);
     if (done == null) { // it is disabled
-      return List.of(tally.summaryLine(nameWidth));
+      return Report.of(Role.COVERAGE, 0, tally.summaryLine(nameWidth));
     }
     String name = StringUtils.rightPad(test, nameWidth);
-    List<String> notes = done.result.details().notes();
-    String coverage = notes.stream().findFirst().orElse("FAILED");
-    List<String> lines = new ArrayList<>();
-    lines.add(String.format(Locale.ROOT, "%s  %s  %.1f s", name, coverage, done.seconds));
-    notes.stream().skip(1).forEach(line -> lines.add("    " + line));
+    Report details = done.result.details().report();
+    String coverage = details.only(Role.COVERAGE).text().stream().findFirst().orElse("FAILED");
+    Report body = details.without(Role.COVERAGE);
     if (done.result.isFailure()) {
       Failure failure = done.result.requireFailure();
       String earlier = firstTestByFailure.putIfAbsent(failure.groupingKey(), test);
-      if (earlier == null || flags.json) {
-        failure.lines().forEach(line -> lines.add("    " + line));
-      } else {
-        lines.add("    its first failure looks like " + earlier + "'s");
-      }
+      body =
+          earlier == null || flags.json
+              ? body.plus(failure.report())
+              : body.plus(Role.NOTE, 0, "its first failure looks like " + earlier + "'s");
     }
-    return lines;
+    String title = String.format(Locale.ROOT, "%s  %s  %.1f s", name, coverage, done.seconds);
+    return Report.of(Role.COVERAGE, 0, title).plus(body.indented(Report.INDENT));
   }
 
   @Override

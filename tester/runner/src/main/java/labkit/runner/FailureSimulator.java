@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.cluster.ProcessMode.Which;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
@@ -98,7 +100,7 @@ final class FailureSimulator implements AutoCloseable {
         if (simulated.kind() == TaskResult.Kind.FAILED
             && isSameFailure(real.requireFailure(), simulated.requireFailure())) {
           String replay = new SuggestedCommands(flags).simulatedReplay(test, seed);
-          return real.withSimulation(lines(real, simulated, seed, replay));
+          return real.withSimulation(diagnosis(real, simulated, seed, replay));
         }
       }
     } catch (Worker.NotStartedException _) {
@@ -137,27 +139,23 @@ final class FailureSimulator implements AutoCloseable {
     return Failure.groupingKey(StringUtils.substringBefore(failure.reason(), ";"));
   }
 
-  /** As much of the diagnosis as fits on the screen, without the lines that are already there. */
-  static List<String> lines(TaskResult real, TaskResult simulated, long seed, String replay) {
-    List<String> shown = real.requireFailure().lines();
-    List<String> report = simulated.requireFailure().lines();
-    List<String> diagnosis = new ArrayList<>(report.subList(0, 1));
-    diagnosis.addAll(simulated.details().notes());
-    report.stream().skip(1).filter(line -> !shown.contains(line)).forEach(diagnosis::add);
-    diagnosis.addAll(simulated.details().serverStateLines());
-
-    int rows = Math.max(MIN_ROWS, Screen.ROWS - FRAME_ROWS - Screen.rows(shown));
-    List<String> lines = new ArrayList<>();
-    for (String line : diagnosis) {
-      lines.add("    | " + line.replaceFirst("^ {4}", ""));
+  /** As much of the diagnosis as fits on the screen, without what is already there. */
+  static Report diagnosis(TaskResult real, TaskResult simulated, long seed, String replay) {
+    Failure shown = real.requireFailure();
+    Report report = simulated.report().onScreen().without(Role.GUESS, Role.FILE);
+    if (shown.location().equals(simulated.requireFailure().location())) {
+      report = report.without(Role.STACK);
     }
+    int rows = Math.max(MIN_ROWS, Screen.ROWS - FRAME_ROWS - Screen.rows(shown.lines()));
+    List<String> lines = new ArrayList<>();
+    report.indented(-Report.INDENT).text().forEach(line -> lines.add("| " + line));
     while (lines.size() > 1 && (Screen.rows(lines) > rows || lines.getLast().endsWith(":"))) {
       lines.removeLast();
     }
     lines.addFirst(
-        "    simulation: seed %d fails in the same way, and its report says:".formatted(seed));
-    lines.add("    | replay: " + replay);
-    return lines;
+        "simulation: seed %d fails in the same way, and its report says:".formatted(seed));
+    lines.add("| replay: " + replay);
+    return Report.of(Role.SIMULATION, Report.INDENT, lines);
   }
 
   /** Abandons any simulation, now and later. */

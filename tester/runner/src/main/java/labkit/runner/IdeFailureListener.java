@@ -7,6 +7,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
 import labkit.events.Violation;
 import labkit.execution.BackgroundMonitors;
 import labkit.execution.Failure;
@@ -52,7 +53,7 @@ public final class IdeFailureListener implements TestExecutionListener {
     Failure failure =
         FailureText.of(
             result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
-    FailureArtifacts.serverStateLines(evidence).forEach(System.out::println);
+    FailureArtifacts.serverNotes(evidence).text().forEach(System.out::println);
     String replay = "";
     Optional<RecordedRun> run = evidence.recording();
     Optional<SuggestedCommands> commands =
@@ -61,14 +62,16 @@ public final class IdeFailureListener implements TestExecutionListener {
             : Optional.empty();
     if (run.isPresent() && commands.isPresent()) {
       replay = commands.get().replay(run.get().test(), run.get().seed());
-      System.out.println(PerRunReport.REPLAY_PREFIX + replay);
-      System.out.println(PerRunReport.HUNT_PREFIX + commands.get().hunt(run.get().test()));
+      Report.replay(Report.INDENT, replay)
+          .plus(commands.get().huntLine(run.get().test()))
+          .text()
+          .forEach(System.out::println);
     }
     RunSummary summary =
         new RunSummary(
             RunSummary.Result.FAILED,
             failure.reason(),
-            failure.lines(),
+            failure.report(),
             replay,
             /* isSimulated= */ false);
     FailureArtifacts.write(WantedFiles.DEFAULT, evidence, summary, Optional.empty())

@@ -1,17 +1,18 @@
 package labkit.runner;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
 import labkit.verdict.EarlyFailure;
 import labkit.verdict.TaskResult;
-import labkit.verdict.TaskResult.MinimizedFailure;
+import labkit.verdict.TaskResult.MinimizedRun;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -24,20 +25,18 @@ final class PerRunReport extends Reporter {
   // With -v=false, a test's last lines are buffered and shown only if it fails.
   private static final int MAX_BUFFERED_LINES = 1000;
 
-  static final String REPLAY_PREFIX = "    replay: ";
-
-  /** Precedes a command that simulates many seeds to reproduce a real-time failure. */
-  static final String HUNT_PREFIX = "    to search for a failing seed: ";
-
-  private static final String OVERLOAD_NOTE =
-      "    note: the machine was overloaded, which can make correct code fail this check; replay"
-          + " the test on its own, or use a smaller J";
-  private static final String OTHER_RUN_NOTE =
-      "    note: this is not the same run as the grader's. That is expected if you have changed the"
-          + " code or the command; otherwise your JDK or your handout differs from the grader's";
-  private static final String SLOW_CPU_NOTE =
-      "    note: the test used at least half a core, and simulations do not model CPU time;"
-          + " press Ctrl-C during a replay to see where your code spends its time";
+  private static final Report OVERLOAD_NOTE =
+      note(
+          "the machine was overloaded, which can make correct code fail this check; replay"
+              + " the test on its own, or use a smaller J");
+  private static final Report OTHER_RUN_NOTE =
+      note(
+          "this is not the same run as the grader's. That is expected if you have changed the"
+              + " code or the command; otherwise your JDK or your handout differs from the grader's");
+  private static final Report SLOW_CPU_NOTE =
+      note(
+          "the test used at least half a core, and simulations do not model CPU time;"
+              + " press Ctrl-C during a replay to see where your code spends its time");
 
   // Guarded by this.
   private final Deque<String> bufferedLines = new ArrayDeque<>();
@@ -48,13 +47,15 @@ final class PerRunReport extends Reporter {
   private long runningSinceNanos;
   private boolean hasRunningTestFailed; // and its worker is analyzing the failure
   private @Nullable String unannouncedVerdict;
-  private List<String> openingRows =
-      new ArrayList<>(); // of the running test's report, already printed
-  private List<String> openingLines = new ArrayList<>(); // the same, before they were wrapped
+  private final Set<Role> announced = EnumSet.noneOf(Role.class); // and thus already printed
   private double totalRunSeconds;
 
   PerRunReport(Flags flags, Console console) {
     super(flags, console);
+  }
+
+  private static Report note(String text) {
+    return Report.of(Role.NOTE, Report.INDENT, "note: " + text);
   }
 
   @Override
@@ -78,8 +79,7 @@ final class PerRunReport extends Reporter {
     runningSinceNanos = sinceNanos;
     bufferedLines.clear();
     hasRunningTestFailed = false;
-    openingRows = new ArrayList<>();
-    openingLines = new ArrayList<>();
+    announced.clear();
     unannouncedVerdict = null;
     console.testStarted(run.test());
     if (flags.verbose) {
@@ -92,13 +92,6 @@ final class PerRunReport extends Reporter {
 
   @Override
   public synchronized void printed(String line) {
-    // A worker that is stopped while it explains a failure prints that failure from the start.
-    if (!openingLines.remove(line)) {
-      print(line);
-    }
-  }
-
-  private void print(String line) {
     progressLine.clear();
     if (flags.verbose || running == null) {
       console.println(line);
@@ -116,20 +109,26 @@ final class PerRunReport extends Reporter {
     if (!verdict.opening().isEmpty()) {
       hasRunningTestFailed = true;
       // A later failure may be abbreviated, which leaves out its notes.
-      if (flags.verbose && !hasFailed) {
+      if (verdict.isUrgent() || (flags.verbose && !hasFailed)) {
         unannouncedVerdict = null;
-        List<String> rows = fitted(verdict.opening());
-        rows.stream().filter(row -> !openingRows.remove(row)).forEach(this::print);
-        openingRows = rows;
-        openingLines = new ArrayList<>(verdict.opening());
+        unannounced(verdict.opening()).rows(columns()).forEach(this::printed);
+        verdict.opening().lines().forEach(line -> announced.add(line.role()));
       }
     } else if (!hasRunningTestFailed) {
       hasRunningTestFailed = true;
       unannouncedVerdict = verdict.line();
-      if (verdict.isCostly()) {
+      if (verdict.isUrgent()) {
         announceVerdict();
       }
     }
+  }
+
+  private Report unannounced(Report report) {
+    return report.filter(line -> !announced.contains(line.role()));
+  }
+
+  private void show(Report report) {
+    report.rows(columns()).forEach(console::println);
   }
 
   private void announceVerdict() {
@@ -171,17 +170,15 @@ final class PerRunReport extends Reporter {
 
   private static TaskResult withOverloadNote(TaskResult result) {
     Failure failure = result.requireFailure();
-    return result.failedWith(failure.withLines(overloadLines(failure)));
+    return result.failedWith(failure.with(overloadReport(failure)));
   }
 
   /**
    * The failure's reason and the overload note. Suspected invariant violations are left out,
    * because a correct server that is starved of CPU triggers them too.
    */
-  private static List<String> overloadLines(Failure failure) {
-    List<String> lines = new ArrayList<>(failure.briefLines());
-    lines.add(OVERLOAD_NOTE);
-    return lines;
+  private static Report overloadReport(Failure failure) {
+    return failure.brief().plus(OVERLOAD_NOTE);
   }
 
   private void printVerdict(Run endedRun, TaskResult result, boolean isInconclusive) {
@@ -194,7 +191,7 @@ final class PerRunReport extends Reporter {
         switch (result.kind()) {
           case PASSED -> {
             hasPassedRun = true;
-            result.details().fileLines().forEach(console::println);
+            show(result.report());
             yield "PASS";
           }
           case SKIPPED -> {
@@ -206,23 +203,30 @@ final class PerRunReport extends Reporter {
             } else if (flags.verbose && !StringUtils.isEmpty(result.skipReason())) {
               console.println("    " + result.skipReason());
             }
-            result.details().fileLines().forEach(console::println);
+            show(result.report());
             yield "SKIP";
           }
           case FAILED, WORKER_EXITED -> {
             hasFailed = true;
             bufferedLines.forEach(console::println);
             if (result.requireFailure().kind() == Failure.Kind.STOPPED && !hasRunningTestFailed) {
-              stoppedLines(endedRun, result).forEach(console::println);
+              // There is no failure to hunt for, but the test may have been stuck.
+              show(withCommands(result.report(), replayLine(endedRun, result)));
               yield "STOPPED";
             }
-            (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
-                .stream().filter(row -> !openingRows.remove(row)).forEach(console::println);
+            if (!ranToCompletion) {
+              announced.clear(); // this result is about the exit, not about the failure before it
+            }
+            show(
+                unannounced(
+                    isInconclusive
+                        ? inconclusiveReport(endedRun, result)
+                        : failureReport(endedRun, result)));
             yield "FAIL";
           }
         };
     if (flags.simulation.differsFromGradedRun(result.hash())) {
-      fitted(List.of(OTHER_RUN_NOTE)).forEach(console::println);
+      show(OTHER_RUN_NOTE);
     }
     if (flags.verbose || result.isFailure()) {
       console.println(
@@ -264,47 +268,27 @@ final class PerRunReport extends Reporter {
     printResult(flags.sim ? totalRunSeconds : secondsSince(startNanos));
   }
 
-  /** Where an interrupted test was, in case it was stuck. There is no failure to hunt for. */
-  private List<String> stoppedLines(Run endedRun, TaskResult result) {
-    List<String> lines = new ArrayList<>(result.requireFailure().lines());
-    lines.addAll(result.details().serverStateLines());
-    lines.add(replayLine(endedRun, result));
-    lines.addAll(result.details().fileLines());
-    return lines;
+  private static Report withCommands(Report report, Report commandLines) {
+    Role[] last = {Role.FILE, Role.SIMULATION};
+    return report.without(last).plus(commandLines).plus(report.only(last));
   }
 
-  private List<String> inconclusiveLines(Run endedRun, TaskResult result) {
-    List<String> lines = overloadLines(result.requireFailure());
-    lines.add(REPLAY_PREFIX + replay(endedRun, null));
-    lines.add(HUNT_PREFIX + commands.hunt(endedRun.test()));
-    lines.addAll(result.details().fileLines());
-    return lines;
+  private Report inconclusiveReport(Run endedRun, TaskResult result) {
+    return withCommands(
+        overloadReport(result.requireFailure()).plus(result.report().only(Role.FILE)),
+        replayLine(endedRun, result).plus(commands.huntLine(endedRun.test())));
   }
 
   /** Abbreviates a repeated failure, except with -json, whose output a program reads. */
-  private List<String> failureLines(Run endedRun, TaskResult result) {
-    Failure failure = result.requireFailure();
-    MinimizedFailure minimized = result.details().minimized();
-    long seed = minimized == null ? endedRun.seed() : minimized.seed();
-    boolean isInFull = abbreviator.admitInFull(result) || flags.json;
-    Failure shown = isInFull ? failure : failure.inBrief();
-    List<String> reason = flags.sim ? shown.linesWithSeed(seed) : shown.lines();
-    if (!isInFull) {
-      List<String> lines = fitted(reason);
-      lines.add(replayLine(endedRun, result));
-      return lines;
-    }
-    List<String> lines = new ArrayList<>(result.details().notes());
-    lines.addAll(reason);
-    if (minimized != null) {
-      minimized.lines().forEach(line -> lines.add("    " + line));
-    }
-    lines.addAll(result.details().serverStateLines());
-    List<String> rows = fitted(lines);
-    rows.addAll(commandLines(endedRun, result));
-    rows.addAll(result.details().fileLines());
-    rows.addAll(result.details().simulationLines());
-    return rows;
+  private Report failureReport(Run endedRun, TaskResult result) {
+    Report report =
+        abbreviator.admitInFull(result) || flags.json
+            ? withCommands(result.report(), commandLines(endedRun, result))
+            : result.requireFailure().brief().plus(replayLine(endedRun, result));
+    MinimizedRun minimized = result.details().minimized();
+    return flags.sim
+        ? report.withSeed(minimized == null ? endedRun.seed() : minimized.seed())
+        : report;
   }
 
   /**
@@ -312,27 +296,26 @@ final class PerRunReport extends Reporter {
    * the thread schedule. Replaying a blocked test would probably just block again, so in that case
    * the command that simulates many seeds comes first.
    */
-  private List<String> commandLines(Run endedRun, TaskResult result) {
-    String replay = replayLine(endedRun, result);
-
+  private Report commandLines(Run endedRun, TaskResult result) {
+    Report replay = replayLine(endedRun, result);
     if (flags.sim || flags.launch.isRealTimeOnly()) {
-      return List.of(replay);
+      return replay;
     }
-    String hunt = HUNT_PREFIX + commands.hunt(endedRun.test());
+    Report hunt = commands.huntLine(endedRun.test());
     if (result.details().wasCpuBound()) {
-      return List.of(replay, hunt, SLOW_CPU_NOTE);
+      return replay.plus(hunt).plus(SLOW_CPU_NOTE);
     }
     return result.requireFailure().kind() == Failure.Kind.STANDSTILL
-        ? List.of(hunt, replay)
-        : List.of(replay, hunt);
+        ? hunt.plus(replay)
+        : replay.plus(hunt);
   }
 
-  String replayLine(Run endedRun, TaskResult result) {
-    return REPLAY_PREFIX + replay(endedRun, result.details().minimized());
+  Report replayLine(Run endedRun, TaskResult result) {
+    return Report.replay(Report.INDENT, replay(endedRun, result.details().minimized()));
   }
 
   /** Replays only the faults that the failure needs ({@code minimized.only()}), if known. */
-  private String replay(Run endedRun, @Nullable MinimizedFailure minimized) {
+  private String replay(Run endedRun, @Nullable MinimizedRun minimized) {
     return minimized == null || minimized.only().isEmpty()
         ? commands.replay(endedRun.test(), endedRun.seed())
         : commands.replay(endedRun.test()).forSeed(minimized.seed(), minimized.only());

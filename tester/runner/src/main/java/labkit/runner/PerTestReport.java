@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import labkit.events.Report;
+import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
@@ -33,7 +35,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
   /** Called for each run, before its test is summarized. */
   abstract void onResult(Run run, TaskResult result, double seconds);
 
-  abstract List<String> summarize(TestTally tally, int nameWidth);
+  abstract Report summarize(TestTally tally, int nameWidth);
 
   /** What the progress line says while this is the next test to be summarized; may be empty. */
   abstract String progressText(TestTally tally);
@@ -96,7 +98,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     } else {
       console.testStarted(tally.test.name());
     }
-    fitted(summarize(tally, nameWidth)).forEach(console::println);
+    summarize(tally, nameWidth).rows(columns()).forEach(console::println);
     console.testEnded(tally.jsonAction(), tally.seconds());
   }
 
@@ -155,7 +157,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     // A test that never ran did not pass.
     hasFailed |= !unreported.isEmpty() || !(hasPassedRun || hasInapplicableRun);
     reportRemaining();
-    fitted(closingNote().stream().toList()).forEach(this::println);
+    Screen.wrap(closingNote().stream().toList(), columns()).forEach(this::println);
     printResult(secondsSince(startNanos));
   }
 }

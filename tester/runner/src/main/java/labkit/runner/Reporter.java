@@ -1,6 +1,5 @@
 package labkit.runner;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +87,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   public synchronized void slowRun(Worker.SlowRun run) {
     if (slowTests.add(run.test())) {
       progressLine.clear();
-      fitted(run.note()).forEach(System.err::println);
+      Screen.wrap(run.note(), columns()).forEach(System.err::println);
     }
   }
 
@@ -112,11 +111,9 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     }
   }
 
-  /** Wraps the lines if they are for a terminal. */
-  final List<String> fitted(List<String> lines) {
-    int columns =
-        flags.json ? Integer.MAX_VALUE : Screen.terminalColumns().orElse(Integer.MAX_VALUE);
-    return new ArrayList<>(Screen.fit(lines, columns));
+  /** The width at which to wrap lines, which only a terminal needs. */
+  final int columns() {
+    return flags.json ? Integer.MAX_VALUE : Screen.terminalColumns().orElse(Integer.MAX_VALUE);
   }
 
   synchronized void println(String line) {

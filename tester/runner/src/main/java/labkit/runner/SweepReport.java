@@ -1,9 +1,9 @@
 package labkit.runner;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
@@ -38,23 +38,23 @@ final class SweepReport extends PerTestReport {
   }
 
   @Override
-  List<String> summarize(TestTally tally, int nameWidth) {
-    List<String> lines = new ArrayList<>(tally.skipLines());
-    lines.addAll(tally.warningLines());
-    lines.addAll(failureLines(tally));
-    if (flags.verbose || !lines.isEmpty()) {
-      lines.addFirst(tally.summaryLine(nameWidth));
-    }
-    return lines;
+  Report summarize(TestTally tally, int nameWidth) {
+    Report report =
+        Report.of(Role.NOTE, 0, tally.skipLines())
+            .plus(Report.of(Role.NOTE, 0, tally.warningLines()))
+            .plus(failures(tally));
+    return flags.verbose || !report.isEmpty()
+        ? Report.of(Role.COVERAGE, 0, tally.summaryLine(nameWidth)).plus(report)
+        : report;
   }
 
-  private List<String> failureLines(TestTally tally) {
+  private Report failures(TestTally tally) {
     failedTests += tally.failedSeeds > 0 ? 1 : 0;
     if (flags.json || failedTests <= MAX_FULL_REPORTS || !tally.hasSeveralFailureKinds()) {
-      return tally.failureLines(commands);
+      return tally.failureReport(commands);
     }
     abbreviatedTests++;
-    return tally.failureLines(commands, 1);
+    return tally.failureReport(commands, 1);
   }
 
   @Override

@@ -12,6 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Notice;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.TaskResult;
@@ -188,25 +191,29 @@ final class TestTally {
   }
 
   /** The first few kinds of failure, each with a replay command, ordered by earliest seed. */
-  List<String> failureLines(SuggestedCommands commands) {
-    return failureLines(commands, MAX_KINDS_SHOWN);
+  Report failureReport(SuggestedCommands commands) {
+    return failureReport(commands, MAX_KINDS_SHOWN);
   }
 
-  List<String> failureLines(SuggestedCommands commands, int maxKinds) {
+  Report failureReport(SuggestedCommands commands, int maxKinds) {
     List<Group> shown =
         failures.values().stream()
             .sorted(Comparator.comparingLong(Group::lowestSeed))
             .limit(maxKinds)
             .toList();
-    List<String> lines = new ArrayList<>();
+    int nested = Report.INDENT + Screen.HANG;
+    Report report = Report.EMPTY;
     for (Group group : shown) {
-      lines.add("    " + group.describe());
-      group.lines.stream().skip(1).forEach(line -> lines.add("      " + line));
-      lines.add("      replay: " + commands.replay(test.name(), group.lowestSeed()));
+      report =
+          report
+              .plus(Role.MESSAGE, Report.INDENT, group.describe())
+              .plus(Report.of(Role.DETAIL, nested, group.lines.stream().skip(1).toList()))
+              .plus(Report.replay(nested, commands.replay(test.name(), group.lowestSeed())));
     }
+    List<String> notes = new ArrayList<>();
     if (failures.size() > shown.size()) {
       long others = failedSeeds - shown.stream().mapToLong(group -> group.count).sum();
-      lines.add("    and other failures in " + formatSeedCount(others));
+      notes.add("and other failures in " + formatSeedCount(others));
     }
     failureNotes.values().stream()
         .filter(group -> group.count == failedSeeds)
@@ -214,8 +221,8 @@ final class TestTally {
         .sorted()
         .limit(MAX_MESSAGES_SHOWN)
         .map(note -> StringUtils.abbreviate(note, MAX_NOTE_LENGTH))
-        .forEach(note -> lines.add("    note in every failing seed: " + note));
-    return lines;
+        .forEach(note -> notes.add("note in every failing seed: " + note));
+    return report.plus(Report.of(Role.NOTE, Report.INDENT, notes));
   }
 
   /** Why the test did not apply to some seeds, the earliest seeds first. */

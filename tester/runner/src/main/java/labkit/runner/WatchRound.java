@@ -131,7 +131,7 @@ public final class WatchRound {
     screen.showFailure(
         run.test(),
         text.toString(StandardCharsets.UTF_8).lines().toList(),
-        report.replayLine(run, result));
+        report.replayLine(run, result).text().getFirst());
   }
 
   /** The failing seed of each failed test, including earlier failures that were not rerun. */

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.runner.OrderedOutput.PendingRun;
@@ -47,9 +49,8 @@ class OrderedOutputTest {
   void anInconclusiveFailureFailsButBlamesTheMachine() {
     Failure failure =
         Failure.of(Failure.Kind.FATAL, "no leader")
-            .withLines(
-                List.of(
-                    "Fatal: no leader", "    observed: possible problem: S1 sends no heartbeats"));
+            .plus(
+                Report.of(Role.DIAGNOSIS, 4, "observed: possible problem: S1 sends no heartbeats"));
     output.ended(a, TaskResult.of(0, TaskResult.Kind.FAILED, null, failure, 0), true);
 
     assertThat(String.join("\n", lines()))

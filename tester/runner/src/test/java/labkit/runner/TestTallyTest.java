@@ -30,7 +30,7 @@ class TestTallyTest {
     fail(4, "12 of 7");
     fail(5, "none");
 
-    assertThat(tally.failureLines(COMMANDS))
+    assertThat(tally.failureReport(COMMANDS).text())
         .containsExactly(
             "    seed 4 (and 1 more: 9): Fatal: 12 of 7",
             "      replay: labkit.runner.Main some.Tests -sim -seed 4 -run '^TestX$'",
@@ -43,7 +43,10 @@ class TestTallyTest {
     fail(4, "wrong answer to Put(\"k\", \"{\"id\":0}\", version 0) of client 0");
     fail(5, "wrong answer to Put(\"1\", \"13\", version 2) of client 3");
 
-    assertThat(tally.failureLines(COMMANDS)).first().asString().contains("seed 4 (and 1 more: 5)");
+    assertThat(tally.failureReport(COMMANDS).text())
+        .first()
+        .asString()
+        .contains("seed 4 (and 1 more: 5)");
   }
 
   @Test
@@ -52,7 +55,7 @@ class TestTallyTest {
     fail(4, "none", "term 4 has two leaders");
     fail(5, "none");
 
-    assertThat(tally.failureLines(COMMANDS))
+    assertThat(tally.failureReport(COMMANDS).text())
         .containsExactly(
             "    seed 4 (and 1 more: 9): first wrong: term 4 has two leaders",
             "      Fatal: none",
@@ -76,7 +79,7 @@ class TestTallyTest {
       fail(seed, "none");
     }
 
-    assertThat(tally.failureLines(COMMANDS).getFirst())
+    assertThat(tally.failureReport(COMMANDS).text().getFirst())
         .isEqualTo("    seed 1 (and 8 more: 2, 3, 4, 5, ...): Fatal: none");
   }
 
@@ -86,8 +89,12 @@ class TestTallyTest {
       fail(seed, "x".repeat(seed));
     }
 
-    assertThat(tally.failureLines(COMMANDS)).hasSize(11).last().asString().contains(" 295 ");
-    assertThat(tally.failureLines(COMMANDS))
+    assertThat(tally.failureReport(COMMANDS).text())
+        .hasSize(11)
+        .last()
+        .asString()
+        .contains(" 295 ");
+    assertThat(tally.failureReport(COMMANDS).text())
         .allSatisfy(line -> assertThat(line).hasSizeLessThan(250));
   }
 
@@ -95,7 +102,7 @@ class TestTallyTest {
   void keepsTheAdviceAtTheEndOfALongMessage() {
     fail(1, "something went wrong; ".repeat(12) + "do this instead");
 
-    assertThat(tally.failureLines(COMMANDS).getFirst()).endsWith("do this instead");
+    assertThat(tally.failureReport(COMMANDS).text().getFirst()).endsWith("do this instead");
   }
 
   @Test
@@ -141,7 +148,7 @@ class TestTallyTest {
     ended(2, none, Notice.note("Bad.lock cannot travel"));
     pass(3);
 
-    assertThat(tally.failureLines(COMMANDS))
+    assertThat(tally.failureReport(COMMANDS).text())
         .hasSize(3)
         .last()
         .asString()
@@ -165,7 +172,7 @@ class TestTallyTest {
             null,
             List.of(warnings),
             WorkDone.NONE,
-            new TaskResult.Details(List.of(), null, List.of(), List.of(), false)));
+            TaskResult.Details.NONE));
   }
 
   private void fail(long seed, String reason, String firstWrong) {

@@ -6,6 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.TraceLevel;
 import labkit.report.ResultText;
 import labkit.timeline.RunSummary;
@@ -33,7 +35,7 @@ public final class HistoryPage {
         new RunSummary(
             RunSummary.Result.FAILED,
             ResultText.describeNotLinearizable(verdict),
-            verdict.explanation(),
+            Report.of(Role.MESSAGE, 0, verdict.explanation()),
             /* replayCommand= */ "",
             /* isSimulated= */ false);
     Timeline timeline = Timeline.of(new RecordedRun(name, /* seed= */ 0, log));

@@ -12,6 +12,7 @@ import labkit.events.OneLine;
 import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
 import labkit.report.Cause;
 import labkit.report.ReproScript;
 import labkit.report.ResultText;
@@ -118,7 +119,7 @@ final class PageBuilder {
       Timeline timeline, SimilarRun similar, RunSummary summary) {
     Timeline other = Timeline.of(similar.recording());
     RunSummary passed =
-        new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
+        new RunSummary(RunSummary.Result.PASSED, "", Report.EMPTY, "", summary.isSimulated());
     return FirstDifference.of(timeline, other)
         .map(it -> new PageData.Comparison(similar.label(), it, build(other, passed)));
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.Report;
 import labkit.messages.RaftMessage;
 import labkit.report.ReproScript;
 import labkit.timeline.FirstDifference;
@@ -75,14 +76,14 @@ public record PageData(
    * How the run ended.
    *
    * @param sentence what went wrong, in one line
-   * @param lines the explanation, as printed by the runner
+   * @param lines the report, including what only the files show
    * @param found the lines below the verdict: warnings, and the RPC counts if there were too many
    * @param failedLine the line that a script could not get past; 0 if there is none
    */
   public record Verdict(
       RunSummary.Result result,
       String sentence,
-      List<String> lines,
+      List<Report.Line> lines,
       List<String> found,
       int failedLine) {}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.events.Event;
 import labkit.events.OneLine;
+import labkit.events.Report.Line;
 import labkit.events.ThreadSentence;
 import labkit.report.ResultText;
 import labkit.timeline.RpcCounts;
@@ -20,11 +21,12 @@ final class PageVerdict {
   private PageVerdict() {}
 
   static PageData.Verdict of(Timeline timeline, RunSummary summary) {
-    List<String> lines =
-        summary.lines().stream()
+    List<Line> lines =
+        summary
+            .report()
             .limit(MAX_LINES)
-            .map(line -> OneLine.of(line.stripTrailing(), MAX_LINE_LENGTH))
-            .toList();
+            .map(it -> it.withText(OneLine.of(it.text().stripTrailing(), MAX_LINE_LENGTH)))
+            .lines();
     List<String> found = new ArrayList<>();
     RpcCounts.ifLimitExceeded(timeline)
         .ifPresent(counts -> {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import labkit.ProjectLayout;
 import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.files.AtomicFile;
 import labkit.files.GeneratedFolder;
 import labkit.report.ReproScript;
@@ -87,7 +89,8 @@ public final class RunFiles {
     } finally { // the log matters all the more if there is no page
       List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
       try (Writer out = Files.newBufferedWriter(files.log())) {
-        TextLog.write(out, timeline, summary.plusLines(scriptLine), messageDetail);
+        TextLog.write(
+            out, timeline, summary.plus(Report.of(Role.COMMAND, 0, scriptLine)), messageDetail);
       }
       generated.record(files.log());
     }

@@ -55,7 +55,7 @@ class ExtremeNumbersTest {
 
     assertThat(script.monitors().violations())
         .anyMatch(violation -> violation.headline().equals("still watched"));
-    assertThat(new FailureSummary(script.recording()).full()).isNotEmpty();
+    assertThat(new FailureSummary(script.recording()).full().text()).isNotEmpty();
     assertThat(SampleRuns.page(script, "no").toJson()).isNotEmpty();
     assertThat(script.textLog(SyntheticRun.failed("no"))).isNotEmpty();
   }

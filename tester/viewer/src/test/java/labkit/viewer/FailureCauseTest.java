@@ -122,7 +122,7 @@ class FailureCauseTest {
         .add(new Event.Applied(0, 1, "a"))
         .add(new Event.Saved(0, 9, 9, true, 1, MessageJson.NONE));
     run.add(new Event.Crashed(0)).start(1).add(new Event.Applied(0, 1, "a")).fail("wrong");
-    assertThat(new FailureSummary(run.recording()).brief())
+    assertThat(new FailureSummary(run.recording()).brief().text())
         .anyMatch(it -> it.contains("index 1 is inferred"));
   }
 

@@ -16,6 +16,8 @@ import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Event.Warning;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.ThreadSentence;
 import labkit.messages.RaftMessage;
 import labkit.timeline.RunSummary;
@@ -384,13 +386,19 @@ class PageBuilderTest {
   @Test
   void verdictUsesTheReasonRatherThanThePrintedLines() {
     run.fail("no leader\nat all");
-    List<String> printed = List.of("Fatal: no agreement", "    RaftTest.java:7");
+    Report printed =
+        Report.of(Role.MESSAGE, 0, "Fatal: no agreement").plus(Role.STACK, 4, "RaftTest.java:7");
     RunSummary summary =
         new RunSummary(RunSummary.Result.FAILED, "panic: is what it says", printed, "", true);
     assertThat(build(summary).verdict().sentence()).isEqualTo("panic: is what it says");
-    assertThat(build(summary).verdict().lines()).isEqualTo(printed);
+    assertThat(build(summary).verdict().lines()).isEqualTo(printed.lines());
     RunSummary stopped =
-        new RunSummary(RunSummary.Result.INTERRUPTED, "signal: INT", List.of("by you"), "", true);
+        new RunSummary(
+            RunSummary.Result.INTERRUPTED,
+            "signal: INT",
+            Report.of(Role.MESSAGE, 0, "by you"),
+            "",
+            true);
     assertThat(build(stopped).verdict().sentence()).isEqualTo("interrupted: signal: INT");
   }
 

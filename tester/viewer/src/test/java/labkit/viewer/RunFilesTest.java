@@ -22,6 +22,7 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
 import labkit.script.ScriptCommand;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
@@ -90,7 +91,7 @@ class RunFilesTest {
     script.at(0.7).partition(List.of(List.of(0, 2), List.of(1))).at(0.701).fail("no");
     assertThat(write(folder, Optional.empty()).script()).isEmpty();
     ScriptCommand scripts = new ScriptCommand("make", "RACE=1 ", "raft1");
-    summary = new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, scripts);
+    summary = new RunSummary(RunSummary.Result.FAILED, "no", Report.EMPTY, "", true, scripts);
     RunFiles.WrittenFiles files = write(folder, Optional.empty());
     assertThat(files.script().orElseThrow())
         .isEqualTo(folder.resolve("TestSomething-17.play"))

@@ -1,12 +1,15 @@
 package labkit.execution;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Harm;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.events.Report.Visibility;
+import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
@@ -18,10 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason one line, without the kind's prefix
  * @param location the place in the user's code; empty if there is none
- * @param lines the report for the terminal, at most one screenful
- * @param evidence more lines for the log. Some are also among {@code lines}, until the solution's
- *     own lines replace them
- * @param briefLines only the message, plus the top stack frame of an exception
+ * @param report at most one screenful of it is for the terminal
  * @param firstViolation the first invariant violation's headline; empty if none is known
  * @param violationKind that violation's kind
  * @param certainty that violation's certainty
@@ -32,9 +32,7 @@ public record Failure(
     Kind kind,
     String reason,
     String location,
-    List<String> lines,
-    List<String> evidence,
-    List<String> briefLines,
+    Report report,
     String firstViolation,
     @Nullable ViolationKind violationKind,
     @Nullable Certainty certainty,
@@ -65,72 +63,47 @@ public record Failure(
     }
   }
 
-  public static final String SUSPECTS_HEADING =
-      "suspect lines in your code (a guess, likeliest first):";
-
   private static final int MAX_SUMMARY_LENGTH = 160;
   private static final int MAX_HEADLINE_LENGTH = 400; // as in the full report
-  private static final int MAX_BRIEF_LINES = 5;
-  private static final String INDENT = "    ";
-  private static final String DETAIL_INDENT = INDENT + "  ";
 
   public Failure {
-    lines = List.copyOf(lines);
-    evidence = List.copyOf(evidence);
-    briefLines =
-        List.copyOf(briefLines.subList(0, FailureText.endOfSentence(briefLines, MAX_BRIEF_LINES)));
+    Objects.requireNonNull(report);
   }
 
-  Failure(Kind kind, String reason, String location, List<String> lines, List<String> briefLines) {
-    this(kind, reason, location, lines, List.of(), briefLines, "", null, null, Cause.OTHER, null);
+  Failure(Kind kind, String reason, String location, Report report, Cause cause) {
+    this(kind, reason, location, report, "", null, null, cause, null);
   }
 
   public static Failure of(Kind kind, String reason) {
-    List<String> lines = List.of(kind.prefix + reason);
-    return new Failure(kind, reason, "", lines, lines);
-  }
-
-  public Failure withLines(List<String> newLines) {
-    return with(newLines, evidence);
-  }
-
-  Failure plusEvidence(List<String> more) {
-    return with(lines, Stream.concat(evidence.stream(), more.stream()).distinct().toList());
-  }
-
-  private Failure with(List<String> newLines, List<String> newEvidence) {
     return new Failure(
-        kind,
-        reason,
-        location,
-        newLines,
-        newEvidence,
-        briefLines,
-        firstViolation,
-        violationKind,
-        certainty,
-        cause,
-        harm);
+        kind, reason, "", Report.of(Role.MESSAGE, 0, kind.prefix + reason), Cause.OTHER);
+  }
+
+  public Failure with(Report newReport) {
+    return new Failure(
+        kind, reason, location, newReport, firstViolation, violationKind, certainty, cause, harm);
+  }
+
+  public Failure plus(Report more) {
+    return with(report.plus(more));
   }
 
   Failure withHarm(Harm shown) {
     return new Failure(
-        kind,
-        reason,
-        location,
-        lines,
-        evidence,
-        briefLines,
-        firstViolation,
-        violationKind,
-        certainty,
-        cause,
-        shown);
+        kind, reason, location, report, firstViolation, violationKind, certainty, cause, shown);
   }
 
-  /** A copy whose report has only the {@link #briefLines}. */
-  public Failure inBrief() {
-    return withLines(briefLines);
+  /** What a terminal shows of the report, unwrapped. */
+  public List<String> lines() {
+    return report.onScreen().text();
+  }
+
+  /** Only the message, plus the top stack frame of an exception. */
+  public Report brief() {
+    return report
+        .only(Role.MESSAGE, Role.DETAIL)
+        .filter(line -> line.visibility() == Visibility.ALWAYS)
+        .plus(report.only(Role.STACK).with(Visibility.ALWAYS).limit(kind == Kind.PANIC ? 1 : 0));
   }
 
   /**
@@ -145,26 +118,23 @@ public record Failure(
       return this;
     }
     Violation first = violations.getFirst();
-    List<String> newLines = new ArrayList<>(lines);
-    List<String> violationLines = new ArrayList<>(linesOf(first));
-    violations.stream()
-        .skip(1)
-        .filter(it -> it.isAboutRestart() && it.kind() != first.kind())
-        .limit(1)
-        .forEach(restart -> violationLines.add(INDENT + asObservation(restart)));
-    violations.stream()
-        .skip(1)
-        .filter(it -> it.certainty() == Certainty.OBSERVED && !first.isSure())
-        .forEach(account -> violationLines.addAll(linesOf(account)));
-    newLines.addAll(Math.min(1, newLines.size()), violationLines);
-    Stream<String> details = violationLines.stream().filter(it -> it.startsWith(DETAIL_INDENT));
+    Stream<Report> restart =
+        violations.stream()
+            .skip(1)
+            .filter(it -> it.isAboutRestart() && it.kind() != first.kind())
+            .limit(1)
+            .map(it -> Report.of(Role.DIAGNOSIS, Report.INDENT, asObservation(it)));
+    Stream<Report> accounts =
+        violations.stream()
+            .skip(1)
+            .filter(it -> it.certainty() == Certainty.OBSERVED && !first.isSure())
+            .map(Failure::reportOn);
     return new Failure(
         kind,
         reason,
         location,
-        newLines,
-        Stream.concat(evidence.stream(), details).toList(),
-        briefLines,
+        withDiagnosis(Stream.concat(restart, accounts).reduce(reportOn(first), Report::plus))
+            .report,
         first.headline(),
         first.kind(),
         first.certainty(),
@@ -172,43 +142,19 @@ public record Failure(
         first.harm());
   }
 
-  /** A copy whose report has more evidence, below the violation's lines or else the message. */
-  public Failure withLinesBelow(Optional<Violation> violation, List<String> more) {
-    int end =
-        violation
-            .map(Failure::linesOf)
-            .filter(own -> lines.contains(own.getFirst()))
-            .map(own -> lines.indexOf(own.getFirst()) + own.size())
-            .orElse(1);
-    List<String> newLines = new ArrayList<>(lines);
-    newLines.addAll(end, more.stream().map(INDENT::concat).toList());
-    return withLines(newLines);
+  /** A copy whose report has these lines below the message and any earlier diagnosis. */
+  Failure withDiagnosis(Report more) {
+    Role[] above = {Role.MESSAGE, Role.DIAGNOSIS};
+    return with(report.only(above).plus(more).plus(report.without(above)));
   }
 
-  /** A copy whose report shows lines of the solution, and leaves its evidence to the log. */
-  public Failure withOwnLines(List<String> own) {
+  /** A copy whose report shows lines of the solution, and leaves its evidence to the files. */
+  public Failure withOwnLines(Report own) {
     return own.isEmpty()
         ? this
-        : withLines(
-            Stream.concat(
-                    lines.stream().filter(line -> !evidence.contains(line)),
-                    own.stream().map(INDENT::concat))
-                .toList());
-  }
-
-  /** The lines below the {@link #SUSPECTS_HEADING}, without its indentation. */
-  public List<String> suspectLines() {
-    return lines.stream()
-        .dropWhile(line -> !line.equals(INDENT + SUSPECTS_HEADING))
-        .filter(line -> line.startsWith(DETAIL_INDENT))
-        .map(line -> line.substring(DETAIL_INDENT.length()))
-        .toList();
-  }
-
-  /** The report, followed by the evidence that it leaves out. */
-  public List<String> linesForLog() {
-    return Stream.concat(lines.stream(), evidence.stream().filter(it -> !lines.contains(it)))
-        .toList();
+        : with(report.map(
+                it -> it.visibility() == Visibility.EVIDENCE ? it.with(Visibility.FILES_ONLY) : it))
+            .plus(own);
   }
 
   /** Only one violation can be the first, so a later one is shown as an observation. */
@@ -216,11 +162,11 @@ public record Failure(
     return (later.isSure() ? Certainty.OBSERVED : later.certainty()).prefix + later.text();
   }
 
-  private static List<String> linesOf(Violation violation) {
-    return Stream.concat(
-            Stream.of(INDENT + violation.line()),
-            violation.moreEvidence().stream().map(DETAIL_INDENT::concat))
-        .toList();
+  private static Report reportOn(Violation violation) {
+    return Report.of(Role.DIAGNOSIS, Report.INDENT, violation.line())
+        .plus(
+            Report.of(Role.DIAGNOSIS, Report.INDENT + Screen.HANG, violation.moreEvidence())
+                .with(Visibility.EVIDENCE));
   }
 
   /** The first violation's {@linkplain Violation#title title}; empty if none is known. */
@@ -265,12 +211,5 @@ public record Failure(
   /** Masks a line's numbers, and everything between its first and last quotation marks. */
   public static String groupingKey(String line) {
     return line.replaceAll("[0-9]+", "#").replaceAll("\".*\"", "\"...\"");
-  }
-
-  /** The report, with the seed inserted in its first line. */
-  public List<String> linesWithSeed(long seed) {
-    List<String> all = new ArrayList<>(lines);
-    all.set(0, lines.getFirst().replaceFirst("^\\s*", "$0seed " + seed + ": "));
-    return all;
   }
 }

@@ -2,14 +2,20 @@ package labkit.execution;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError;
+import labkit.cluster.CheckFailedError.Cause;
 import labkit.cluster.environment.DataRaces;
 import labkit.cluster.internal.CommonCause;
 import labkit.cluster.internal.DeadlockError;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.events.Report.Visibility;
 import labkit.events.Violation;
 import labkit.execution.Failure.Kind;
 import labkit.usercode.ClassList;
@@ -30,9 +36,7 @@ public final class FailureText {
   private static final int MAX_MESSAGE_LINES = 5;
   private static final int MIN_MESSAGE_LINES = 3;
 
-  private static final String CAUSE_PREFIX = "caused by: ";
-  private static final String INDENT = "    ";
-  private static final String CONTINUATION_INDENT = INDENT + INDENT;
+  private static final int INDENT = Report.INDENT;
 
   /** Control characters, which a terminal would interpret instead of displaying. */
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
@@ -52,17 +56,21 @@ public final class FailureText {
     Throwable safe = RemoteThrowable.safeToPrint(thrown);
     // A violation that explains the wrong answer is better than a guess.
     boolean isExplained = !violations.isEmpty() && violations.getFirst().explainsWrongAnswer();
-    List<String> guess =
-        CommonCause.of(thrown).filter(_ -> !isExplained).map(CONTINUATION_INDENT::concat).stream()
-            .toList();
+    Report guess =
+        Report.of(
+            Role.GUESS,
+            2 * INDENT,
+            CommonCause.of(thrown).filter(_ -> !isExplained).stream().toList());
     Failure failure =
         switch (safe) {
           case DeadlockError check -> ofCheck(Kind.STANDSTILL, check, guess);
           case CheckFailedError check -> ofCheck(Kind.FATAL, check, guess);
           case DataRaces races -> {
-            List<String> lines = truncateAndClean(races.lines());
+            Report report =
+                Report.of(Role.MESSAGE, 0, races.lines().getFirst())
+                    .plus(Report.of(Role.STACK, 0, races.lines().stream().skip(1).toList()));
             yield new Failure(
-                Kind.RACE, races.summary(), races.place(), lines, lines.subList(0, 1));
+                Kind.RACE, races.summary(), races.place(), fitted(report), Cause.OTHER);
           }
           case AssertionError failed -> ofAssertion(failed, guess);
           default -> ofException(safe);
@@ -70,57 +78,46 @@ public final class FailureText {
     return failure.explainedBy(violations);
   }
 
-  private static Failure ofCheck(Kind kind, CheckFailedError check, List<String> guess) {
-    List<String> message = messageLines(kind.prefix, message(check));
+  private static Failure ofCheck(Kind kind, CheckFailedError check, Report guess) {
+    Report message = messageLines(0, kind.prefix + message(check).strip()).plus(guess);
     return new Failure(
         kind,
         firstLine(message(check)),
         locationAndCaller(check),
-        lines(concat(message, guess), placesToShow(check), check),
-        evidence(concat(message, guess), places(check), check),
-        truncateAndClean(message),
-        /* firstViolation= */ "",
-        /* violationKind= */ null,
-        /* certainty= */ null,
-        check.failureCause(),
-        /* harm= */ null);
+        report(message, placesOf(check, ""), check),
+        check.failureCause());
   }
 
-  private static Failure ofAssertion(AssertionError failed, List<String> guess) {
+  private static Failure ofAssertion(AssertionError failed, Report guess) {
     String place = topLocation(failed);
-    List<String> message =
-        messageLines(INDENT + (place.isEmpty() ? "" : place + ": "), message(failed));
+    Report message =
+        messageLines(INDENT, (place.isEmpty() ? "" : place + ": ") + message(failed).strip())
+            .plus(guess);
     // For the summary, join a two-line message (statement and reason); otherwise use line 1.
     List<String> parts = message(failed).strip().lines().map(String::strip).toList();
-    List<String> shown =
-        placesToShow(failed).stream().filter(it -> !it.strip().equals(place)).toList();
     return new Failure(
-            Kind.ASSERTION,
-            parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
-            place,
-            lines(concat(message, guess), shown, failed),
-            truncateAndClean(message))
-        .plusEvidence(
-            evidence(concat(message, guess), places(failed).stream().skip(1).toList(), failed));
+        Kind.ASSERTION,
+        parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
+        place,
+        report(message, placesOf(failed, place), failed),
+        Cause.OTHER);
   }
 
   private static Failure ofException(Throwable thrown) {
-    List<String> message = messageLines(Kind.PANIC.prefix, thrown.toString());
+    Report message = messageLines(0, Kind.PANIC.prefix + thrown.toString().strip());
     return new Failure(
-            Kind.PANIC,
-            firstLine(thrown.toString()),
-            locationAndCaller(thrown),
-            lines(message, frames(thrown), thrown),
-            withTopFrame(message, thrown))
-        .plusEvidence(evidence(message, frames(thrown), thrown));
+        Kind.PANIC,
+        firstLine(thrown.toString()),
+        locationAndCaller(thrown),
+        report(message, stack(frames(thrown).toList()), thrown),
+        Cause.OTHER);
   }
 
   /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
   public static Failure ofFatalError(String reason, Throwable thrown) {
-    List<String> message = List.of(Kind.PANIC.prefix + reason);
-    List<String> lines = truncateAndClean(concat(message, frames(thrown)));
-    return new Failure(
-        Kind.PANIC, reason, locationAndCaller(thrown), lines, withTopFrame(message, thrown));
+    Report report =
+        Report.of(Role.MESSAGE, 0, Kind.PANIC.prefix + reason).plus(stack(frames(thrown).toList()));
+    return new Failure(Kind.PANIC, reason, locationAndCaller(thrown), fitted(report), Cause.OTHER);
   }
 
   /** An error that the kit raises itself, so its stack trace would not help the user. */
@@ -130,46 +127,37 @@ public final class FailureText {
     return failure;
   }
 
-  private static List<String> lines(List<String> message, List<String> frames, Throwable thrown) {
-    List<String> lines = new ArrayList<>(message);
-    lines.addAll(frames);
+  private static Report report(Report message, Report frames, Throwable thrown) {
+    List<String> text = message.text();
+    int kept =
+        text.size() > MAX_MESSAGE_LINES ? endOfSentence(text, MIN_MESSAGE_LINES) : text.size();
+    Report end = new Report(message.lines().subList(kept, text.size())).with(Visibility.EVIDENCE);
+    Report report = message.limit(kept).plus(end).plus(frames);
+    // As in a Java stack trace, a cause omits the frames that are already listed.
+    Set<StackTraceElement> listed =
+        new HashSet<>(thrown instanceof AssertionError ? List.of() : frames(thrown).toList());
     Throwable cause = thrown.getCause();
     for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-      lines.addAll(messageLines(CAUSE_PREFIX, cause.toString()));
-      // As in a Java stack trace, a cause omits the frames that are already listed.
-      lines.addAll(frames(cause).stream().filter(frame -> !lines.contains(frame)).toList());
+      report =
+          report
+              .plus(lines(Role.STACK, Role.STACK, 0, "caused by: " + cause.toString().strip()))
+              .plus(stack(frames(cause).filter(listed::add).toList()));
       cause = cause.getCause();
     }
     // A test that failed for another reason carries its data races as a suppressed exception.
     for (Throwable suppressed : thrown.getSuppressed()) {
       if (suppressed instanceof DataRaces races) {
-        lines.addAll(races.lines());
+        report = report.plus(Report.of(Role.STACK, 0, races.lines()).with(Visibility.EVIDENCE));
       }
     }
-    return truncateAndClean(lines);
-  }
-
-  /** What the solution's own lines can replace: every frame, and the end of a long message. */
-  private static List<String> evidence(
-      List<String> message, List<String> frames, Throwable thrown) {
-    int kept =
-        message.size() > MAX_MESSAGE_LINES
-            ? endOfSentence(message, MIN_MESSAGE_LINES)
-            : message.size();
-    return Stream.concat(
-            lines(message, frames, thrown).stream(),
-            lines(message, placesToShow(thrown), thrown).stream().skip(message.size()))
-        .skip(kept)
-        .filter(line -> !line.startsWith(CAUSE_PREFIX))
-        .distinct()
-        .toList();
+    return fitted(report);
   }
 
   /**
    * How many lines to keep, so that about {@code wanted} remain and none ends at a comma or a
    * colon.
    */
-  static int endOfSentence(List<String> lines, int wanted) {
+  private static int endOfSentence(List<String> lines, int wanted) {
     int end = Math.min(wanted, lines.size());
     while (end < lines.size() && lines.get(end - 1).endsWith(",")) {
       end++;
@@ -177,19 +165,14 @@ public final class FailureText {
     return 1 < end && end < lines.size() && lines.get(end - 1).endsWith(":") ? end - 1 : end;
   }
 
-  private static List<String> messageLines(String prefix, String message) {
-    return (prefix + message.strip())
-        .replaceAll("\\R", "\n" + CONTINUATION_INDENT)
-        .lines()
-        .toList();
+  private static Report messageLines(int indent, String message) {
+    return lines(Role.MESSAGE, Role.DETAIL, indent, message);
   }
 
-  private static List<String> withTopFrame(List<String> message, Throwable thrown) {
-    return truncateAndClean(concat(message, frames(thrown).stream().limit(1).toList()));
-  }
-
-  private static List<String> concat(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
+  private static Report lines(Role ofFirst, Role ofRest, int indent, String text) {
+    List<String> lines = List.of(text.split("\\R"));
+    return Report.of(ofFirst, indent, lines.getFirst())
+        .plus(Report.of(ofRest, 2 * INDENT, lines.subList(1, lines.size())));
   }
 
   private static String message(Throwable thrown) {
@@ -219,13 +202,31 @@ public final class FailureText {
     return UserCode.describeCalls(Stream.concat(frames.stream().limit(1), caller).toList(), 2);
   }
 
-  private static List<String> frames(Throwable thrown) {
-    return userFrames(thrown).limit(MAX_FRAMES).map(FailureText::describeFrame).toList();
+  private static Stream<StackTraceElement> frames(Throwable thrown) {
+    return userFrames(thrown).limit(MAX_FRAMES);
   }
 
-  /** In a lab, the frames of its tests would look like the student's own code. */
-  private static List<String> placesToShow(Throwable thrown) {
-    return places(preferredFrames(thrown).filter(FailureText::isUsersOwn));
+  private static Report stack(List<StackTraceElement> frames) {
+    return Report.of(Role.STACK, INDENT, frames.stream().map(FailureText::describeFrame).toList())
+        .with(Visibility.EVIDENCE);
+  }
+
+  /**
+   * In a lab, the frames of its tests would look like the student's own code, so only the files
+   * have those. The message may already have named the innermost place.
+   */
+  private static Report placesOf(Throwable thrown, String named) {
+    List<StackTraceElement> all = preferredFrames(thrown).toList();
+    List<StackTraceElement> own = all.stream().filter(FailureText::isUsersOwn).toList();
+    List<String> shown = places(own).stream().filter(it -> !it.equals(named)).toList();
+    List<String> rest =
+        places(all).stream()
+            .skip(named.isEmpty() ? 0 : 1)
+            .filter(it -> !shown.contains(it))
+            .toList();
+    return Report.of(Role.STACK, INDENT, shown)
+        .with(Visibility.EVIDENCE)
+        .plus(Report.of(Role.STACK, INDENT, rest).with(Visibility.FILES_ONLY));
   }
 
   /** Without a list of the solution's classes, the tests are probably the user's too. */
@@ -233,14 +234,10 @@ public final class FailureText {
     return ClassList.SOLUTION.read().isEmpty() || ClassList.SOLUTION.contains(frame);
   }
 
-  private static List<String> places(Throwable thrown) {
-    return places(preferredFrames(thrown));
-  }
-
   /** The innermost place, then its callers on one line, which always ends with the outermost. */
-  private static List<String> places(Stream<StackTraceElement> frames) {
+  private static List<String> places(List<StackTraceElement> frames) {
     List<String> all =
-        frames
+        frames.stream()
             .map(it ->
                 ClassList.SOLUTION.contains(it)
                     ? UserCode.describeMethod(it)
@@ -252,12 +249,12 @@ public final class FailureText {
       callers.add(all.getLast());
       all = List.of(all.getFirst(), String.join(", ", callers));
     }
-    return all.stream().map(INDENT::concat).toList();
+    return all;
   }
 
   private static String describeFrame(StackTraceElement frame) {
     String jar = UserCode.jarOf(frame.getClassName());
-    return INDENT + frame + (jar.isEmpty() ? "" : " of " + jar) + originOf(frame);
+    return frame + (jar.isEmpty() ? "" : " of " + jar) + originOf(frame);
   }
 
   private static String originOf(StackTraceElement frame) {
@@ -279,14 +276,22 @@ public final class FailureText {
     return UserCode.preferFramesWithSource(userFrames(thrown).toList()).stream();
   }
 
-  private static List<String> truncateAndClean(List<String> lines) {
-    List<String> shown = new ArrayList<>();
-    for (String line : lines.subList(0, Math.min(MAX_LINES, lines.size()))) {
-      shown.add(StringUtils.abbreviate(CONTROL.matcher(line).replaceAll("?"), MAX_LINE_LENGTH));
-    }
-    if (lines.size() > MAX_LINES) {
-      shown.add("    ... and " + (lines.size() - MAX_LINES) + " more lines");
-    }
-    return shown;
+  /** Keeps what the screen shows to one screenful of printable text. */
+  private static Report fitted(Report report) {
+    Report clean =
+        report.map(line ->
+            line.withText(
+                StringUtils.abbreviate(
+                    CONTROL.matcher(line.text()).replaceAll("?"),
+                    MAX_LINE_LENGTH - line.indent())));
+    int excess = clean.onScreen().lines().size() - MAX_LINES;
+    return excess <= 0
+        ? clean
+        : clean
+            .onScreen()
+            .limit(MAX_LINES)
+            .plus(
+                Report.of(Role.DETAIL, INDENT, "... and " + excess + " more lines")
+                    .with(Visibility.EVIDENCE));
   }
 }

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.RuleId;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
@@ -58,8 +60,9 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
     return log()
         .filter(_ -> violations.stream().limit(1).noneMatch(RunEvidence::explainsDivergence))
         .flatMap(log -> log.diagnosis().describeDivergence())
-        .map(it -> List.of(Violation.Certainty.OBSERVED.prefix + it))
-        .map(lines -> failure.withLinesBelow(violations.stream().findFirst(), lines))
+        .map(it ->
+            Report.of(Role.DIAGNOSIS, Report.INDENT, Violation.Certainty.OBSERVED.prefix + it))
+        .map(failure::withDiagnosis)
         .orElse(failure);
   }
 
@@ -79,9 +82,5 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
                 .findFirst())
         .map(failure::withHarm)
         .orElse(failure);
-  }
-
-  public RunEvidence withNote(String note) {
-    return new RunEvidence(recording, Stream.concat(notes.stream(), Stream.of(note)).toList());
   }
 }

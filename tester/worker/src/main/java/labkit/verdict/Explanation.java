@@ -1,6 +1,5 @@
 package labkit.verdict;
 
-import java.util.List;
 import java.util.Optional;
 import labkit.execution.Failure;
 
@@ -15,13 +14,13 @@ public interface Explanation {
    *
    * @param failure a fuller description of the verdict's failure, perhaps by a simpler run
    */
-  record Report(Optional<Failure> failure, TaskResult.Details details) {}
+  record Account(Optional<Failure> failure, TaskResult.Details details) {}
 
   /** {@code reruns} is empty unless the run was a simulation that can be repeated. */
-  Report explain(Verdict verdict, boolean mustPersist, Optional<Reruns> reruns);
+  Account explain(Verdict verdict, boolean mustPersist, Optional<Reruns> reruns);
 
-  /** What to print as soon as the task is stopped. This takes under a second. */
-  List<String> immediateLines(Failure reason);
+  /** Shows what is known as soon as the task is stopped. This takes under a second. */
+  void showAtOnce(Failure reason, Explanations.Progress progress);
 
   /** The details of a task that was stopped for this reason, which can take much longer. */
   TaskResult.Details abort(Failure reason);

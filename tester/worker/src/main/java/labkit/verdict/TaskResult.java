@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import labkit.events.Notice;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
 import org.jspecify.annotations.Nullable;
@@ -40,73 +42,40 @@ public record TaskResult(
   }
 
   /**
-   * What to print besides the failure. Unless the run failed, only {@code fileLines} is set.
+   * What else is known about a run.
    *
-   * @param notes the kit's notes on a simulated run, printed above the failure
+   * @param report everything to show besides the failure's own report
    * @param minimized null if the kit did not try to simplify the failure, or it did not recur
-   * @param serverStateLines the servers' state and the last events, printed below the failure
-   * @param fileLines messages that give the path of the timeline file
    * @param wasCpuBound whether it was too slow and kept a core busy, which simulation does not
    *     model
    * @param mayBeCausedByLoad whether a correct solution that is starved of CPU could have failed in
    *     the same way
-   * @param simulationLines for a real-time failure, the diagnosis of a simulation that reproduced
-   *     it
    * @param scenario null unless an exploration has stopped at this failure
    */
   public record Details(
-      List<String> notes,
-      @Nullable MinimizedFailure minimized,
-      List<String> serverStateLines,
-      List<String> fileLines,
+      Report report,
+      @Nullable MinimizedRun minimized,
       boolean wasCpuBound,
       boolean mayBeCausedByLoad,
-      List<String> simulationLines,
       @Nullable FailedScenario scenario) {
 
-    public static final Details NONE = ofFiles(List.of());
-
-    /** For an {@link Exploration}, whose first note says what it covered. */
-    static Details ofNotes(List<String> notes) {
-      return new Details(notes, null, List.of(), List.of(), false);
-    }
-
-    public static Details ofFiles(List<String> fileLines) {
-      return new Details(List.of(), null, List.of(), fileLines, false);
-    }
-
-    /** Details in which CPU load is either the known cause of the failure, or ruled out. */
-    public Details(
-        List<String> notes,
-        @Nullable MinimizedFailure minimized,
-        List<String> serverStateLines,
-        List<String> fileLines,
-        boolean wasCpuBound) {
-      this(
-          notes, minimized, serverStateLines, fileLines, wasCpuBound, wasCpuBound, List.of(), null);
-    }
+    public static final Details NONE = new Details(Report.EMPTY, null);
 
     public Details {
-      notes = List.copyOf(notes);
-      serverStateLines = List.copyOf(serverStateLines);
-      fileLines = List.copyOf(fileLines);
-      simulationLines = List.copyOf(simulationLines);
+      Objects.requireNonNull(report);
+    }
+
+    public Details(Report report, @Nullable MinimizedRun minimized) {
+      this(report, minimized, /* wasCpuBound= */ false, /* mayBeCausedByLoad= */ false, null);
     }
   }
 
   /**
-   * The injected faults and delays that a simulated failure needs.
+   * The simplest run that shows a failure.
    *
-   * @param lines the explanation to print
-   * @param seed the seed of the run that shows the failure
    * @param only the injections to keep, as the make variable ONLY takes them; empty for all
    */
-  public record MinimizedFailure(List<String> lines, long seed, String only) {
-
-    public MinimizedFailure {
-      lines = List.copyOf(lines);
-    }
-  }
+  public record MinimizedRun(long seed, String only) {}
 
   public TaskResult {
     warnings = List.copyOf(warnings);
@@ -127,39 +96,24 @@ public record TaskResult(
   }
 
   /**
-   * Adds a simulation's diagnosis, which takes the place of the servers' state on the screen. A
-   * failure that recurs in simulation was not caused by CPU load.
+   * Adds a simulation's diagnosis, which has notes of its own. A failure that recurs in simulation
+   * was not caused by CPU load.
    */
-  public TaskResult withSimulation(List<String> lines) {
+  public TaskResult withSimulation(Report diagnosis) {
     return withDetails(
-        new Details(
-            details.notes,
-            details.minimized,
-            /* serverStateLines= */ List.of(),
-            details.fileLines,
-            /* wasCpuBound= */ false,
-            /* mayBeCausedByLoad= */ false,
-            lines,
-            details.scenario));
+        new Details(details.report.without(Role.NOTE).plus(diagnosis), details.minimized));
   }
 
   /** Says what a real-time failure has to do with CPU load; see {@link Details}. */
   public TaskResult withLoad(boolean wasCpuBound, boolean mayBeCausedByLoad) {
     return withDetails(
         new Details(
-            details.notes,
-            details.minimized,
-            details.serverStateLines,
-            details.fileLines,
-            wasCpuBound,
-            mayBeCausedByLoad,
-            details.simulationLines,
-            details.scenario));
+            details.report, details.minimized, wasCpuBound, mayBeCausedByLoad, details.scenario));
   }
 
   TaskResult withScenario(FailedScenario scenario) {
     return withDetails(
-        new Details(details.notes, null, List.of(), List.of(), false, false, List.of(), scenario));
+        new Details(details.report.without(Role.FILE), null, false, false, scenario));
   }
 
   public TaskResult failedWith(Failure cause) {
@@ -188,15 +142,19 @@ public record TaskResult(
     return Objects.requireNonNull(failure, "it has not failed");
   }
 
-  /** The failure and the notes on its evidence, which every kind of report shows. */
-  public List<String> reportLines() {
-    return Stream.concat(requireFailure().lines().stream(), details.serverStateLines.stream())
-        .toList();
+  /** Everything that the worker has to say about the run, in order. */
+  public Report report() {
+    return details
+        .report
+        .only(Role.REMARK)
+        .plus(failure == null ? Report.EMPTY : failure.report())
+        .plus(details.report.without(Role.REMARK));
   }
 
-  /** The kit's remarks on the run, other than those in the {@link #reportLines}. */
+  /** The kit's remarks on the run, and its warnings. */
   public List<String> noteLines() {
-    return Stream.concat(details.notes().stream(), warnings.stream().map(Notice::line))
+    return Stream.concat(
+            details.report.only(Role.REMARK).text().stream(), warnings.stream().map(Notice::line))
         .distinct()
         .toList();
   }

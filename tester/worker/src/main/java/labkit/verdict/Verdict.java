@@ -58,8 +58,8 @@ public record Verdict(
     return execution.skipReason() == null ? TaskResult.Kind.PASSED : TaskResult.Kind.SKIPPED;
   }
 
-  /** Takes only the wording of a failure and the details from the report. */
-  public TaskResult toResult(Task task, Explanation.Report report) {
+  /** Takes only the wording of a failure and the details from the account. */
+  public TaskResult toResult(Task task, Explanation.Account account) {
     Optional<RunDetails> details = execution.log().map(EventLog::details);
     List<Notice> warnings = new ArrayList<>(details.map(RunDetails::warnings).orElse(List.of()));
     attackNote.filter(_ -> failure == null).ifPresent(warnings::add);
@@ -67,11 +67,11 @@ public record Verdict(
         task.number(),
         kind(),
         kind() == TaskResult.Kind.SKIPPED ? execution.skipReason() : null,
-        failure == null ? null : report.failure().orElse(failure),
+        failure == null ? null : account.failure().orElse(failure),
         execution.time().toNanos(),
         execution.hash() == null ? null : Long.toHexString(execution.hash()),
         warnings,
         details.map(RunDetails::work).orElse(WorkDone.NONE),
-        report.details());
+        account.details());
   }
 }

@@ -298,7 +298,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         Simulation.whileHalted(() ->
             taskRunner == null
                 ? TaskResult.workerExited(/* task= */ 0, stop.reason())
-                : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
+                : taskRunner.abort(stop, this::send));
     synchronized (this) {
       send(withUsage(WorkerMessage.result(result)));
       exit.accept(EXIT_ABORTED);

@@ -154,7 +154,7 @@ class ExplorationTest {
   void countsUnreachableRunsApartFromPasses() {
     TaskResult result = explore(3, name -> name.endsWith("stall-2") ? Kind.SKIPPED : Kind.PASSED);
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
-    assertThat(result.details().notes())
+    assertThat(result.details().report().text())
         .containsExactly("2 scenarios, 3 reruns with a stalled thread: 4 passed, 1 skipped");
   }
 
@@ -172,7 +172,7 @@ class ExplorationTest {
 
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.warnings()).containsExactly(Notice.note("gave up after 1 s").in("sample-1"));
-    assertThat(result.details().notes())
+    assertThat(result.details().report().text())
         .endsWith(
             "note in 2 runs: gave up after 1 s",
             "    replay: make SCRIPT=sample-1 SEED=1 VIS_ENABLE=always rsm1");
@@ -197,7 +197,7 @@ class ExplorationTest {
 
     assertThat(result.kind()).isEqualTo(Kind.PASSED);
     assertThat(result.warnings()).extracting(Notice::level).containsExactly(Notice.Level.WARNING);
-    assertThat(result.details().notes())
+    assertThat(result.details().report().text())
         .endsWith(
             "note in 1 run: S0 goes back a term, but this violation did not fail the run",
             "    replay: make SCRIPT=sample-2 SEED=2 VIS_ENABLE=always rsm1");
@@ -206,7 +206,7 @@ class ExplorationTest {
   @Test
   void saysWhyIfManyScenariosAreUnreachableHoweverManyStallsPass() {
     TaskResult result = explore(30, name -> name.equals("sample-2") ? Kind.SKIPPED : Kind.PASSED);
-    assertThat(result.details().notes())
+    assertThat(result.details().report().text())
         .endsWith(
             "note in 1 run: skipped: could not elect S1",
             "    replay: make SCRIPT=sample-2 SEED=2 VIS_ENABLE=always rsm1");
@@ -272,7 +272,7 @@ class ExplorationTest {
   @Test
   void stopsAfterTenFailuresAndSaysWhatIsLeft() {
     TaskResult result = explore(30, name -> name.contains("stall") ? Kind.FAILED : Kind.PASSED);
-    assertThat(result.details().notes())
+    assertThat(result.details().report().text())
         .containsExactly(
             "2 scenarios, 30 reruns with a stalled thread: 2 passed, 10 FAILED, 20 not run");
     assertThat(result.requireFailure().lines()).contains("    stall: held at Rsm.java:1");

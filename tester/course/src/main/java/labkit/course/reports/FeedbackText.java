@@ -1,5 +1,7 @@
 package labkit.course.reports;
 
+import static labkit.events.Report.SUSPECTS_HEADING;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Plurals;
 import labkit.events.Violation.Certainty;
-import labkit.execution.Failure;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.NoteGroup;
@@ -145,7 +146,7 @@ final class FeedbackText {
         lines.add(describeFailure(failure, report, maxLength));
         String suspects = suspects(test, failure, replays);
         if (!suspects.isEmpty()) {
-          lines.add("  " + Failure.SUSPECTS_HEADING);
+          lines.add("  " + SUSPECTS_HEADING);
           PlainText.sanitize(suspects, maxLength).lines().forEach(it -> lines.add("    " + it));
         }
         report.noteLines().forEach(it -> lines.add("  " + PlainText.sanitizeLine(it, maxLength)));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.files.GeneratedFolder;
@@ -29,7 +30,7 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
 
   /** Known as soon as the run ends, whereas the explanation takes a second run. */
   List<String> message(StoredRun failure) {
-    return detail(cache.reportOn(failure).lines().getFirst());
+    return detail(String.join(" ", cache.reportOn(failure).report().only(Role.MESSAGE).text()));
   }
 
   /** What follows the message. The last row is the replay command. */
@@ -38,7 +39,12 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
     FailureReport report = cache.reportOn(failure);
     Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
     List<String> rows = new ArrayList<>();
-    report.lines().stream().skip(1).limit(Screen.ROWS).forEach(line -> rows.addAll(nested(line)));
+    report
+        .report()
+        .without(Role.MESSAGE)
+        .limit(Screen.ROWS)
+        .text()
+        .forEach(line -> rows.addAll(nested(line)));
     scenario
         .map(FailedScenario::description)
         .filter(it -> !it.isEmpty())

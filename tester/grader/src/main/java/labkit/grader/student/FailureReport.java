@@ -3,6 +3,9 @@ package labkit.grader.student;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.execution.Failure;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.grades.StoredRun.RunKey;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What {@code make grade} can tell a student about a failed run.
  *
- * @param lines the failure, its cause and the source lines, as a replay prints them
+ * @param report the failure, its cause and the source lines, as a replay prints them
  * @param notes the kit's other remarks on the run
  * @param scenario the run that failed, if the test is an exploration
  * @param lacksTraces whether repeating the run with full traces would add to them
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FailureReport(
     RunKey key,
-    List<String> lines,
+    Report report,
     List<String> notes,
     @Nullable FailedScenario scenario,
     boolean lacksTraces,
@@ -32,7 +35,6 @@ record FailureReport(
   private static final Duration MAX_RUN_TO_TRACE = Duration.ofSeconds(10);
 
   FailureReport {
-    lines = List.copyOf(lines);
     notes = List.copyOf(notes);
   }
 
@@ -44,7 +46,7 @@ record FailureReport(
     FailedScenario scenario = result.details().scenario();
     return new FailureReport(
         run.key(),
-        result.reportLines(),
+        reportOf(result),
         result.noteLines(),
         scenario,
         run.outcome() == Outcome.FAILED
@@ -52,12 +54,16 @@ record FailureReport(
         /* timelineChecksum= */ "");
   }
 
-  /** Takes the lines and the notes from a rerun with full traces, if any. */
+  private static Report reportOf(TaskResult result) {
+    return result.report().onScreen().without(Role.REMARK, Role.FILE);
+  }
+
+  /** Takes the report and the notes from a rerun with full traces, if any. */
   FailureReport withTraces(Optional<TaskResult> rerun, String newChecksum) {
     Optional<TaskResult> failed = rerun.filter(it -> it.kind() == TaskResult.Kind.FAILED);
     return new FailureReport(
         key,
-        failed.map(TaskResult::reportLines).orElse(lines),
+        failed.map(FailureReport::reportOf).orElse(report),
         failed.map(TaskResult::noteLines).orElse(notes),
         scenario,
         /* lacksTraces= */ false,
@@ -70,10 +76,9 @@ record FailureReport(
 
   /** For a run whose worker has reported no failure. */
   static FailureReport of(StoredRun run) {
-    List<String> lines = List.of("Fatal: " + run.reason());
     return new FailureReport(
         run.key(),
-        lines,
+        Failure.of(Failure.Kind.FATAL, run.reason()).report(),
         List.of(),
         /* scenario= */ null,
         /* lacksTraces= */ false,

@@ -315,7 +315,7 @@ final class SelfGrading {
     public void onSlowRun(String test, List<String> note) {
       if (order.markSlow(test)) {
         grader.reorder();
-        status.print(System.err::println, Screen.fit(note, FailureLines.columns()));
+        status.print(System.err::println, Screen.wrap(note, FailureLines.columns()));
       }
       runQueue.add(
           grader, SelfGrading.this::report); // in case the other threads are waiting for this run

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.execution.Failure;
 import labkit.execution.Failure.Kind;
 import labkit.grader.grades.RunFixtures;
@@ -18,23 +20,26 @@ class FailureReportTest {
   void aRerunsReportReplacesTheBareOne() {
     FailureReport report = report("Fatal: no");
 
-    assertThat(report.withTraces(Optional.of(failure("Fatal: no", "at A.java:1")), "").lines())
+    assertThat(
+            report.withTraces(Optional.of(failure("Fatal: no", "at A.java:1")), "").report().text())
         .containsExactly("Fatal: no", "at A.java:1");
-    assertThat(report.withTraces(Optional.of(failure("Fatal: no; S1 is stuck")), "").lines())
+    assertThat(
+            report.withTraces(Optional.of(failure("Fatal: no; S1 is stuck")), "").report().text())
         .containsExactly("Fatal: no; S1 is stuck");
-    assertThat(report.withTraces(Optional.empty(), "").lines()).containsExactly("Fatal: no");
+    assertThat(report.withTraces(Optional.empty(), "").report().text())
+        .containsExactly("Fatal: no");
   }
 
   @Test
   void includesTheNotesThatAReplayPrintsBelowTheFailure() {
     TaskResult bare = failure("Fatal: no");
     TaskResult.Details details =
-        new TaskResult.Details(List.of(), null, List.of("note: unread"), List.of(), false);
+        new TaskResult.Details(Report.of(Role.NOTE, 0, "note: unread"), null);
     TaskResult traced =
         new TaskResult(
             1, bare.kind(), null, bare.failure(), 0, null, List.of(), bare.work(), details);
 
-    assertThat(report("Fatal: no").withTraces(Optional.of(traced), "").lines())
+    assertThat(report("Fatal: no").withTraces(Optional.of(traced), "").report().text())
         .containsExactly("Fatal: no", "note: unread");
   }
 
@@ -45,7 +50,7 @@ class FailureReportTest {
     FailureReport report =
         FailureReport.of(RunFixtures.passed("TestA", 1).asNondeterministic("it varies"), passed);
 
-    assertThat(report.lines()).containsExactly("Fatal: it varies");
+    assertThat(report.report().text()).containsExactly("Fatal: it varies");
     assertThat(report.lacksTraces()).isFalse();
   }
 
@@ -62,7 +67,7 @@ class FailureReportTest {
   }
 
   private static TaskResult failure(String... lines) {
-    Failure failure = Failure.of(Kind.FATAL, "no").withLines(List.of(lines));
+    Failure failure = Failure.of(Kind.FATAL, "no").with(Report.of(Role.MESSAGE, 0, List.of(lines)));
     return TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0);
   }
 }

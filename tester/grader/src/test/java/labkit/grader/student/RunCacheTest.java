@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
+import labkit.events.Report;
 import labkit.grader.Reply;
 import labkit.grader.ScriptedRunnerTestBase;
 import labkit.grader.grades.Plan.RaftImplementation;
@@ -27,7 +28,12 @@ class RunCacheTest extends ScriptedRunnerTestBase {
   private static final StoredRun FAILURE = RunFixtures.failed("TestA", 2, "no");
   private static final FailureReport REPORT =
       new FailureReport(
-          FAILURE.key(), List.of("Fatal: no", "at Raft.java:7"), List.of(), null, false, "");
+          FAILURE.key(),
+          Report.of(Report.Role.MESSAGE, 0, "Fatal: no"),
+          List.of(),
+          null,
+          false,
+          "");
 
   @TempDir private Path root;
 

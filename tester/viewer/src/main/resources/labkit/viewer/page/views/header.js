@@ -6,7 +6,6 @@ import { hasProof, isHistory, isScript, mainRun } from '../data/run.js';
 import { findingOf } from '../data/service.js';
 import { playground } from '../state/mode.js';
 import { placeLink } from './code/links.js';
-import { QUOTED_SOURCE } from './code/sharing.js';
 
 const BADGES = { PASSED: 'passed', FAILED: 'failed', INTERRUPTED: 'warning', SKIPPED: 'warning' };
 
@@ -41,12 +40,12 @@ export function fillHeader() {
   fillScript(run.asScript);
 }
 
-/** A suspect line, which is followed by its remark, is a link to the Code view. */
-function reportLine(line, next = '') {
-  const suspect = mainRun.code?.starts.find(
-    ({ remark }) => remark !== '' && remark === next.trim(),
-  );
-  return suspect && QUOTED_SOURCE.test(line) ? placeLink({ step: suspect.step }, {}, line) : line;
+/** A suspect line, which is followed by its fact, is a link to the Code view. */
+function reportLine({ role, indent, text, source }, next) {
+  const line = ' '.repeat(indent) + text + (source ? ` | ${source}` : '');
+  const suspect =
+    role === 'SUSPECT' && mainRun.code?.starts.find(({ remark }) => remark === next?.text);
+  return suspect ? placeLink({ step: suspect.step }, {}, line) : line;
 }
 
 const hasDoneNothing = () =>
@@ -58,7 +57,7 @@ function fillVerdict() {
   const { verdict, cluster, notes } = mainRun;
   const { problem } = cluster;
   const isClean = verdict.result === 'PASSED' && !problem;
-  const symptom = (verdict.lines[0] ?? '').trim();
+  const symptom = verdict.lines.find(({ role }) => role === 'MESSAGE')?.text.trim() ?? '';
   const finding = findingOf(mainRun.service.guilty);
   const headline =
     problem?.headline ??

@@ -3,16 +3,13 @@
 import { download } from '../../lib/dom.js';
 import { encodeData, readData } from '../../data/run.js';
 
-/** The source that a report quotes after a suspect line's place. */
-export const QUOTED_SOURCE = /(?<=\.java:\d+\)) \| .*/;
-
 /** Taken before anything is drawn, since what is drawn includes the source. */
 const blankPage = /** @type {HTMLElement} */ (document.documentElement.cloneNode(true));
 
 export async function pageWithoutCode() {
   const run = await readData();
   run.code = undefined;
-  run.verdict.lines = run.verdict.lines.map((line) => line.replace(QUOTED_SOURCE, ''));
+  for (const line of run.verdict.lines) line.source = undefined;
   blankPage.querySelector('#data').textContent = await encodeData(run);
   return '<!doctype html>\n' + blankPage.outerHTML;
 }
