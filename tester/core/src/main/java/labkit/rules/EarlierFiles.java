@@ -78,7 +78,8 @@ public record EarlierFiles(Map<String, String> texts, List<Conflict> conflicts) 
   }
 
   private static List<TestChange> changesIn(Rules version) {
-    try (InputStream file = Rules.class.getResourceAsStream("changes/" + version + ".patch")) {
+    String patch = "/labkit/changes/" + version + ".patch";
+    try (InputStream file = Rules.class.getResourceAsStream(patch)) {
       return file == null
           ? List.of()
           : TestChange.parseAll(version, SourceText.of(file.readAllBytes()).text());
