@@ -66,10 +66,10 @@ class EarlierTestsTest {
 
     assertThat(earlier.conflicts()).as("update the lines in the version's patch too").isEmpty();
     assertThat(named)
-        .as("a patch applies only to tests and tables, and must follow a file that moves")
+        .as("a patch applies only to tests, and must follow a file that moves")
         .isNotEmpty()
         .isEqualTo(earlier.texts().keySet())
-        .allMatch(name -> name.matches("src/test/java/.*\\.java|scripts/\\w+/choices\\.txt"));
+        .allMatch(name -> name.matches("src/test/java/.*\\.java"));
   }
 
   private static EarlierFiles afterEdit(Rules rules, BinaryOperator<String> editByName) {
@@ -77,38 +77,27 @@ class EarlierTestsTest {
         rules, name -> Optional.of(editByName.apply(name, SourceText.of(Path.of(name)).text())));
   }
 
-  private static String reformat(String name, String text) {
-    String edited =
-        name.endsWith(".java")
-            ? text.replaceAll("(?m)^import .*\n| // .*", "")
-                .replaceAll("([,(])\n *", "$1")
-                .replace(";\n", " ; // it's new\n\n")
-            : text.replaceAll("(?m)^#.*\n", "")
-                .replace(". =>", ", reworded. =>")
-                .replace("?\n", " now?\n")
-                .replace("; wait", ";\n# a comment\n  wait");
-    return edited.replace("\n", "\r\n");
+  private static String reformat(String text) {
+    return text.replaceAll("(?m)^import .*\n| // .*", "")
+        .replaceAll("([,(])\n *", "$1")
+        .replace(";\n", " ; // it's new\n\n")
+        .replace("\n", "\r\n");
   }
 
   @Test
   void commentsAndLayoutChangeNoEarlierTest() {
     EarlierFiles original = afterEdit(OLDEST, (_, text) -> text);
-    EarlierFiles edited = afterEdit(OLDEST, EarlierTestsTest::reformat);
+    EarlierFiles edited = afterEdit(OLDEST, (_, text) -> reformat(text));
 
     assertThat(edited.conflicts()).isEmpty();
     assertThat(original.texts())
         .allSatisfy((name, text) ->
-            assertThat(meaningOf(name, edited.texts().getOrDefault(name, "")))
-                .isEqualTo(meaningOf(name, text)));
+            assertThat(meaningOf(edited.texts().getOrDefault(name, "")))
+                .isEqualTo(meaningOf(text)));
   }
 
-  private static List<String> meaningOf(String name, String text) {
-    return name.endsWith(".java")
-        ? List.of(text.replaceAll("(?m)^import .*|// .*|\\s", ""))
-        : ChoiceTable.scenarios(ChoiceTable.parse(text), Rules.V1_4_0).stream()
-            .flatMap(scenario -> scenario.lines().stream())
-            .filter(line -> !line.startsWith("#"))
-            .toList();
+  private static String meaningOf(String text) {
+    return text.replaceAll("(?m)^import .*|// .*|\\s", "");
   }
 
   @Test

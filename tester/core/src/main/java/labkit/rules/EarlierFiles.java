@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import labkit.SourceText;
 
 /**
- * The labs' tests and tables of choices as earlier {@link Rules} run them. The files in a project
+ * The labs' tests as earlier {@link Rules} run them. The files in a project
  * describe only the latest rules, and the resource {@code changes/VERSION.patch} lists each {@link
  * TestChange} that a version made. Undoing those keeps everything else that has happened to the
  * files since: new tests, fixes for unfair ones, and an instructor's edits.

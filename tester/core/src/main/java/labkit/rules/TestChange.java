@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A change to one of the labs' tests, helpers or tables of choices, which earlier rules undo:
+ * A change to one of the labs' tests or helpers, which earlier rules undo:
  *
  * <pre>{@code
  * # The reason.
@@ -92,7 +92,7 @@ record TestChange(Rules version, String reason, String file, String tests, List<
   }
 
   private Optional<String> undo(Hunk hunk, String text) {
-    List<Token> tokens = Token.split(file, text);
+    List<Token> tokens = Token.split(text);
     int[] places = find(hunk, Piece::today, tokens);
     if (places.length != 1) {
       boolean isUndone = places.length == 0 && find(hunk, Piece::earlier, tokens).length == 1;
@@ -101,7 +101,7 @@ record TestChange(Rules version, String reason, String file, String tests, List<
     StringBuilder earlier = new StringBuilder(text);
     int to = places[0] + words(hunk, Piece::today).size();
     for (Piece piece : hunk.pieces.reversed()) {
-      int from = to - Token.split(file, piece.today).size();
+      int from = to - Token.split(piece.today).size();
       if (from == to) {
         earlier.insert(tokens.get(to - 1).end(), "\n" + code(piece.earlier));
       } else if (!piece.earlier.equals(piece.today)) {
@@ -124,7 +124,7 @@ record TestChange(Rules version, String reason, String file, String tests, List<
 
   /** Drops any comments around the lines, which could swallow the code next to them. */
   private String code(String lines) {
-    List<Token> tokens = Token.split(file, lines);
+    List<Token> tokens = Token.split(lines);
     return tokens.isEmpty()
         ? ""
         : lines.substring(tokens.getFirst().start(), tokens.getLast().end());
@@ -132,7 +132,7 @@ record TestChange(Rules version, String reason, String file, String tests, List<
 
   private List<String> words(Hunk hunk, Function<Piece, String> side) {
     List<Token> tokens = new ArrayList<>();
-    hunk.pieces.forEach(piece -> tokens.addAll(Token.split(file, side.apply(piece))));
+    hunk.pieces.forEach(piece -> tokens.addAll(Token.split(side.apply(piece))));
     return tokens.stream().map(Token::text).toList();
   }
 

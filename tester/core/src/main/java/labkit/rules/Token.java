@@ -6,8 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A piece of a test or of a table of choices that affects what it does. Layout, comments, imports
- * and a table's sentences yield no tokens.
+ * A piece of a test that affects what it does. Layout, comments and imports yield no tokens.
  *
  * @param start its offset in the source
  */
@@ -22,19 +21,10 @@ record Token(String text, int start, int end) {
           """,
           Pattern.COMMENTS);
 
-  /** A question's only token is its question mark. */
-  private static final Pattern TABLE =
-      Pattern.compile(
-          """
-          ^\\h*\\#.* | ^.+(?=\\?\\h*$) | (?![-*]\\h|\\[\\d[A-Z]]|\\s).*=>
-          | (?<token> [^\\s;&]+ | & )
-          """,
-          Pattern.COMMENTS | Pattern.MULTILINE);
-
-  /** The tokens of a file with this name, or of some of its lines. */
-  static List<Token> split(String file, String source) {
+  /** The tokens of a Java file, or of some of its lines. */
+  static List<Token> split(String source) {
     List<Token> tokens = new ArrayList<>();
-    Matcher match = (file.endsWith(".java") ? JAVA : TABLE).matcher(source);
+    Matcher match = JAVA.matcher(source);
     while (match.find()) {
       if (match.group("token") != null) {
         append(tokens, new Token(match.group(), match.start(), match.end()));

@@ -3,6 +3,9 @@ package labkit.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
@@ -108,6 +111,32 @@ class ChoiceTableTest {
     assertThat(scenarios(rows, Rules.V1_4_0).getFirst().lines()).containsExactly("a", "b", "c");
   }
 
+  @Test
+  void earlierRulesLeaveOutALaterRotationAndALaterBorrowedTable() {
+    String file =
+        "since 1.7.0: rotate roles\ntable sample 5A\nWhich?\n- => elect S0\n- => elect S0\n"
+            + "table sample 5A from other since 1.7.0";
+    List<ChoiceTable> other = ChoiceTable.parse("table sample 4A\nwait 1");
+
+    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_6_0, _ -> other), Rules.V1_6_0))
+        .extracting(Scenario::lines)
+        .containsExactly(List.of("elect S0"), List.of("elect S0"));
+    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_7_0, _ -> other), Rules.V1_7_0))
+        .extracting(Scenario::lines)
+        .hasSize(3)
+        .doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "rsm", "kvraft", "shardkv"})
+  void aCopyWithoutVersionsHasTheLatestScenarios(String lab) throws IOException {
+    String text = ChoiceTable.withoutVersions(Files.readString(Path.of("scripts", lab, "choices.txt")));
+
+    assertThat(text).doesNotContain("since 1.");
+    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(text), Rules.LATEST))
+        .isEqualTo(ChoiceTable.scenarios(ChoiceTable.bundled(lab, Rules.LATEST), Rules.LATEST));
+  }
+
   private static List<String> scripts(String file) {
     List<ChoiceTable> other =
         ChoiceTable.parse(
@@ -118,7 +147,7 @@ class ChoiceTableTest {
             - => servers 5
             - [4C] => maxraftstate 500
             """);
-    return ChoiceTable.scenarios(ChoiceTable.parse(file, _ -> other), Rules.LATEST).stream()
+    return ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.LATEST, _ -> other), Rules.LATEST).stream()
         .map(it -> it.test() + ": " + String.join("; ", it.lines()))
         .toList();
   }
