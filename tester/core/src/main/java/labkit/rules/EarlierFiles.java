@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import labkit.SourceText;
 
 /**
- * The labs' tests as earlier {@link Rules} run them. The files in a project
- * describe only the latest rules, and the resource {@code changes/VERSION.patch} lists each {@link
- * TestChange} that a version made. Undoing those keeps everything else that has happened to the
- * files since: new tests, fixes for unfair ones, and an instructor's edits.
+ * The labs' tests as earlier {@link Rules} run them. The files in a project describe only the
+ * latest rules, and the resource {@code changes/VERSION.patch} lists each {@link TestChange} that a
+ * version made. Undoing those keeps everything else that has happened to the files since: new
+ * tests, fixes for unfair ones, and an instructor's edits.
  *
  * @param texts the files that differ from the project's, by path from its root, with slashes
  * @param conflicts the changes that stay in effect, because their code was edited

@@ -118,10 +118,12 @@ class ChoiceTableTest {
             + "table sample 5A from other since 1.7.0";
     List<ChoiceTable> other = ChoiceTable.parse("table sample 4A\nwait 1");
 
-    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_6_0, _ -> other), Rules.V1_6_0))
+    assertThat(
+            ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_6_0, _ -> other), Rules.V1_6_0))
         .extracting(Scenario::lines)
         .containsExactly(List.of("elect S0"), List.of("elect S0"));
-    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_7_0, _ -> other), Rules.V1_7_0))
+    assertThat(
+            ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_7_0, _ -> other), Rules.V1_7_0))
         .extracting(Scenario::lines)
         .hasSize(3)
         .doesNotHaveDuplicates();
@@ -130,7 +132,8 @@ class ChoiceTableTest {
   @ParameterizedTest
   @ValueSource(strings = {"raft", "rsm", "kvraft", "shardkv"})
   void aCopyWithoutVersionsHasTheLatestScenarios(String lab) throws IOException {
-    String text = ChoiceTable.withoutVersions(Files.readString(Path.of("scripts", lab, "choices.txt")));
+    String text =
+        ChoiceTable.withoutVersions(Files.readString(Path.of("scripts", lab, "choices.txt")));
 
     assertThat(text).doesNotContain("since 1.");
     assertThat(ChoiceTable.scenarios(ChoiceTable.parse(text), Rules.LATEST))
@@ -147,7 +150,8 @@ class ChoiceTableTest {
             - => servers 5
             - [4C] => maxraftstate 500
             """);
-    return ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.LATEST, _ -> other), Rules.LATEST).stream()
+    return ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.LATEST, _ -> other), Rules.LATEST)
+        .stream()
         .map(it -> it.test() + ": " + String.join("; ", it.lines()))
         .toList();
   }

@@ -130,7 +130,7 @@ final class Grading {
         System.err.println(submission.id() + ": " + problem);
       }
       unfinished.add(grader);
-      queue.add(grader, _ -> finish(grader)); // finishes once all of its runs are done
+      queue.add(grader.runs(), _ -> finish(grader)); // finishes once all of its runs are done
     };
   }
 

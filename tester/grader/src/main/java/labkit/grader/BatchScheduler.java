@@ -31,7 +31,7 @@ import labkit.workers.Jit;
 /**
  * Decides which of a submission's runs each thread does next, and with which JIT settings.
  *
- * <p>It is not thread-safe; {@link SubmissionGrader} calls it with its own lock held.
+ * <p>It is not thread-safe; {@link SubmissionRuns} calls it with its own lock held.
  */
 final class BatchScheduler {
 

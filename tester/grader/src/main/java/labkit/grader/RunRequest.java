@@ -16,7 +16,7 @@ public record RunRequest(
     return new RunRequest(program, task.searching(search), converter, maxTime);
   }
 
-  RunRequest replayedBy(String replayProgram) {
+  public RunRequest replayedBy(String replayProgram) {
     return new RunRequest(program, task.replayedBy(replayProgram), converter, maxTime);
   }
 

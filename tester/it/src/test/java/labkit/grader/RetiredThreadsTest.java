@@ -54,14 +54,14 @@ class RetiredThreadsTest implements WorkerTeam.Listener {
       WorkQueue.Job prepare =
           runner -> {
             grader.prepare(runner.sandbox());
-            queue.add(grader, _ -> {});
+            queue.add(grader.runs(), _ -> {});
           };
       queue.run(List.of(prepare), team.threads());
       assertThat(team.threads()).isLessThan(8);
     }
 
     assertThat(errors).isEmpty();
-    assertThat(grader.progress().getFirst().tests())
+    assertThat(grader.runs().progress().getFirst().tests())
         .flatMap(test -> test.runs())
         .hasSize(60)
         .allMatch(run -> run.hasPassed());

@@ -23,11 +23,12 @@ import labkit.grader.Machine;
 import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
 import labkit.grader.RunCosts;
+import labkit.grader.RunRequest;
 import labkit.grader.SeedKey;
 import labkit.grader.Signals;
 import labkit.grader.SubmissionAudit;
-import labkit.grader.SubmissionGrader;
 import labkit.grader.SubmissionRunner;
+import labkit.grader.SubmissionRuns;
 import labkit.grader.WorkQueue;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.WorkerTeam;
@@ -51,7 +52,9 @@ import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
 import labkit.solution.InputFiles;
 import labkit.solution.SourceFingerprint;
+import labkit.verdict.Search;
 import labkit.verdict.TaskResult;
+import labkit.verdict.WantedFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +83,7 @@ final class SelfGrading {
   private final WorkShare work;
   private final HeadStart headStart = new HeadStart();
   private final RunCache cache;
-  private final SubmissionGrader grader;
+  private final SubmissionRuns runs;
   private final RaceCheck races;
   private final StatusLine status;
   private final LiveReport live;
@@ -142,9 +145,9 @@ final class SelfGrading {
     team = new WorkerTeam(MemoryBudget.of(plan.limits()), request.jobs(), new TeamListener());
     work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
-    grader =
-        new SubmissionGrader(
-            settings, submission, Optional.of(order), this::report, team.threads());
+    runs =
+        new SubmissionRuns(
+            settings, submission.id(), Optional.of(order), this::report, team.threads());
     races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
     live =
@@ -211,12 +214,12 @@ final class SelfGrading {
       if (cause != null && isComplete) {
         throw new UsageException("Grading stopped: " + cause.getMessage());
       }
-      boolean hasResults = !grader.progress().isEmpty() && build().intake().isRunnable();
+      boolean hasResults = !runs.progress().isEmpty() && build().intake().isRunnable();
       if (hasResults && !isCanceled) {
-        live.finish(grader.progress());
+        live.finish(runs.progress());
       }
       if (hasResults) {
-        updateHistory(grader.progress());
+        updateHistory(runs.progress());
       }
       if (isCanceled || (!isComplete && !hasResults)) {
         return EXIT_INTERRUPTED;
@@ -280,9 +283,12 @@ final class SelfGrading {
     }
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
+      runs.queueMissingFrom(new PreviewingStore(cache, order, status, work));
+      runs.divideWork();
+    } else {
+      runs.reorder();
     }
-    grader.prepare(build().intake(), new PreviewingStore(cache, order, status, work));
-    if (team.threads() < request.jobs() && !grader.isDone()) {
+    if (team.threads() < request.jobs() && !runs.isDone()) {
       remark(
           "note: running %s at a time instead of %d, because this machine has only %.1f GB of memory"
               .formatted(
@@ -294,13 +300,13 @@ final class SelfGrading {
     // A JVM that is warming up keeps two cores busy, so the verdict on the last failure comes
     // sooner if the other workers wait for it.
     Optional<Job> first =
-        order.suspectTests(grader.progress()).isEmpty() ? Optional.empty() : grader.claimJob();
+        order.suspectTests(runs.progress()).isEmpty() ? Optional.empty() : runs.claimJob();
     try {
       if (first.isPresent()) {
         first.get().run(runner);
       }
     } finally { // even if the team has retired this thread
-      runQueue.add(grader, this::report);
+      runQueue.add(runs, this::report);
     }
   }
 
@@ -314,11 +320,11 @@ final class SelfGrading {
     @Override
     public void onSlowRun(String test, List<String> note) {
       if (order.markSlow(test)) {
-        grader.reorder();
+        runs.reorder();
         status.print(System.err::println, Screen.wrap(note, FailureLines.columns()));
       }
       runQueue.add(
-          grader, SelfGrading.this::report); // in case the other threads are waiting for this run
+          runs, SelfGrading.this::report); // in case the other threads are waiting for this run
       runQueue.submit(SelfGrading.this::report); // or a failure is
       if (team.needsAnotherThread()) {
         runQueue.addThread();
@@ -332,7 +338,7 @@ final class SelfGrading {
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */
   private void report(SubmissionRunner runner) throws IOException, MachineException {
-    List<PartProgress> parts = grader.progress();
+    List<PartProgress> parts = runs.progress();
     List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
     List<PartProgress> unfinished = order.unfinished(parts);
     status.summarize(() ->
@@ -343,13 +349,13 @@ final class SelfGrading {
     if (order.awaitsEarlierTest(parts)) {
       return; // its thread reports next
     }
-    for (Optional<StoredRun> due = live.announce(grader.progress());
+    for (Optional<StoredRun> due = live.announce(runs.progress());
         due.isPresent();
-        due = live.announce(grader.progress())) {
+        due = live.announce(runs.progress())) {
       addTraces(due.get(), runner);
-      live.explain(grader.progress());
+      live.explain(runs.progress());
     }
-    if (live.isSettled(grader.progress()) && !headStart.isWorthFinishing(grader.progress())) {
+    if (live.isSettled(runs.progress()) && !headStart.isWorthFinishing(runs.progress())) {
       runQueue.stop(); // another thread may be running a test that no longer matters
     } else if (headStart.tryBegin(cores(), selected, work.shareDone(selected, unfinished))) {
       auditEarly(selected);
@@ -380,16 +386,14 @@ final class SelfGrading {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
       String program = new ReplayCommands(course, request).program(failure.key().raft());
+      RunRequest whole = runs.request(failure.key(), runner).replayedBy(program);
+      RunRequest failed =
+          report.failedScenario().map(Search::only).map(whole::searching).orElse(whole);
       Optional<TaskResult> rerun =
           status.whileDoing(
               () -> "explaining " + failure.key().test(),
               () ->
-                  grader.repeatWithTraces(
-                      failure,
-                      report.failedScenario(),
-                      cache.timelineFile(failure),
-                      program,
-                      runner));
+                  runner.runWithTraces(failed, WantedFiles.pageOnly(cache.timelineFile(failure))));
       if (rerun.isPresent() && code.isIntact()) {
         Optional<TaskResult> same =
             rerun.filter(it -> failure.hash().equals(Objects.requireNonNullElse(it.hash(), "")));
@@ -400,10 +404,11 @@ final class SelfGrading {
 
   private List<Job> raceChecks(RaceCheck check) {
     List<PartProgress> parts =
-        grader.progress().stream().filter(order.selection()::includes).toList();
+        runs.progress().stream().filter(order.selection()::includes).toList();
     List<Job> jobs = new ArrayList<>();
-    for (List<RunKey> runs : check.missingRuns(parts)) {
-      jobs.add(runner -> check.check(runs, key -> grader.repeatWithRaceDetection(key, runner)));
+    for (List<RunKey> keys : check.missingRuns(parts)) {
+      jobs.add(runner ->
+          check.check(keys, key -> runner.runWithRaceDetection(runs.request(key, runner))));
     }
     return jobs;
   }
@@ -465,7 +470,7 @@ final class SelfGrading {
   }
 
   private Standing standing() throws IOException {
-    return Standing.of(grader, order.selection(), build(), audited, settings);
+    return Standing.of(runs, order.selection(), build(), audited, settings);
   }
 
   private Prepared build() {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.grader.GradingSettings;
-import labkit.grader.SubmissionGrader;
+import labkit.grader.SubmissionRuns;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
@@ -41,18 +41,18 @@ record Standing(
 
   /** {@code audited} is empty unless the audit has begun. */
   static Standing of(
-      SubmissionGrader grader,
+      SubmissionRuns runs,
       PartSelection selection,
       Prepared build,
       Optional<AuditFile> audited,
       GradingSettings settings)
       throws IOException {
-    List<PartProgress> parts = grader.progress();
+    List<PartProgress> parts = runs.progress();
     Plan decided =
         planOf(settings, parts.stream().filter(it -> it.isFinished() || !it.failures().isEmpty()));
     Plan passed =
         planOf(settings, parts.stream().filter(it -> it.isFinished() && it.failures().isEmpty()));
-    SubmissionResult result = grader.scoreSoFar(decided);
+    SubmissionResult result = runs.scoreSoFar(build.intake(), decided);
     return new Standing(
         parts,
         selection,
@@ -60,7 +60,7 @@ record Standing(
         new Audits(
             passed,
             settings.testList(),
-            passed.equals(decided) ? result : grader.scoreSoFar(passed),
+            passed.equals(decided) ? result : runs.scoreSoFar(build.intake(), passed),
             audited.orElse(AuditFile.empty(result, passed))),
         audited.isPresent(),
         build,
