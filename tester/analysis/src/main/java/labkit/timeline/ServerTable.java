@@ -59,15 +59,6 @@ public final class ServerTable {
         : tableWithLogs(timeline, servers, shown);
   }
 
-  /** Whether all servers follow one leader and have applied its whole log. */
-  public static boolean isSettled(Timeline timeline) {
-    ServerStates servers = ServerStates.at(timeline, Long.MAX_VALUE);
-    List<ServerState> states = timeline.servers().stream().map(servers::stateOf).toList();
-    return !states.isEmpty()
-        && areAlike(states)
-        && states.getFirst().applied() == states.getFirst().lastIndex();
-  }
-
   /** Servers without a log can only be up, down or isolated. */
   private static List<String> tableWithoutLogs(ServerStates servers, List<Integer> shown) {
     List<String> lines = new ArrayList<>(List.of("server  role"));

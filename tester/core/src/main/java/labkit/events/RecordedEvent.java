@@ -27,8 +27,4 @@ public record RecordedEvent(long number, long nanos, Event event, @Nullable Code
   public long micros() {
     return nanos / 1000;
   }
-
-  public double seconds() {
-    return nanos / 1e9;
-  }
 }

@@ -20,8 +20,6 @@ public record ThreadPosition(
     boolean isInService,
     boolean holdsWantedLock) {
 
-  private static final String CALLER_SEPARATOR = ", called from ";
-
   /** Any of the callers may have taken the lock, or made the call that should not block. */
   public static final int MAX_FRAMES_OF_HOLDER = 6;
 
@@ -77,12 +75,7 @@ public record ThreadPosition(
     return !place.isEmpty() || activity == Activity.EXITED || activity == Activity.LEAKED_LOCK;
   }
 
-  /** The {@link #place} without its callers. */
-  public String innermostPlace() {
-    return place.split(CALLER_SEPARATOR, 2)[0];
-  }
-
-  /** The {@link #innermostPlace} without its file and line. */
+  /** The {@link #place} without its file, line and callers. */
   public String innermostMethod() {
     return place.split(" \\(", 2)[0];
   }

@@ -24,7 +24,7 @@ public enum RuleChange {
    * reached.
    */
   STALLS_OF_FIRST_RUN(
-      Rules.V1_3_0, "TaskRunnerTest.onlyTheOldRulesExploreTheStallPointsOfAnAttack"),
+      Rules.V1_3_0, "TargetedFaultsTest.onlyTheOldRulesExploreTheStallPointsOfAnAttack"),
 
   /** An exploration must reach a quarter of its scenarios, since one run says too little. */
   QUARTER_OF_SCENARIOS(
@@ -71,7 +71,7 @@ public enum RuleChange {
 
   /** From 3C on, a failure to persist no longer spares a script or a scenario from attacks. */
   SCRIPTS_REQUIRE_PERSISTENCE(
-      Rules.V1_5_0, "SimulatedRerunsTest.soDoesAScriptsPartUnderTheNewerRules"),
+      Rules.V1_5_0, "TargetedFaultsTest.soDoesAScriptsPartUnderTheNewerRules"),
 
   /** The audit of Part 5C can reuse the probe of Part 5B. */
   STAND_IN_FOR_5C(Rules.V1_5_0, "AuditsTest.part5cKeepsItsOwnProbeUnderEarlierRules"),

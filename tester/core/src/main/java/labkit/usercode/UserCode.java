@@ -120,11 +120,6 @@ public final class UserCode {
         : all.getFirst() + ", called from " + String.join(", ", all.subList(1, all.size()));
   }
 
-  /** Such as {@code Raft.commit (Raft.java:90), persist (line 31)}. */
-  public static String describeMethods(List<StackTraceElement> frames) {
-    return String.join(", ", abbreviated(frames));
-  }
-
   /** Names a class once for consecutive frames, and a line once for a lambda and its caller. */
   private static List<String> abbreviated(List<StackTraceElement> frames) {
     List<String> names = new ArrayList<>();

@@ -28,7 +28,7 @@ public record RunResultConverter(
 
   public StoredRun convert(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
-      case PASSED -> completedRun(result, Outcome.PASSED, "", "", cpu);
+      case PASSED -> storedRun(result, Outcome.PASSED, "", "", cpu);
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
       case WORKER_EXITED -> failed(result, Outcome.CRASHED, cpu);
@@ -42,8 +42,8 @@ public record RunResultConverter(
   private StoredRun skipped(TaskResult result, Duration cpu) {
     String reason = String.valueOf(result.skipReason());
     return TestName.of(key.test()).isScenario()
-        ? completedRun(result, Outcome.SKIPPED, StoredRun.DOES_NOT_APPLY, reason, cpu)
-        : completedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
+        ? storedRun(result, Outcome.SKIPPED, StoredRun.DOES_NOT_APPLY, reason, cpu)
+        : storedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
   /** For a worker that died or was killed before it could report. */
@@ -53,10 +53,10 @@ public record RunResultConverter(
 
   private StoredRun failed(TaskResult result, Outcome outcome, Duration cpu) {
     Failure failure = result.requireFailure();
-    return completedRun(result, outcome, failure.kind().name(), failure.reason(), cpu);
+    return storedRun(result, outcome, failure.kind().name(), failure.reason(), cpu);
   }
 
-  private StoredRun completedRun(
+  private StoredRun storedRun(
       TaskResult result, Outcome outcome, String failureKind, String reason, Duration cpu) {
     ViolationKind violation = result.failure() == null ? null : result.failure().violationKind();
     return new StoredRun(

@@ -314,6 +314,8 @@ class PageOrderTest {
         List.of(),
         new Audit(Audit.Verdict.AGREES, List.of()),
         new Cost(0, 0),
-        null);
+        null,
+        /* decision= */ null,
+        /* notes= */ null);
   }
 }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** Formats mirrored values on one line of bounded length, much as {@code toString} would. */
 final class ValueText {
 
-  private static final int TERSE_LENGTH = 40;
   private static final int BRIEF_LENGTH = 110;
   private static final int FULL_LENGTH = 600;
   private static final int MAX_STRING_LENGTH = 48;
@@ -20,10 +19,6 @@ final class ValueText {
   private static final int COLLECTION_OVERHEAD = 16;
 
   private ValueText() {}
-
-  static String terse(Mirror mirror) {
-    return format(mirror, TERSE_LENGTH);
-  }
 
   static String brief(Mirror mirror) {
     return format(mirror, BRIEF_LENGTH);

@@ -70,47 +70,6 @@ public record SubmissionResult(
     notes = notes == null || notes.isEmpty() ? null : List.copyOf(notes);
   }
 
-  /** A result without a decision or notes. */
-  public SubmissionResult(
-      String id,
-      String submissionHash,
-      String kitHash,
-      @Nullable String kitVersion,
-      PlanId plan,
-      String keyHash,
-      Isolation isolation,
-      Status status,
-      List<String> why,
-      OptionalDouble points,
-      double maxPoints,
-      List<PartResult> parts,
-      List<TestResult> tests,
-      List<SkippedRuns> skipped,
-      Audit audit,
-      Cost cost,
-      @Nullable Boolean outdated) {
-    this(
-        id,
-        submissionHash,
-        kitHash,
-        kitVersion,
-        plan,
-        keyHash,
-        isolation,
-        status,
-        why,
-        points,
-        maxPoints,
-        parts,
-        tests,
-        skipped,
-        audit,
-        cost,
-        outdated,
-        /* decision= */ null,
-        /* notes= */ null);
-  }
-
   public static SubmissionResult read(Path folder) throws IOException {
     Path file = folder.resolve(NAME);
     SubmissionResult result = JsonFile.read(file, SubmissionResult.class);

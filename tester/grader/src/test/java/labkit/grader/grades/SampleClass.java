@@ -180,6 +180,8 @@ public final class SampleClass {
         List.of(),
         audit,
         new Cost(tests.size() * 100, tests.size() * 41.5),
-        null);
+        null,
+        /* decision= */ null,
+        /* notes= */ null);
   }
 }

@@ -60,7 +60,9 @@ public final class Samples {
         List.of(),
         new SubmissionResult.Audit(SubmissionResult.Audit.Verdict.AGREES, List.of()),
         new SubmissionResult.Cost(2200, 812),
-        null);
+        null,
+        /* decision= */ null,
+        /* notes= */ null);
   }
 
   /** A copy of the plan with these per-submission allowances. */
