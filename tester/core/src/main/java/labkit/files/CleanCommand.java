@@ -1,13 +1,17 @@
 package labkit.files;
 
 import static java.nio.file.StandardOpenOption.READ;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
@@ -23,6 +27,12 @@ public final class CleanCommand {
   private static final int EXIT_REFUSED = 2;
   private static final int MAX_LISTED = 5;
 
+  private static final int MAX_ATTEMPTS = 5;
+  private static final Duration RECORDER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Below {@code target}, it identifies the process that is recording the JVM caches. */
+  public static final String RECORDER_FILE = "recording/process";
+
   private CleanCommand() {}
 
   public static void main(String[] arguments) {
@@ -32,6 +42,7 @@ public final class CleanCommand {
   /** Returns the exit status. */
   public static int run(ProjectLayout project, PrintStream messages) {
     try {
+      stopRecorder(project.target().resolve(RECORDER_FILE));
       List<Path> work = new TargetFolder(project).work();
       for (Path data : work) {
         if (hasRunningReplica(data)) { // it loads its classes from target, too
@@ -48,6 +59,24 @@ public final class CleanCommand {
     } catch (IOException e) {
       messages.println("Cannot clean " + project.target() + ": " + e);
       return EXIT_REFUSED;
+    }
+  }
+
+  /** Has the start time, because the system reuses a process's number. */
+  public static String identify(ProcessHandle process) {
+    return process.pid() + " " + process.info().startInstant();
+  }
+
+  /** It would otherwise keep writing into the folder, during the cleaning and afterward. */
+  private static void stopRecorder(Path file) {
+    try {
+      String identity = Files.readString(file);
+      ProcessHandle.of(Long.parseLong(identity.split(" ", 2)[0]))
+          .filter(it -> identify(it).equals(identity) && it.destroy())
+          .ifPresent(it ->
+              it.onExit().completeOnTimeout(it, RECORDER_TIMEOUT.toSeconds(), SECONDS).join());
+    } catch (IOException | NumberFormatException _) {
+      // Nothing is being recorded.
     }
   }
 
@@ -74,11 +103,20 @@ public final class CleanCommand {
     if (workInside.contains(path)) {
       return;
     }
-    for (Path entry : TargetFolder.entriesOf(path)) {
-      deleteExcept(entry, workInside);
-    }
-    if (workInside.isEmpty()) {
-      Files.deleteIfExists(path);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        for (Path entry : TargetFolder.entriesOf(path)) {
+          deleteExcept(entry, workInside);
+        }
+        if (workInside.isEmpty()) {
+          Files.deleteIfExists(path);
+        }
+        return;
+      } catch (DirectoryNotEmptyException | NoSuchFileException e) { // an editor may be building
+        if (attempt == MAX_ATTEMPTS) {
+          throw new IOException("another program keeps changing " + path, e);
+        }
+      }
     }
   }
 
