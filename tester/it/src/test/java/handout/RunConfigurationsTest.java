@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import labkit.rules.Rules;
+import labkit.workers.WorkerCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class RunConfigurationsTest {
 
     assertThat(output.out()).as(output.err()).contains("=== RUN   TestBasic4A", "PASS");
     assertThat(output.status()).isZero();
+    assertThat(options).contains(WorkerCommand.optionsFor(Rules.LATEST));
     assertThat(valueIn(INTELLIJ, "VM_PARAMETERS\" value=")).isEqualTo(options);
     assertThat(valueIn(INTELLIJ, "MAIN_CLASS_NAME\" value=")).isEqualTo(mainClass);
   }
