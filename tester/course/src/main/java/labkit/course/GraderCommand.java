@@ -17,6 +17,7 @@ import labkit.grader.ResultsFolder;
 import labkit.grader.Signals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.TestList;
+import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.MachineException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -191,7 +192,10 @@ public final class GraderCommand {
 
   private static int handleException(Exception e) throws Exception {
     return switch (e) {
-      case UsageException _, MachineException _, UnknownFormatException _ -> {
+      case UsageException _,
+          MachineException _,
+          InconclusiveException _,
+          UnknownFormatException _ -> {
         System.err.println(MakeVariables.translateOptions(String.valueOf(e.getMessage())));
         yield EXIT_USAGE;
       }

@@ -1,12 +1,10 @@
 package labkit.grader.sandbox;
 
-import labkit.UsageException;
-
 /**
  * Thrown instead of a verdict that the machine may have caused. The submission stays incomplete
  * until the next grading run. Unlike a {@link MachineException}, it stops no other submission.
  */
-public final class InconclusiveException extends UsageException {
+public final class InconclusiveException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 

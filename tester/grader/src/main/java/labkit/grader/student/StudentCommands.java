@@ -10,6 +10,7 @@ import labkit.UsageException;
 import labkit.command.HandoutGrader;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
+import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.MachineException;
 import labkit.runner.WatchScreen;
 
@@ -72,7 +73,7 @@ public final class StudentCommands implements HandoutGrader {
   public int handIn(String target, Request request) throws IOException {
     try {
       return new HandIn(target, request).run();
-    } catch (MachineException e) {
+    } catch (MachineException | InconclusiveException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
   }
