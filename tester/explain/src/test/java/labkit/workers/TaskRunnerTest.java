@@ -6,7 +6,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
@@ -69,11 +68,11 @@ class TaskRunnerTest {
   }
 
   private void showOpening(WorkerMessage message) {
-    printed.addAll(Objects.requireNonNull(message.earlyFailure()).opening().text());
+    printed.addAll(((WorkerMessage.Failed) message).earlyFailure().opening().text());
   }
 
   private void stopSearch(WorkerMessage message) {
-    if (message.activity() != null) {
+    if (message instanceof WorkerMessage.Activity) {
       TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), this::showOpening);
       printed.addAll(result.requireFailure().lines());
     }
@@ -81,7 +80,8 @@ class TaskRunnerTest {
 
   @Test
   void printsFailureIfMinimizationIsInterrupted() {
-    runner.run(new Task(1, "TestX", 7, new ReplayLine("rsm1", "some.Tests", List.of(), "")));
+    runner.run(
+        new Task(1, "TestX", 7, new ReplayLine("rsm1", "some.Tests", List.of(), "")), List::of);
 
     assertThat(printed).startsWith("seed 7: Fatal: an entry is lost").endsWith("signal: interrupt");
   }

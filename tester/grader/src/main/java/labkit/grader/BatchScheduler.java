@@ -14,7 +14,6 @@ import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -255,18 +254,10 @@ final class BatchScheduler {
   OptionalInt claimSeedNumber(SeedBatch batch) {
     String test = batch.test().name();
     OptionalInt preferred = order.map(it -> it.firstSeedNumber(test)).orElse(OptionalInt.empty());
-    // A determinism check may have to start a JVM, so a first look leaves those seeds for later.
-    boolean isFirstLook = rank(batch) < 0;
-    IntPredicate isUnchecked =
-        k ->
-            isFirstLook
-                && !SubmissionRunner.needsDeterminismCheck(new RunKey(test, batch.raft(), k));
     OptionalInt next =
-        Stream.of(
+        IntStream.concat(
                 seedNumbersLeft(batch).filter(k -> preferred.equals(OptionalInt.of(k))),
-                seedNumbersLeft(batch).filter(isUnchecked),
                 seedNumbersLeft(batch))
-            .flatMapToInt(Function.identity())
             .findFirst();
     next.ifPresent(claims(batch).seedNumbers::add);
     return next;

@@ -23,6 +23,7 @@ final class InitializerOrders {
   // Guarded by this.
   private final Map<Program, List<String>> orders = new HashMap<>();
   private final Set<Program> claimed = new HashSet<>();
+  private final Map<Program, Object> locks = new HashMap<>();
   private int sharesLeft;
 
   /**
@@ -53,6 +54,11 @@ final class InitializerOrders {
     sharesLeft--;
     claimed.addAll(share);
     return share;
+  }
+
+  /** A thread holds this while a JVM finds the order, so that other threads start none for it. */
+  synchronized Object lockOf(Program program) {
+    return locks.computeIfAbsent(program, _ -> new Object());
   }
 
   synchronized boolean contains(Program program) {

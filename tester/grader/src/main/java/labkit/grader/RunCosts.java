@@ -45,8 +45,8 @@ public final class RunCosts {
 
   /**
    * Whether the threads that are exploring would finish the waiting explorations no later than the
-   * others would finish the waiting seeds. Explorations must not be left for last, because threads
-   * cannot share one.
+   * others would finish the waiting seeds. Explorations must not be left for last, because sharing
+   * one costs each helper a switch of labs.
    */
   static boolean hasEnoughExplorers(
       long explorers, int threads, long explorationCost, long seedCost) {

@@ -16,6 +16,10 @@ public record RunRequest(
     return new RunRequest(program, task.searching(search), converter, maxTime);
   }
 
+  RunRequest within(Duration time) {
+    return new RunRequest(program, task, converter, time);
+  }
+
   public RunRequest replayedBy(String replayProgram) {
     return new RunRequest(program, task.replayedBy(replayProgram), converter, maxTime);
   }

@@ -36,6 +36,7 @@ public final class WorkQueue {
   // Guarded by this.
   private final Queue<Job> initialJobs = new ArrayDeque<>();
   private final Queue<Job> urgentJobs = new ArrayDeque<>();
+  private final Queue<Job> optionalJobs = new ArrayDeque<>();
   // Each active source, with the job to run once it is done.
   private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>();
   // The source that each thread last worked on or added. Its worker is warm for that submission.
@@ -89,6 +90,12 @@ public final class WorkQueue {
   /** A running job may call this, to have the next free thread do some work first. */
   public synchronized void submit(Job job) {
     urgentJobs.add(job);
+    notifyAll();
+  }
+
+  /** The same for work that only an otherwise idle thread should do. */
+  public synchronized void offer(Job job) {
+    optionalJobs.add(job);
     notifyAll();
   }
 
@@ -169,7 +176,8 @@ public final class WorkQueue {
         .or(() -> join(isQuick, JobSource::claimJob))
         .or(() -> join(isQuick, JobSource::helpWithTest))
         .or(() -> join(_ -> true, JobSource::claimJob))
-        .or(() -> join(_ -> true, JobSource::helpWithTest));
+        .or(() -> join(_ -> true, JobSource::helpWithTest))
+        .or(() -> Optional.ofNullable(optionalJobs.poll()));
   }
 
   /** Like {@link #firstJob}, but also makes the job's source this thread's own. */

@@ -26,7 +26,7 @@ public final class WorkerTeam implements AutoCloseable {
   /** Of this many workers, one is reserved for determinism checks. */
   private static final int WORKERS_PER_CHECK_WORKER = 5;
 
-  private static final int THREADS_PER_CHECK_WORKER = 3;
+  private static final int THREADS_PER_CHECK_WORKER = 4;
   private static final int MIN_CHECK_WORKERS = 2;
 
   /** While every thread is busy with a slow run, up to this many more do the other runs. */
@@ -45,6 +45,9 @@ public final class WorkerTeam implements AutoCloseable {
 
     /** A run is unusually costly. {@link #needsAnotherThread} may have become true. */
     void onSlowRun(String test, List<String> note);
+
+    /** A thread that has nothing else to do should run this job. */
+    default void onHelpWanted(WorkQueue.Job job) {}
   }
 
   private final MemoryBudget budget;
@@ -177,6 +180,11 @@ public final class WorkerTeam implements AutoCloseable {
       }
       checkWorkers.resize();
       listener.onSlowRun(test, note);
+    }
+
+    @Override
+    public void onHelpWanted(WorkQueue.Job job) {
+      listener.onHelpWanted(job);
     }
 
     @Override

@@ -1,7 +1,12 @@
 package labkit.grader;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
 import labkit.execution.Failure;
+import labkit.script.Scenario;
+import labkit.verdict.Task;
+import labkit.verdict.Trial;
 
 /** What a {@link ScriptedMachine}'s worker does with a request. */
 public sealed interface Reply {
@@ -43,8 +48,8 @@ public sealed interface Reply {
   /** First says that the run is unusually costly. */
   record IsSlow(Reply then) implements Reply {}
 
-  /** First prints a line that is not a message. */
-  record Prints(String line, Reply then) implements Reply {}
+  /** Runs a real exploration of these scenarios, whose runs come from the function. */
+  record Explores(List<Scenario> scenarios, Function<Task, Trial> runner) implements Reply {}
 
   record Hangs() implements Reply {}
 }

@@ -14,29 +14,31 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Exchanger;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
+import labkit.verdict.Exploration;
+import labkit.verdict.ExploredRun;
 import labkit.verdict.Task;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.Details;
 import labkit.verdict.TaskResult.Kind;
 import labkit.workers.Worker;
+import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for a worker's JVM, and speaks its protocol. It has no thread: it handles a request
- * when the grader waits for the answer.
+ * Stands in for a worker's JVM, and speaks its protocol. It handles a request when the grader waits
+ * for the answer.
  */
 final class ScriptedProcess extends Process {
 
   private static final Gson GSON = new Gson();
   private static final int SIGKILL_STATUS = 137;
-
-  /** The key of a line that is to be printed as it is. */
-  private static final String STRAY = "stray";
 
   private final ManualClock clock;
   private final BiFunction<Task, Integer, Reply> script;
@@ -69,9 +71,8 @@ final class ScriptedProcess extends Process {
 
     private ByteArrayInputStream refilled() {
       if (unread.available() == 0 && isAlive()) {
-        Map<String, ?> message = answer();
-        String line =
-            message.get(STRAY) instanceof String text ? text : token + GSON.toJson(message);
+        String json = GSON.toJson(answer()); // which may set the token
+        String line = token + json;
         unread = new ByteArrayInputStream((line + "\n").getBytes(UTF_8));
       }
       return unread;
@@ -82,8 +83,7 @@ final class ScriptedProcess extends Process {
     if (restOfReply != null) {
       return restOfReply.get();
     }
-    List<String> lines = requests.toString(UTF_8).lines().toList();
-    requests.reset();
+    List<String> lines = takeRequests();
     boolean isStarting = token.isEmpty();
     if (isStarting) {
       token = lines.getFirst();
@@ -101,6 +101,48 @@ final class ScriptedProcess extends Process {
     return perform(script.apply(task, taskCount), task);
   }
 
+  private List<String> takeRequests() {
+    synchronized (requests) {
+      List<String> lines = requests.toString(UTF_8).lines().toList();
+      requests.reset();
+      return lines;
+    }
+  }
+
+  /** The exploration has a thread, which gets no further than the grader has read. */
+  private Map<String, ?> explore(Reply.Explores reply, Task task) {
+    Exchanger<Map<String, ?>> messages = new Exchanger<>();
+    Consumer<Map<String, ?>> send = message -> Failable.run(() -> messages.exchange(message));
+    Supplier<List<ExploredRun>> inbox =
+        () ->
+            takeRequests().stream()
+                .map(line -> JsonParser.parseString(line).getAsJsonObject().get("exploredRun"))
+                .map(json -> GSON.fromJson(json.getAsString(), ExploredRun.class))
+                .toList();
+    Exploration search =
+        new Exploration(
+            task,
+            reply.scenarios(),
+            reply.runner(),
+            step -> send.accept(Map.of("step", step)),
+            inbox);
+    Thread.startVirtualThread(() -> {
+      try {
+        send.accept(finish(search.run()));
+      } catch (RuntimeException e) {
+        send.accept(
+            finish(result(task, Kind.FAILED, Failure.of(Failure.Kind.PANIC, e.toString()), "")));
+      }
+    });
+    restOfReply =
+        () -> {
+          Map<String, ?> message = Failable.call(() -> messages.exchange(Map.of()));
+          restOfReply = message.containsKey("step") ? restOfReply : null;
+          return message;
+        };
+    return restOfReply.get();
+  }
+
   /** Returns the next message. */
   private Map<String, ?> perform(Reply reply, Task task) {
     restOfReply = null;
@@ -110,7 +152,7 @@ final class ScriptedProcess extends Process {
       case Reply.Grows(long heapMb, Reply then) -> before(then, task, Map.of("heapMb", heapMb));
       case Reply.IsSlow(Reply then) ->
           before(then, task, Map.of("slowRun", new Worker.SlowRun(task.test(), List.of("slow"))));
-      case Reply.Prints(String line, Reply then) -> before(then, task, Map.of(STRAY, line));
+      case Reply.Explores explores -> explore(explores, task);
       case Reply.Exits(int status) -> {
         exitStatus.complete(status);
         yield Map.of("cpuMs", cpuMs);

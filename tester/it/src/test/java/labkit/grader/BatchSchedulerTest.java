@@ -170,7 +170,7 @@ class BatchSchedulerTest {
   }
 
   @Test
-  void aFirstLookStartsWithThePreferredSeedAndLeavesDeterminismChecksForLast() throws IOException {
+  void aFirstLookStartsWithThePreferredSeed() throws IOException {
     order =
         Optional.of(
             new RunOrder() {
@@ -187,8 +187,7 @@ class BatchSchedulerTest {
 
     List<RunKey> runs = runAll(scheduler(40, ELECTION), _ -> true);
 
-    assertThat(runs).hasSize(40).startsWith(own(ELECTION, 21));
-    assertThat(runs.subList(38, 40)).allMatch(SubmissionRunner::needsDeterminismCheck);
+    assertThat(runs).hasSize(40).startsWith(own(ELECTION, 21), own(ELECTION, 1));
   }
 
   @Test

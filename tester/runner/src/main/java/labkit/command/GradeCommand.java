@@ -93,7 +93,9 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
 
   private int jobs() {
     int cores = Runtime.getRuntime().availableProcessors();
-    int jobs = variables.get("J").map(NumberUtils::toInt).orElse(cores);
+    // Each worker must warm up, and the JIT compilers, the checks and the audit need cores too.
+    int spare = cores > 4 ? cores / 4 : 0;
+    int jobs = variables.get("J").map(NumberUtils::toInt).orElse(cores - spare);
     if (jobs < 1) {
       throw new UsageException("J must be a number, at least 1");
     }

@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.TestName;
 import labkit.events.Notice;
 import labkit.events.Plurals;
 import labkit.events.Violation;
 import labkit.execution.Failure;
-import labkit.script.Scenario;
 
 /** Groups the notes and warnings of an exploration's runs by kind. */
 public final class ExplorationNotices {
@@ -36,21 +34,20 @@ public final class ExplorationNotices {
   private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
   private final Map<String, Noticed> violationsByKind = new LinkedHashMap<>();
 
-  void collect(Scenario scenario, String script, Trial trial) {
-    String obstacle = trial.result().skipReason();
+  void collect(String script, ExploredRun run) {
+    String obstacle = run.result().skipReason();
     if (obstacle != null) {
       Notice gap = Notice.warning("skipped: " + obstacle).about(Notice.Subject.COVERAGE);
       count(obstaclesByKind, gap, script);
     }
-    boolean mustPersist = TestName.requiresPersistence(scenario.part());
-    Optional<String> violation = notable(trial.violations(), mustPersist).map(Violation::headline);
+    Optional<String> violation = Optional.ofNullable(run.violation());
     if (violation.isPresent()) {
-      String outcome = trial.wasAttacked() ? TargetedFaults.NO_DAMAGE : TargetedFaults.NOT_ATTACKED;
+      String outcome = run.wasAttacked() ? TargetedFaults.NO_DAMAGE : TargetedFaults.NOT_ATTACKED;
       Notice warning = Notice.warning(violation.get() + ", but " + outcome);
       count(violationsByKind, warning.about(Notice.Subject.VIOLATION), script);
     }
     Set<String> kinds = new HashSet<>();
-    for (Notice notice : trial.result().warnings()) {
+    for (Notice notice : run.result().warnings()) {
       boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
       if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
         count(noticesByKind, notice, script);

@@ -1,17 +1,17 @@
 package labkit.verdict;
 
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
  * How much of an {@link Exploration} a task asks for. Other tests ignore it.
  *
- * @param suspect the run to start from; null unless the scope needs one
+ * @param runs the suspect, or the runs to help with; empty for the other scopes
  */
-public record Search(Scope scope, @Nullable Run suspect) {
+public record Search(Scope scope, List<Run> runs) {
 
-  public static final Search THOROUGH = new Search(Scope.THOROUGH, null);
-  public static final Search UNTIL_FAILURE = new Search(Scope.UNTIL_FAILURE, null);
-  public static final Search FIRST_SCENARIOS = new Search(Scope.FIRST_SCENARIOS, null);
+  public static final Search THOROUGH = new Search(Scope.THOROUGH, List.of());
+  public static final Search UNTIL_FAILURE = new Search(Scope.UNTIL_FAILURE, List.of());
+  public static final Search FIRST_SCENARIOS = new Search(Scope.FIRST_SCENARIOS, List.of());
 
   /** One run of an exploration: a scenario, and the point at which a thread stalls. */
   public record Run(int scenario, int stallPoint) {}
@@ -29,7 +29,9 @@ public record Search(Scope scope, @Nullable Run suspect) {
      */
     AROUND_SUSPECT,
     /** Only the suspect, reported like any script. */
-    SUSPECT
+    SUSPECT,
+    /** Some runs for another worker's {@link #UNTIL_FAILURE}. Its result means nothing. */
+    HELP
   }
 
   /** Whether the whole exploration may still fail if this search does not. */
@@ -38,10 +40,14 @@ public record Search(Scope scope, @Nullable Run suspect) {
   }
 
   public static Search around(Run suspect) {
-    return new Search(Scope.AROUND_SUSPECT, suspect);
+    return new Search(Scope.AROUND_SUSPECT, List.of(suspect));
   }
 
   public static Search only(Run suspect) {
-    return new Search(Scope.SUSPECT, suspect);
+    return new Search(Scope.SUSPECT, List.of(suspect));
+  }
+
+  public static Search helping(List<Run> runs) {
+    return new Search(Scope.HELP, runs);
   }
 }

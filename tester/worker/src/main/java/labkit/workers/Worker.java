@@ -13,6 +13,8 @@ import java.util.Set;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.EarlyFailure;
+import labkit.verdict.Exploration;
+import labkit.verdict.ExploredRun;
 import labkit.verdict.Task;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WorkerSetup;
@@ -70,13 +72,23 @@ public final class Worker implements AutoCloseable {
 
     /** The running test has used far more CPU time than it should. Called once for a task. */
     default void slowRun(SlowRun run) {}
+
+    default void explored(Exploration.Step step) {}
   }
 
   /** A test that is still running, and the lines of a note on where it spends its time. */
   public record SlowRun(String test, List<String> note) {}
 
-  /** A line of JSON with at most one field set. With none, it asks for the initializer order. */
-  record Request(@Nullable Task task, @Nullable Stop stop, @Nullable Switch switchTo) {}
+  /**
+   * A line of JSON with at most one field set. With none, it asks for the initializer order.
+   *
+   * @param exploredRun JSON that the worker parses between runs, where that disturbs no simulation
+   */
+  record Request(
+      @Nullable Task task,
+      @Nullable Stop stop,
+      @Nullable Switch switchTo,
+      @Nullable String exploredRun) {}
 
   /** See {@link #trySwitchTo}. */
   record Switch(WorkerSetup setup, List<String> freshOrder) {}
@@ -85,7 +97,7 @@ public final class Worker implements AutoCloseable {
 
   private static final Gson GSON = new Gson();
   private static final int TOKEN_LENGTH = 24;
-  private static final int MAX_LINE_BYTES = 4 << 20;
+  static final int MAX_LINE_BYTES = 4 << 20;
   private static final int MAX_STRAY_LINES = 5;
   private static final int MAX_STRAY_LINE_LENGTH = 400;
   private static final Duration NO_LIMIT = Duration.ofDays(365);
@@ -97,9 +109,7 @@ public final class Worker implements AutoCloseable {
 
   private static final int SIGKILL_STATUS = 137;
   private static final int OUT_OF_MEMORY_STATUS = 3; // set by -XX:+ExitOnOutOfMemoryError
-
-  private static final String NO_SYSTEM_MEMORY =
-      "insufficient memory for the Java Runtime Environment";
+  private static final int NO_SYSTEM_MEMORY_STATUS = 1; // any other fatal error aborts the JVM
 
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
@@ -169,11 +179,11 @@ public final class Worker implements AutoCloseable {
 
   private List<TestMethod> awaitReady() throws NotStartedException {
     for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
-      if (message.tests() != null) {
-        return message.tests();
+      if (message instanceof WorkerMessage.Ready ready) {
+        return ready.tests();
       }
-      if (message.refusal() != null) {
-        throw new RefusedException(message.refusal());
+      if (message instanceof WorkerMessage.Refused(String reason)) {
+        throw new RefusedException(reason);
       }
     }
     close();
@@ -192,11 +202,11 @@ public final class Worker implements AutoCloseable {
    */
   public List<String> initializerOrder() {
     watchdog.resume();
-    send(GSON.toJson(new Request(null, null, null)));
+    send(GSON.toJson(new Request(null, null, null, null)));
     for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
-      if (message.initializerOrder() != null) {
+      if (message instanceof WorkerMessage.InitializerOrder(List<String> order)) {
         watchdog.pause();
-        return message.initializerOrder();
+        return order;
       }
     }
     return List.of();
@@ -210,7 +220,7 @@ public final class Worker implements AutoCloseable {
    */
   public boolean trySwitchTo(WorkerSetup setup, List<String> freshOrder) {
     watchdog.resume();
-    send(GSON.toJson(new Request(null, null, new Switch(setup, freshOrder))));
+    send(GSON.toJson(new Request(null, null, new Switch(setup, freshOrder), null)));
     try {
       tests = awaitReady();
       watchdog.pause();
@@ -255,9 +265,9 @@ public final class Worker implements AutoCloseable {
     return heapMb;
   }
 
-  /** Whether its JVM says that the system refused it memory. The code under test can say so too. */
+  /** Whether the system has refused its JVM memory. Hostile code could exit in the same way. */
   public boolean wasRefusedMemory() {
-    return strayLines.stream().anyMatch(line -> line.contains(NO_SYSTEM_MEMORY));
+    return awaitExitStatus() == NO_SYSTEM_MEMORY_STATUS;
   }
 
   /** Whether a user or the kernel sent the worker SIGKILL. */
@@ -282,11 +292,11 @@ public final class Worker implements AutoCloseable {
     shareDone = 0;
     output.resetLimit();
     watchdog.resume();
-    send(GSON.toJson(new Request(task, null, null)));
+    send(GSON.toJson(new Request(task, null, null, null)));
     for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
-      if (message.result() != null) {
+      if (message instanceof WorkerMessage.Finished(TaskResult result)) {
         watchdog.pause();
-        return Optional.of(validate(task, message.result()));
+        return Optional.of(validate(task, result));
       }
       if (cpuTime.compareTo(cpuDeadline) > 0) {
         close();
@@ -311,7 +321,12 @@ public final class Worker implements AutoCloseable {
 
   /** Asks the worker to stop its task, and to report the current state as the result. */
   public void stop(Failure reason, boolean wantsThreadDump) {
-    send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump), null)));
+    send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump), null, null)));
+  }
+
+  /** Spares the running exploration one of its runs. Any thread may call this. */
+  public void offer(ExploredRun run) {
+    send(GSON.toJson(new Request(null, null, null, GSON.toJson(run))));
   }
 
   private synchronized void send(String line) {
@@ -329,29 +344,13 @@ public final class Worker implements AutoCloseable {
     try {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         watchdog.reset();
-        WorkerMessage message =
+        WorkerMessage.Line parsed =
             line.startsWith(token) ? WorkerMessage.parse(line.substring(token.length())) : null;
-        if (message == null) {
-          recordStrayLine(line);
-          continue;
+        if (parsed != null) {
+          handle(parsed.message(), parsed.usage());
+          return parsed.message();
         }
-        updateFigures(message);
-        if (message.printed() != null) {
-          listener.printed(message.printed());
-        }
-        if (message.failure() != null) {
-          listener.failedOutsideTests(message.failure());
-        }
-        if (message.earlyFailure() != null) {
-          listener.failed(message.earlyFailure());
-        }
-        if (message.slowRun() != null) {
-          listener.slowRun(message.slowRun());
-        }
-        if (message.isKeepAlive()) {
-          listener.stillRunning(activity);
-        }
-        return message;
+        recordStrayLine(line);
       }
     } catch (IOException _) {
       // The process ended or closed its output.
@@ -359,19 +358,29 @@ public final class Worker implements AutoCloseable {
     return null;
   }
 
-  private void updateFigures(WorkerMessage message) {
-    if (message.cpuMs() != null) {
-      // Two threads report it, so the readings may arrive out of order.
-      cpuTime = ObjectUtils.max(cpuTime, Duration.ofMillis(message.cpuMs()));
+  private void handle(WorkerMessage message, WorkerMessage.Usage usage) {
+    // Two threads report the CPU time, so the readings may arrive out of order.
+    cpuTime = ObjectUtils.max(cpuTime, Duration.ofMillis(usage.cpuMs()));
+    if (usage.heapMb() > 0) {
+      heapMb = usage.heapMb();
     }
-    if (message.heapMb() != null) {
-      heapMb = message.heapMb();
-    }
-    if (message.activity() != null) {
-      activity = message.activity();
-    }
-    if (message.shareDone() != null) {
-      shareDone = message.shareDone();
+    switch (message) {
+      case WorkerMessage.Printed(String line) -> listener.printed(line);
+      case WorkerMessage.FailedOutsideTests(Failure failure) ->
+          listener.failedOutsideTests(failure);
+      case WorkerMessage.Failed(EarlyFailure failure) -> listener.failed(failure);
+      case WorkerMessage.Slow(SlowRun run) -> listener.slowRun(run);
+      case WorkerMessage.KeepAlive _ -> listener.stillRunning(activity);
+      case WorkerMessage.Activity(String text) -> activity = text;
+      case WorkerMessage.Explored(Exploration.Step step) -> {
+        activity = step.activity();
+        shareDone = step.shareDone();
+        listener.explored(step);
+      }
+      case WorkerMessage.Ready _,
+          WorkerMessage.Refused _,
+          WorkerMessage.Finished _,
+          WorkerMessage.InitializerOrder _ -> {} // the caller awaits these
     }
   }
 

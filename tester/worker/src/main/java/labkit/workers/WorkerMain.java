@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import labkit.simulator.Simulation;
 import labkit.simulator.Watchdog;
 import labkit.simulator.rewriting.StaticState;
 import labkit.verdict.Explanations;
+import labkit.verdict.ExploredRun;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.SimulationSetup;
@@ -48,7 +50,7 @@ public final class WorkerMain implements ExitDetector.Listener {
 
   private static final Gson GSON = new Gson();
   private static final int EXIT_ABORTED = 3;
-  private static final int MAX_REQUEST_BYTES = 1 << 20;
+  private static final int MAX_REQUEST_BYTES = 2 * Worker.MAX_LINE_BYTES; // it may quote a message
   private static final long KEEP_ALIVE_INTERVAL_NANOS = 2_000_000_000L;
 
   private final BoundedLineReader in;
@@ -93,6 +95,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     System.setIn(InputStream.nullInputStream());
     ExitDetector.install(this);
     Adaptations _ = Adaptations.current(); // simulated threads cannot read files
+    String _ = new WorkerMessage.Printed("").toJson(); // nor should they set up Gson
     try {
       load(setup);
       if (setup.simulation() != null) {
@@ -103,10 +106,10 @@ public final class WorkerMain implements ExitDetector.Listener {
       }
       Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
       Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
-      sendUnlessEnding(withUsage(WorkerMessage.ready(tests(setup))));
+      sendWithUsage(new WorkerMessage.Ready(tests(setup)));
       serveRequests();
     } catch (RefusedException e) {
-      sendUnlessEnding(WorkerMessage.refused(String.valueOf(e.getMessage())));
+      sendMessage(new WorkerMessage.Refused(String.valueOf(e.getMessage())));
       exit.accept(0);
     }
   }
@@ -121,7 +124,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     requireScriptsSupported(setup, testClass);
     runner =
         new TaskRunner(
-            setup, executor(testClass, setup.simulation()), explanations, this::sendUnlessEnding);
+            setup, executor(testClass, setup.simulation()), explanations, this::sendMessage);
   }
 
   private TaskRunner runner() {
@@ -134,16 +137,24 @@ public final class WorkerMain implements ExitDetector.Listener {
       while (true) {
         Worker.Request request = requests.take();
         if (request.task() != null) {
-          sendUnlessEnding(withUsage(WorkerMessage.result(runner().run(request.task()))));
+          sendWithUsage(
+              new WorkerMessage.Finished(runner().run(request.task(), this::takeExploredRuns)));
         } else if (request.switchTo() != null) {
           switchTo(request.switchTo());
-        } else {
-          sendUnlessEnding(withUsage(WorkerMessage.initializerOrder(initializerOrder())));
+        } else if (request.exploredRun() == null) { // otherwise the help has come too late
+          sendWithUsage(new WorkerMessage.InitializerOrder(initializerOrder()));
         }
       }
     } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
       abort(FailureText.ofFatalError("internal error in the lab kit: " + e, e));
     }
+  }
+
+  /** No other requests arrive during a task. */
+  private List<ExploredRun> takeExploredRuns() {
+    List<Worker.Request> arrived = new ArrayList<>();
+    requests.drainTo(arrived);
+    return arrived.stream().map(it -> GSON.fromJson(it.exploredRun(), ExploredRun.class)).toList();
   }
 
   /** The classes that each run reinitializes; empty if that would not reset all static state. */
@@ -163,7 +174,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         || runner().staticState().filter(it -> it.tryAdoptOrder(next.freshOrder())).isEmpty()) {
       throw new RefusedException("the earlier tests could affect these");
     }
-    sendUnlessEnding(withUsage(WorkerMessage.ready(tests(next.setup()))));
+    sendWithUsage(new WorkerMessage.Ready(tests(next.setup())));
   }
 
   private static TestExecutor executor(Class<?> testClass, @Nullable SimulationSetup simulation)
@@ -240,26 +251,34 @@ public final class WorkerMain implements ExitDetector.Listener {
     while (true) {
       LockSupport.parkNanos(KEEP_ALIVE_INTERVAL_NANOS);
       Thread.interrupted(); // some solutions interrupt all threads that they find
-      sendUnlessEnding(withUsage(WorkerMessage.KEEP_ALIVE));
+      sendWithUsage(new WorkerMessage.KeepAlive());
     }
   }
 
   /** Not for the messages that a test's own threads send, which must not measure anything. */
-  private static WorkerMessage withUsage(WorkerMessage message) {
-    return message.withUsage(
+  private void sendWithUsage(WorkerMessage message) {
+    sendUnlessEnding(message.toJson(usage()));
+  }
+
+  private static WorkerMessage.Usage usage() {
+    return new WorkerMessage.Usage(
         OwnCpuTime.used().toMillis(), Runtime.getRuntime().totalMemory() >> 20);
   }
 
-  private synchronized void sendUnlessEnding(WorkerMessage message) {
+  private synchronized void sendMessage(WorkerMessage message) {
+    sendUnlessEnding(message.toJson());
+  }
+
+  private synchronized void sendUnlessEnding(String json) {
     if (!isEnding) {
-      send(message);
+      send(json);
     }
   }
 
   /** Writes and flushes a whole message, so that it survives a crash. */
-  private synchronized void send(WorkerMessage message) {
+  private synchronized void send(String json) {
     try {
-      out.write((linePrefix + message.toJson() + "\n").getBytes(StandardCharsets.UTF_8));
+      out.write((linePrefix + json + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
     } catch (IOException _) { // the parent has exited
       exit.accept(EXIT_ABORTED);
@@ -298,9 +317,9 @@ public final class WorkerMain implements ExitDetector.Listener {
         Simulation.whileHalted(() ->
             taskRunner == null
                 ? TaskResult.workerExited(/* task= */ 0, stop.reason())
-                : taskRunner.abort(stop, this::send));
+                : taskRunner.abort(stop, message -> send(message.toJson())));
     synchronized (this) {
-      send(withUsage(WorkerMessage.result(result)));
+      send(new WorkerMessage.Finished(result).toJson(usage()));
       exit.accept(EXIT_ABORTED);
     }
   }

@@ -1,133 +1,85 @@
 package labkit.workers;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import java.util.List;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.EarlyFailure;
+import labkit.verdict.Exploration;
 import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A message from a worker, the process that runs the tests. It is sent as one line: a random token
- * that distinguishes it from other output, then JSON with at most one field set besides {@code
- * cpuMs}, {@code heapMb} and {@code shareDone}. A message with none is a keep-alive.
- *
- * @param tests the list of tests, which means that the worker is ready
- * @param refusal why the worker cannot run these tests
- * @param printed a line of the test's output
- * @param failure a failure outside any test
- * @param activity progress text for the user while the worker analyzes a failure, such as
- *     "rerunning it to record a full trace"
- * @param initializerOrder the classes under test, in the order in which simulated runs repeat their
- *     static initializers
- * @param earlyFailure the running test's failure, ahead of its result
- * @param slowRun says that the running test is unusually costly
- * @param shareDone how far the running exploration has got, from 0 to 1
- * @param cpuMs the CPU time that the worker has used so far
- * @param heapMb the current size of the worker's heap
+ * that distinguishes it from other output, then a JSON object. The name of a record's only
+ * component identifies its type, and the fields of a {@link Usage} may follow.
  */
-record WorkerMessage(
-    @Nullable List<TestMethod> tests,
-    @Nullable String refusal,
-    @Nullable String printed,
-    @Nullable Failure failure,
-    @Nullable String activity,
-    @Nullable TaskResult result,
-    @Nullable List<String> initializerOrder,
-    @Nullable EarlyFailure earlyFailure,
-    Worker.@Nullable SlowRun slowRun,
-    @Nullable Double shareDone,
-    @Nullable Long cpuMs,
-    @Nullable Long heapMb) {
+sealed interface WorkerMessage {
 
-  private static final Gson GSON = new Gson();
+  Gson GSON = new Gson();
 
-  static final WorkerMessage KEEP_ALIVE =
-      new WorkerMessage(null, null, null, null, null, null, null, null, null, null, null, null);
+  /** The worker is ready to run these tests. */
+  record Ready(List<TestMethod> tests) implements WorkerMessage {}
 
-  static WorkerMessage ready(List<TestMethod> tests) {
-    return new WorkerMessage(
-        tests, null, null, null, null, null, null, null, null, null, null, null);
-  }
+  record Refused(String refusal) implements WorkerMessage {}
 
-  static WorkerMessage refused(String reason) {
-    return new WorkerMessage(
-        null, reason, null, null, null, null, null, null, null, null, null, null);
-  }
+  /** A line of the test's output. */
+  record Printed(String printed) implements WorkerMessage {}
 
-  static WorkerMessage printed(String line) {
-    return new WorkerMessage(
-        null, null, line, null, null, null, null, null, null, null, null, null);
-  }
+  record FailedOutsideTests(Failure failure) implements WorkerMessage {}
 
-  static WorkerMessage failedOutsideTests(Failure failure) {
-    return new WorkerMessage(
-        null, null, null, failure, null, null, null, null, null, null, null, null);
-  }
+  /** Progress while it analyzes a failure, such as "rerunning it to record a full trace". */
+  record Activity(String activity) implements WorkerMessage {}
 
-  static WorkerMessage result(TaskResult result) {
-    return new WorkerMessage(
-        null, null, null, null, null, result, null, null, null, null, null, null);
-  }
+  record Explored(Exploration.Step step) implements WorkerMessage {}
 
-  static WorkerMessage activity(String activity) {
-    return new WorkerMessage(
-        null, null, null, null, activity, null, null, null, null, null, null, null);
-  }
+  record Slow(Worker.SlowRun slowRun) implements WorkerMessage {}
 
-  static WorkerMessage earlyFailure(EarlyFailure earlyFailure) {
-    return new WorkerMessage(
-        null, null, null, null, null, null, null, earlyFailure, null, null, null, null);
-  }
+  /** The running test's failure, ahead of its result. */
+  record Failed(EarlyFailure earlyFailure) implements WorkerMessage {}
 
-  static WorkerMessage initializerOrder(List<String> classes) {
-    return new WorkerMessage(
-        null, null, null, null, null, null, classes, null, null, null, null, null);
-  }
+  record Finished(TaskResult result) implements WorkerMessage {}
 
-  static WorkerMessage slowRun(Worker.SlowRun run) {
-    return new WorkerMessage(null, null, null, null, null, null, null, null, run, null, null, null);
-  }
+  /** The classes under test, in the order in which simulated runs repeat their initializers. */
+  record InitializerOrder(List<String> initializerOrder) implements WorkerMessage {}
 
-  static WorkerMessage explored(String activity, double share) {
-    return new WorkerMessage(
-        null, null, null, null, activity, null, null, null, null, share, null, null);
-  }
+  record KeepAlive() implements WorkerMessage {}
 
-  WorkerMessage withUsage(@Nullable Long cpu, @Nullable Long heap) {
-    return new WorkerMessage(
-        tests,
-        refusal,
-        printed,
-        failure,
-        activity,
-        result,
-        initializerOrder,
-        earlyFailure,
-        slowRun,
-        shareDone,
-        cpu,
-        heap);
-  }
+  /** The worker's CPU time so far and the current size of its heap; zero if not reported. */
+  record Usage(long cpuMs, long heapMb) {}
 
-  boolean isKeepAlive() {
-    return withUsage(null, null).equals(KEEP_ALIVE);
-  }
+  record Line(WorkerMessage message, Usage usage) {}
 
-  String toJson() {
+  default String toJson() {
     return GSON.toJson(this);
   }
 
+  default String toJson(Usage usage) {
+    JsonObject json = GSON.toJsonTree(this).getAsJsonObject();
+    json.asMap().putAll(GSON.toJsonTree(usage).getAsJsonObject().asMap());
+    return json.toString();
+  }
+
   /** Parses the JSON after the token; null if it is not a valid message. */
-  static @Nullable WorkerMessage parse(String json) {
+  static @Nullable Line parse(String text) {
     try {
-      WorkerMessage message = GSON.fromJson(json, WorkerMessage.class);
-      boolean isValid =
-          message != null && (message.result == null || message.result.isWellFormed());
-      return isValid ? message : null;
+      JsonObject json = GSON.fromJson(text, JsonObject.class);
+      WorkerMessage message = (WorkerMessage) GSON.fromJson(json, typeOf(json));
+      boolean isValid = !(message instanceof Finished(var result)) || result.isWellFormed();
+      return isValid ? new Line(message, GSON.fromJson(json, Usage.class)) : null;
     } catch (RuntimeException _) { // Gson and the record constructors throw various exceptions
       return null;
     }
+  }
+
+  private static Class<?> typeOf(JsonObject json) {
+    for (Class<?> type : WorkerMessage.class.getPermittedSubclasses()) {
+      String key = type == KeepAlive.class ? "" : type.getRecordComponents()[0].getName();
+      if (json.has(key) && !json.get(key).isJsonNull()) {
+        return type;
+      }
+    }
+    return KeepAlive.class;
   }
 }

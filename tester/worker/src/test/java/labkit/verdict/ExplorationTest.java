@@ -34,13 +34,25 @@ class ExplorationTest {
   }
 
   private static TaskResult explore(int scenarios, Task task, Function<Task, Trial> runner) {
+    return explore(scenarios, task, runner, new ArrayList<>());
+  }
+
+  /** A helper adds its runs to the list, and any other search takes them from there. */
+  private static TaskResult explore(
+      int scenarios, Task task, Function<Task, Trial> runner, List<ExploredRun> shared) {
+    boolean isHelper = task.search().scope() == Search.Scope.HELP;
     String table =
         "table sample 4A\nWhich?\n* First. => heal" + "\n* Second. => heal".repeat(scenarios - 1);
     return new Exploration(
             task,
             ChoiceTable.scenarios(ChoiceTable.parse(table), task.rules()),
             runner,
-            (_, _) -> {})
+            step -> Optional.ofNullable(step.forOwner()).ifPresent(shared::add),
+            () -> {
+              List<ExploredRun> taken = isHelper ? List.of() : List.copyOf(shared);
+              shared.removeAll(taken);
+              return taken;
+            })
         .run();
   }
 
@@ -148,6 +160,33 @@ class ExplorationTest {
         assertThat(all).containsAll(runsOf(Search.around(new Search.Run(scenario, point)), "none"));
       }
     }
+  }
+
+  @Test
+  void helpSparesRunsButAddsNoneAndHandsOverNoFailure() {
+    List<StallPoint> points = List.of(new StallPoint(1001, StallPoint.Kind.EXTRA, "Rsm.java:2"));
+    List<String> runs = new ArrayList<>();
+    Function<Task, Trial> runner =
+        task -> {
+          runs.add(task.test());
+          return trial(
+              task, task.test().equals("sample-3-stall-1001") ? Kind.FAILED : Kind.PASSED, points);
+        };
+    Task whole = TASK.searching(Search.UNTIL_FAILURE);
+    TaskResult alone = explore(4, whole, runner);
+    List<ExploredRun> shared = new ArrayList<>();
+    List<Search.Run> claimed =
+        List.of(
+            new Search.Run(4, 1001),
+            new Search.Run(2, 1001),
+            new Search.Run(3, 0),
+            new Search.Run(3, 1001));
+    explore(4, TASK.searching(Search.helping(claimed)), runner, shared);
+    runs.clear();
+
+    assertThat(shared).extracting(ExploredRun::id).isEqualTo(claimed.subList(0, 3));
+    assertThat(explore(4, whole, runner, shared)).isEqualTo(alone);
+    assertThat(runs).containsExactly("sample-1", "sample-2", "sample-4", "sample-1-stall-1001");
   }
 
   @Test

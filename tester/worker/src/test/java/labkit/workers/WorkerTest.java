@@ -52,7 +52,8 @@ class WorkerTest {
 
   private static String sendResult(int task) {
     return "say '"
-        + WorkerMessage.result(TaskResult.of(task, TaskResult.Kind.PASSED, null, null, 5)).toJson()
+        + new WorkerMessage.Finished(TaskResult.of(task, TaskResult.Kind.PASSED, null, null, 5))
+            .toJson()
         + "'; ";
   }
 
@@ -87,7 +88,8 @@ class WorkerTest {
   @Test
   void ignoresResultWithoutToken() throws Exception {
     String forged =
-        WorkerMessage.result(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5)).toJson();
+        new WorkerMessage.Finished(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5))
+            .toJson();
     try (Worker worker = worker(READY + "read task; echo '" + forged + "'; exit 0")) {
       assertThat(worker.run(task(1))).isEmpty();
       assertThat(worker.causeOfDeath().reason()).contains("exit status 0");

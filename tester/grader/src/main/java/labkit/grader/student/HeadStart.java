@@ -37,9 +37,4 @@ final class HeadStart {
     return test.runs().stream().noneMatch(StoredRun::hasFailed)
         && (!test.runs().isEmpty() || TestName.of(test.name()).isExploration());
   }
-
-  /** Whether its jobs should be allowed to finish, although no run is left. */
-  boolean isWorthFinishing(List<PartProgress> parts) {
-    return hasBegun.get() && parts.stream().allMatch(part -> part.failures().isEmpty());
-  }
 }

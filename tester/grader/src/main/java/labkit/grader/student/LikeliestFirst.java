@@ -10,20 +10,28 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.TestName;
 import labkit.grader.RunOrder;
+import labkit.grader.SubmissionRunner;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.verdict.Search;
 
 /**
  * The order for a student who is waiting for the next failure: the likeliest and cheapest runs of
  * all parts come first. Once a part fails, the later ones are dropped, the earlier ones are
- * finished, and so is that part if its points are worth waiting for. Thread-safe.
+ * finished, and so is that part if its points are worth waiting for.
+ *
+ * <p>Threads do not finish runs in this order, so a failure is shown only once every earlier run
+ * has passed. It is then the same with any number of threads. Thread-safe.
  */
 final class LikeliestFirst implements RunOrder {
 
@@ -44,6 +52,8 @@ final class LikeliestFirst implements RunOrder {
     SLOW
   }
 
+  private static final int RANKS = 2 * Step.values().length;
+
   private final PartSelection selection;
   private final GradingHistory history;
   private final List<Failed> suspects;
@@ -58,8 +68,8 @@ final class LikeliestFirst implements RunOrder {
 
   private final Set<String> slowTests = ConcurrentHashMap.newKeySet();
 
-  /** The tests that some thread has begun, and has not given up. */
-  private final Set<String> begun = ConcurrentHashMap.newKeySet();
+  /** The seed that each test tries first. */
+  private final Map<String, Integer> firstSeeds = new HashMap<>();
 
   /**
    * Orders the runs of the selected parts.
@@ -79,8 +89,10 @@ final class LikeliestFirst implements RunOrder {
     this.isCompiled = isCompiled;
     suspects = history.failuresIn(parts);
     suspects.forEach(it -> positions.putIfAbsent(it.key().test(), positions.size()));
+    suspects.forEach(it -> firstSeeds.putIfAbsent(it.key().test(), it.key().seedNumber()));
     List<String> ofPassedParts = new ArrayList<>();
     for (LabPart part : parts) {
+      part.tests().forEach(it -> firstSeeds.putIfAbsent(it.name(), cheapestSeedOf(it)));
       List<String> tests = part.tests().stream().map(PlannedTest::name).toList();
       if (history.passedParts().contains(part.name())) {
         ofPassedParts.addAll(tests); // an edit is as likely to break a later part as an earlier one
@@ -90,6 +102,12 @@ final class LikeliestFirst implements RunOrder {
       }
     }
     addByYield(ofPassedParts);
+  }
+
+  /** A determinism check may have to start a JVM, so a first look avoids one. */
+  private static int cheapestSeedOf(PlannedTest test) {
+    RunKey first = new RunKey(test.name(), RaftImplementation.OWN, 1);
+    return test.seeds() > 1 && SubmissionRunner.needsDeterminismCheck(first) ? 2 : 1;
   }
 
   private void addByYield(List<String> tests) {
@@ -115,17 +133,18 @@ final class LikeliestFirst implements RunOrder {
     Map<String, Integer> ranks = new HashMap<>();
     for (PartProgress part : wanted(parts)) {
       boolean hasFailed = !part.failures().isEmpty();
-      int delay = history.hasPassed(part) ? 1 : 0;
       for (TestProgress test : part.tests()) {
-        int step = stepOf(test, part).ordinal();
-        ranks.put(
-            test.name(),
-            hasFailed // then its other runs only count the points
-                ? 2 * Step.values().length + step
-                : 2 * (step - Step.EXPLORATION.ordinal()) + delay);
+        Step step = nextStepOf(test, part);
+        // The other runs of a failing part only count the points.
+        ranks.put(test.name(), hasFailed ? RANKS + step.ordinal() : rankOf(step, part));
       }
     }
+    outlook(parts).awaited.forEach(it -> ranks.put(it.test.name(), it.rank - RANKS));
     return ranks;
+  }
+
+  private int rankOf(Step step, PartProgress part) {
+    return 2 * (step.ordinal() - Step.EXPLORATION.ordinal()) + (history.hasPassed(part) ? 1 : 0);
   }
 
   @Override
@@ -135,29 +154,37 @@ final class LikeliestFirst implements RunOrder {
 
   @Override
   public OptionalInt firstSeedNumber(String test) {
-    return suspectFor(test).stream().mapToInt(it -> it.key().seedNumber()).findFirst();
+    return OptionalInt.of(firstSeed(test));
   }
 
-  private Step stepOf(TestProgress test, PartProgress part) {
+  private int firstSeed(String test) {
+    return firstSeeds.getOrDefault(test, 1);
+  }
+
+  private Step nextStepOf(TestProgress test, PartProgress part) {
     if (slowTests.contains(test.name())) {
       return Step.SLOW;
     }
-    boolean needsOtherRaft =
-        test.failure().isEmpty() && test.runs().stream().anyMatch(StoredRun::hasFailed);
-    if (suspectFor(test.name()).isPresent()) {
-      return needsOtherRaft || !isRetried(test) ? Step.SUSPECT : Step.REST_OF_SUSPECT;
+    if (test.failure().isEmpty() && test.runs().stream().anyMatch(StoredRun::hasFailed)) {
+      return Step.SUSPECT; // it needs the other Raft
     }
-    if (needsOtherRaft) {
+    return isRetried(test) ? laterStepOf(test) : firstStepOf(test, part);
+  }
+
+  private Step firstStepOf(TestProgress test, PartProgress part) {
+    if (suspectFor(test.name()).isPresent()) {
       return Step.SUSPECT;
     }
-    if (TestName.of(test.name()).isExploration()) {
-      return previewed.contains(test.name()) ? Step.EXPLORATION : Step.FIRST_SEED;
-    }
-    if (!test.runs().isEmpty()) {
-      return Step.MORE_SEEDS;
-    }
     boolean isFirst = test.name().equals(part.tests().getFirst().name());
-    return isFirst || TestYields.isQuick(test.name()) ? Step.QUICK : Step.FIRST_SEED;
+    boolean isQuick = isFirst || TestYields.isQuick(test.name());
+    return isQuick && !TestName.of(test.name()).isExploration() ? Step.QUICK : Step.FIRST_SEED;
+  }
+
+  private Step laterStepOf(TestProgress test) {
+    if (suspectFor(test.name()).isPresent()) {
+      return Step.REST_OF_SUSPECT;
+    }
+    return TestName.of(test.name()).isExploration() ? Step.EXPLORATION : Step.MORE_SEEDS;
   }
 
   /** The part of an exploration to run now; empty if the whole test is due. */
@@ -175,14 +202,6 @@ final class LikeliestFirst implements RunOrder {
 
   void onPreviewPassed(String test) {
     previewed.add(test);
-  }
-
-  void onRunBegun(String test) {
-    begun.add(test);
-  }
-
-  void onRunGivenUp(String test) {
-    begun.remove(test);
   }
 
   /** Puts the test's other runs last. Returns false if it was already known to be slow. */
@@ -227,46 +246,102 @@ final class LikeliestFirst implements RunOrder {
 
   // ---- What to show
 
-  /**
-   * The part whose failure the student should see now. A new failure waits for the quick tests of
-   * earlier parts that have never passed, because the student may not have reached its part yet.
-   */
-  Optional<PartProgress> partToShow(List<PartProgress> parts) {
-    return selection
-        .firstFailing(parts)
-        .filter(failing ->
-            isSuspect(failuresOf(failing).getFirst())
-                || wanted(parts.subList(0, parts.indexOf(failing))).stream()
-                    .noneMatch(this::awaitsQuickTests));
-  }
+  /** A test that has failed or still may, with the rank of its first run that has not passed. */
+  private record Open(PartProgress part, TestProgress test, int rank) {}
 
   /**
-   * Whether a thread is still running a quick test that comes before the first failure. If that
-   * fails too, it is the one to show, as it would be with fewer threads.
+   * What can be said about the failures so far.
+   *
+   * @param toShow the parts whose first failure is certain, each more urgent than the one before
+   * @param awaited the tests that must run on before another failure can be shown
    */
-  boolean awaitsEarlierTest(List<PartProgress> parts) {
-    return selection.firstFailing(parts).stream().anyMatch(this::awaitsEarlierTest);
+  private record Outlook(List<PartProgress> toShow, List<Open> awaited) {}
+
+  /** The parts whose failures the student should have seen by now, in that order. */
+  List<PartProgress> partsToShow(List<PartProgress> parts) {
+    return outlook(parts).toShow;
   }
 
-  private boolean awaitsEarlierTest(PartProgress part) {
-    int failed = position(failuresOf(part).getFirst().key().test());
-    return part.tests().stream()
-        .filter(test -> begun.contains(test.name()) && position(test.name()) < failed)
-        .anyMatch(test -> stepOf(test, part) == Step.QUICK);
+  /** Whether a failure has been found, but an earlier run may still fail. */
+  boolean awaitsEarlierRuns(List<PartProgress> parts) {
+    return !outlook(parts).awaited.isEmpty();
   }
 
-  private boolean awaitsQuickTests(PartProgress part) {
-    return !history.hasPassed(part)
-        && part.tests().stream().anyMatch(test -> stepOf(test, part) == Step.QUICK);
+  private Outlook outlook(List<PartProgress> parts) {
+    List<PartProgress> toShow = new ArrayList<>();
+    List<Open> awaited = new ArrayList<>();
+    for (Open open : openTests(parts.stream().filter(selection::includes).toList())) {
+      if (toShow.isEmpty() || selection.isMoreUrgent(open.part, toShow.getLast(), parts)) {
+        if (!hasCertainFailure(open.test)) {
+          awaited.add(open);
+        }
+        if (open.test.failure().isPresent() && !awaited.isEmpty()) {
+          return new Outlook(toShow, awaited);
+        } else if (open.test.failure().isPresent()) {
+          toShow.add(open.part);
+        }
+      }
+    }
+    return new Outlook(toShow, List.of());
   }
 
-  /** One for each failing test, in the order in which the tests are tried. */
+  /** In the order of their runs. A part that is not started waits for all the earlier ones. */
+  private List<Open> openTests(List<PartProgress> parts) {
+    List<Open> all = new ArrayList<>();
+    int start = 0;
+    for (PartProgress part : parts) {
+      start = isStarted(part) ? start : all.size();
+      for (TestProgress test : part.tests()) {
+        boolean isRunning = !test.isFinished() && !slowTests.contains(test.name());
+        if (isRunning || test.failure().isPresent()) {
+          Step step = hasPassedFirstLook(test) ? laterStepOf(test) : firstStepOf(test, part);
+          all.add(new Open(part, test, rankOf(step, part)));
+        }
+      }
+      all.subList(start, all.size())
+          .sort(
+              Comparator.comparingInt(Open::rank).thenComparingInt(it -> position(it.test.name())));
+    }
+    return all;
+  }
+
+  private boolean hasPassedFirstLook(TestProgress test) {
+    return previewed.contains(test.name())
+        || runsWithSeed(test, firstSeed(test.name())).limit(1).anyMatch(it -> !it.hasFailed());
+  }
+
+  /** Whether the test has failed, and no seed that comes before that failure is missing. */
+  private boolean hasCertainFailure(TestProgress test) {
+    int first = firstSeed(test.name());
+    return firstFailureOf(test)
+        .map(StoredRun::key)
+        .filter(failed ->
+            test.isFinished()
+                || slowTests.contains(test.name())
+                || IntStream.concat(IntStream.of(first), IntStream.range(1, test.test().seeds()))
+                    .takeWhile(seed -> seed != failed.seedNumber())
+                    .allMatch(seed ->
+                        runsWithSeed(test, seed).anyMatch(it -> it.key().raft() == failed.raft())))
+        .isPresent();
+  }
+
+  private Optional<StoredRun> firstFailureOf(TestProgress test) {
+    return test.failure()
+        .map(lowest ->
+            runsWithSeed(test, firstSeed(test.name()))
+                .filter(it -> it.hasFailed() && it.key().raft() == lowest.key().raft())
+                .findAny()
+                .orElse(lowest));
+  }
+
+  private static Stream<StoredRun> runsWithSeed(TestProgress test, int seedNumber) {
+    return test.runs().stream().filter(it -> it.key().seedNumber() == seedNumber);
+  }
+
+  /** One for each failing test, in the order of their runs. */
   List<StoredRun> failuresOf(PartProgress part) {
-    return part.tests().stream()
-        .filter(test -> test.failure().isPresent())
-        .sorted(Comparator.comparingInt(test -> position(test.name())))
-        .map(test -> retriedRun(test).filter(StoredRun::hasFailed).or(test::failure))
-        .flatMap(Optional::stream)
+    return openTests(List.of(part)).stream()
+        .flatMap(it -> firstFailureOf(it.test).stream())
         .toList();
   }
 
@@ -285,19 +360,11 @@ final class LikeliestFirst implements RunOrder {
         .toList();
   }
 
-  /** Whether the seed or the scenario that failed last time has been run on this code. */
+  /** Whether the test has had its first look, which repeats whatever failed last time. */
   boolean isRetried(TestProgress test) {
-    OptionalInt seedNumber = firstSeedNumber(test.name());
     return test.isFinished()
         || previewed.contains(test.name())
-        || test.runs().stream()
-            .anyMatch(run -> seedNumber.equals(OptionalInt.of(run.key().seedNumber())));
-  }
-
-  private Optional<StoredRun> retriedRun(TestProgress test) {
-    return suspectFor(test.name())
-        .flatMap(
-            suspect -> test.runs().stream().filter(it -> it.key().equals(suspect.key())).findAny());
+        || runsWithSeed(test, firstSeed(test.name())).findAny().isPresent();
   }
 
   Optional<Failed> suspectFor(String test) {

@@ -132,7 +132,10 @@ final class LiveReport {
   }
 
   private Optional<PartProgress> due(List<PartProgress> parts) {
-    return order.partToShow(parts).filter(part -> unexplained == null && needsReport(part));
+    return order.partsToShow(parts).reversed().stream()
+        .takeWhile(part -> !shownByPart.containsKey(part.part().name()))
+        .filter(part -> unexplained == null && needsReport(part))
+        .reduce((_, earlier) -> earlier);
   }
 
   private boolean needsReport(PartProgress part) {
@@ -179,7 +182,10 @@ final class LiveReport {
 
   /** Whether there is nothing left to run or to print. */
   synchronized boolean isSettled(List<PartProgress> parts) {
-    return unexplained == null && due(parts).isEmpty() && order.unfinished(parts).isEmpty();
+    return unexplained == null
+        && due(parts).isEmpty()
+        && order.unfinished(parts).isEmpty()
+        && !order.awaitsEarlierRuns(parts);
   }
 
   /** Prints what is known of the failure to fix next, unless it has all been printed. */

@@ -59,6 +59,13 @@ record PartSelection(Set<String> asked, Set<String> included) {
         .or(() -> failing.stream().findFirst());
   }
 
+  /** Whether {@link #firstFailing} would prefer this part to the other if both failed. */
+  boolean isMoreUrgent(PartProgress part, PartProgress other, List<PartProgress> parts) {
+    return wasAskedFor(part) == wasAskedFor(other)
+        ? parts.indexOf(part) < parts.indexOf(other)
+        : wasAskedFor(part);
+  }
+
   boolean wasAskedFor(PartProgress part) {
     return asked.contains(part.part().name());
   }

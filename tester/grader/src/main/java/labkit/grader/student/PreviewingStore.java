@@ -2,7 +2,6 @@ package labkit.grader.student;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import labkit.grader.RunRequest;
 import labkit.grader.RunStore;
 import labkit.grader.SubmissionRunner;
@@ -33,16 +32,9 @@ record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, 
     Optional<Search> preview = order.previewOf(key.test());
     RunRequest request = preview.map(whole::searching).orElse(whole);
     work.onRunStarted(key.test(), preview.isPresent() ? () -> 0 : runner::shareDone);
-    order.onRunBegun(key.test());
-    StoredRun run;
-    try {
-      run =
-          status.whileDoing(
-              () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
-    } catch (CancellationException e) {
-      order.onRunGivenUp(key.test());
-      throw e;
-    }
+    StoredRun run =
+        status.whileDoing(
+            () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
     work.onRunEnded(key.test());
     if (preview.isPresent() && !run.hasFailed()) {
       order.onPreviewPassed(key.test());

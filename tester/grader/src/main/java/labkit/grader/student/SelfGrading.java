@@ -261,13 +261,16 @@ final class SelfGrading {
     try (team) {
       runQueue.run(List.of(this::compileAndQueueRuns), team.threads());
     }
-    if (auditQueue.isStopped()) {
-      return;
+    if (auditQueue.isStopped()
+        || !standing().isRunnable()
+        || standing().firstPartNotPassed().isPresent()) {
+      auditQueue.stop();
     }
-    Standing standing = standing();
-    if (standing.isRunnable() && standing.firstPartNotPassed().isEmpty()) {
+    status.summarize(() -> "finishing the audit and the search for data races");
+    auditQueue.run(List.of(), /* threads= */ 0); // waits for the threads of a head start
+    if (!auditQueue.isStopped()) {
       audit(
-          new SubmissionAudit(settings, build().intake(), standing.audits(), this::onAudited),
+          new SubmissionAudit(settings, build().intake(), standing().audits(), this::onAudited),
           raceChecks(races));
     }
   }
@@ -318,6 +321,11 @@ final class SelfGrading {
     }
 
     @Override
+    public void onHelpWanted(Job job) {
+      runQueue.offer(job);
+    }
+
+    @Override
     public void onSlowRun(String test, List<String> note) {
       if (order.markSlow(test)) {
         runs.reorder();
@@ -341,21 +349,19 @@ final class SelfGrading {
     List<PartProgress> parts = runs.progress();
     List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
     List<PartProgress> unfinished = order.unfinished(parts);
+    boolean isWaiting = order.awaitsEarlierRuns(parts);
     status.summarize(() ->
-        unfinished.isEmpty() && headStart.isWorthFinishing(parts)
-            ? "finishing the audit and the search for data races"
+        isWaiting
+            ? "found a failure, and checking for an earlier one"
             : work.describe(selected, unfinished));
     live.update(parts);
-    if (order.awaitsEarlierTest(parts)) {
-      return; // its thread reports next
-    }
     for (Optional<StoredRun> due = live.announce(runs.progress());
         due.isPresent();
         due = live.announce(runs.progress())) {
       addTraces(due.get(), runner);
       live.explain(runs.progress());
     }
-    if (live.isSettled(runs.progress()) && !headStart.isWorthFinishing(runs.progress())) {
+    if (live.isSettled(runs.progress())) {
       runQueue.stop(); // another thread may be running a test that no longer matters
     } else if (headStart.tryBegin(cores(), selected, work.shareDone(selected, unfinished))) {
       auditEarly(selected);
@@ -372,13 +378,16 @@ final class SelfGrading {
     SubmissionAudit audit =
         new SubmissionAudit(settings, build().intake(), standing().audits(), _ -> {});
     for (String test : Audits.expectedTests(plan, settings.testList())) {
-      runQueue.submit(runner -> {
+      auditQueue.submit(runner -> {
         if (!cache.hasPassedAudit(test) && audit.passes(runner, test)) {
           cache.addPassedAudit(test);
         }
       });
     }
-    raceChecks(new RaceCheck(settings.testList(), cache)).forEach(runQueue::submit);
+    raceChecks(new RaceCheck(settings.testList(), cache)).forEach(auditQueue::submit);
+    for (int i = 0; i < cores() / 2; i++) {
+      auditQueue.addThread();
+    }
   }
 
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
@@ -25,7 +27,10 @@ import labkit.grader.grades.TestList;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.runner.ProgressLine;
 import labkit.verdict.Search;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveReportTest {
 
@@ -33,10 +38,13 @@ class LiveReportTest {
   private static final StoredRun FAILS_4B = RunFixtures.failed("TestBasic4B", 1, "late");
 
   private final List<String> printed = new ArrayList<>();
-  private final RunJournal journal = new RunJournal();
+  private final TestList tests = TestList.read(ProjectLayout.CURRENT);
+  private RunJournal journal = new RunJournal();
   private final ByteArrayOutputStream terminal = new ByteArrayOutputStream();
   private final StatusLine status =
       new StatusLine(new ProgressLine(terminal, /* redrawsInPlace= */ true, Duration.ZERO));
+
+  LiveReportTest() throws IOException {}
 
   @Test
   void saysOnceThatTheFailedSeedPasses() throws IOException {
@@ -130,18 +138,36 @@ class LiveReportTest {
     assertThat(live.announce(parts())).contains(FAILS_4B);
   }
 
-  @Test
-  void aFailureWaitsForAnEarlierQuickTestOnlyWhileThatIsRunning() throws IOException {
-    LikeliestFirst order = orderAfter();
-    journal.add(RunFixtures.failed("TestExploreCalls4A", 1, "later"));
-    assertThat(order.awaitsEarlierTest(parts())).isFalse();
+  /** Threads may finish the runs in any order. A run's number is its place in the usual one. */
+  @ParameterizedTest
+  @CsvSource({"45, 4", "35, 3", "23, 2 3", "245, 2 4", "134, 1", "5, 5"})
+  void showsTheSameFailuresWhicheverRunFinishesFirst(String failing, String shown)
+      throws IOException {
+    List<StoredRun> runs = new ArrayList<>();
+    for (String run : "Basic4A:1 Basic4B:1 ExploreCalls4A:1 Basic4A:2 Basic4B:2".split(" ", -1)) {
+      String test = "Test" + StringUtils.substringBefore(run, ':');
+      int seed = run.endsWith("1") ? 1 : 2;
+      String number = Integer.toString(runs.size() + 1);
+      runs.add(
+          failing.contains(number)
+              ? RunFixtures.failed(test, seed, number)
+              : RunFixtures.passed(test, seed));
+    }
+    Random random = new Random(1);
+    for (int i = 0; i < 20; i++) {
+      Collections.shuffle(runs, random);
+      printed.clear();
+      journal = new RunJournal();
+      LiveReport live = report(orderAfter());
+      for (StoredRun run : runs) {
+        finish(live, run);
+      }
 
-    order.onRunBegun("TestBasic4A");
-    assertThat(order.awaitsEarlierTest(parts())).isTrue();
-
-    journal.add(FAILS_4A);
-    assertThat(order.awaitsEarlierTest(parts())).isFalse();
-    assertThat(report(order).announce(parts())).contains(FAILS_4A);
+      assertThat(printed)
+          .filteredOn(line -> line.contains("Fatal"))
+          .map(line -> StringUtils.substringAfterLast(line, ' '))
+          .containsExactly(shown.split(" ", -1));
+    }
   }
 
   @Test
@@ -166,10 +192,6 @@ class LiveReportTest {
     assertThat(headStart.tryBegin(8, parts(), 0.2)).isFalse();
     assertThat(headStart.tryBegin(8, parts(), 0.9)).isTrue();
     assertThat(headStart.tryBegin(8, parts(), 0.9)).as("only once").isFalse();
-    assertThat(headStart.isWorthFinishing(parts())).isTrue();
-
-    journal.add(FAILS_4B);
-    assertThat(headStart.isWorthFinishing(parts())).isFalse();
   }
 
   @Test
@@ -215,13 +237,12 @@ class LiveReportTest {
   private void finish(LiveReport live, StoredRun run) throws IOException {
     journal.add(run);
     live.update(parts());
-    if (live.announce(parts()).isPresent()) {
+    while (live.announce(parts()).isPresent()) {
       live.explain(parts());
     }
   }
 
-  private List<PartProgress> parts() throws IOException {
-    TestList tests = TestList.read(ProjectLayout.CURRENT);
+  private List<PartProgress> parts() {
     return PartProgress.of(new Scorer(SampleHandout.PLAN, tests, "kit", "key"), journal);
   }
 }
