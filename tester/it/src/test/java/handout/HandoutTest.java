@@ -140,6 +140,14 @@ class HandoutTest {
   }
 
   @Test
+  void itsTablesOfChoicesNameNoVersion() {
+    assertThat(HandoutCopy.shared().folder().resolve("scripts/raft/choices.txt"))
+        .content()
+        .contains(" continued")
+        .doesNotContain("since 1.");
+  }
+
+  @Test
   void hasTheScriptsOfItsLabs() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> file.startsWith("scripts"))

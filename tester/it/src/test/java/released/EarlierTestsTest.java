@@ -47,8 +47,13 @@ class EarlierTestsTest {
       assertThat(FileTree.files(folder))
           .as("record a change for earlier rules as in CONTRIBUTING.md, rather than guarding it")
           .isNotEmpty()
-          .noneMatch(file -> VERSION.matcher(SourceText.of(file).text()).find());
+          .noneMatch(file -> VERSION.matcher(asHandedOut(file)).find());
     }
+  }
+
+  private static String asHandedOut(Path file) {
+    String text = SourceText.of(file).text();
+    return file.endsWith("choices.txt") ? ChoiceTable.withoutVersions(text) : text;
   }
 
   @Test
