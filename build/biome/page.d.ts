@@ -213,13 +213,16 @@ interface RecordedField {
 interface CodeTrace {
   files: { name: string; text: string }[];
   methods: { name: string; file: number; isLambda: boolean }[];
-  sites: { method: number; line: number; loopEnd: number; guards: { from: number; to: number }[]; isEmpty: boolean }[];
+  sites: { method: number; line: number; loopEnd: number; guards: { from: number; to: number }[]; isEmpty: boolean; isSilent: boolean; callees: number[]; enders?: number[]; lastRuns: { server: number; step: number; micros: number }[] }[];
   fields: string[];
-  calls: { server: number; incarnation: number; thread: number; caller: number; length: number; hasReturned: boolean }[];
+  calls: { server: number; incarnation: number; thread: number; caller: number; length: number; hasReturned: boolean; self: number }[];
   steps: { site: number; call: number; position: number; micros: number; exit: number }[];
   values: CodeValue[];
-  starts: { reason: string; step: number; remark: string }[];
+  starts: { reason: string; step: number; remark: string; wrong: number }[];
   rpcs: { id: number; sender: number; handler: number }[];
+  states: { type: string; shape: string; parts: { key: any; text: string; state: number; writer: number; from: number; until: number }[] }[];
+  waiting: number[];
+  startMicros: number;
   endMicros: number;
   isSameRun: boolean;
 }
@@ -233,10 +236,12 @@ interface CodeValue {
   from: number;
   producer: number;
   route: string;
+  change: number;
+  state: number;
   access?: { field: number; owner: number; changes: number; isChange: boolean; guards: number[] };
 }
 
-type Place = { step: number; value?: number; field?: number; note?: string };
+type Place = { step: number; value?: number; field?: number; absent?: number; expanded?: number; isEntry?: boolean; note?: string };
 
 /** The syntax highlighter, which PageWriter.java puts before the page's own script. */
 declare const Prism: { tokenize(text: string, grammar: object): unknown[]; languages: { java: object } };
@@ -247,7 +252,7 @@ type Moment = { micros: number; event: number; step?: number };
 /** The elements that are more than an HTMLElement, by ID. */
 type ElementById<Id> = Id extends 'lanes' | 'overview'
   ? HTMLCanvasElement
-  : Id extends 'help' | 'report' | 'as-script' | 'syntax'
+  : Id extends 'help' | 'code-help' | 'report' | 'as-script' | 'syntax'
     ? HTMLDialogElement
     : Id extends 'find' | 'key' | 'scrubber' | 'name' | 'request-key' | 'lock'
       ? HTMLInputElement
@@ -276,7 +281,8 @@ interface Uint8ArrayConstructor {
 type AccessRow = [number, number, number, boolean, ...number[]];
 
 /** A CodeTrace as PageCode.java writes it. data/code.js names the columns of its rows. */
-interface StoredCodeTrace extends Omit<CodeTrace, 'steps' | 'values'> {
+interface StoredCodeTrace extends Omit<CodeTrace, 'steps' | 'values' | 'states'> {
+  states: { type: string; shape: string; parts: [string, string, number, number, number, number][] }[];
   steps: [number, number, number, number, number][];
-  values: [number, string, string, string, string, number, number, string, AccessRow | undefined][];
+  values: [number, string, string, string, string, number, number, string, number, number, AccessRow | undefined][];
 }

@@ -3,10 +3,15 @@ package term;
 import static org.assertj.core.api.Assertions.assertThat;
 import static term.GradedClass.THROWING;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Objects;
+import java.util.zip.GZIPInputStream;
 import labkit.FileTree;
 import labkit.KitVersion;
 import labkit.MoreOf;
@@ -93,6 +98,26 @@ class CanariesTest {
         .isDirectoryContaining("glob:**.html")
         .isDirectoryContaining("glob:**.zip");
     assertThat(Canaries.findIn(graded.folder())).isEmpty();
+  }
+
+  @Test
+  void theTimelineForACheckOffShowsOnlyTheStudentsCode() throws Exception {
+    String printed =
+        Instructor.run(
+            "build/grade replay '%s' %s TestScriptOverwritten4A --timeline"
+                .formatted(GradedClass.get().out(), GradedClass.RIGHT));
+    assertThat(printed).contains("TestScriptOverwritten4A passed; open ");
+
+    Path page = Path.of(StringUtils.substringAfter(printed, "; open ").strip());
+    byte[] packed =
+        Base64.getDecoder()
+            .decode(StringUtils.substringBetween(Files.readString(page), "gzip+base64\">", "<"));
+    try (InputStream data = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+      assertThat(new String(data.readAllBytes(), StandardCharsets.UTF_8))
+          .contains("rsm/Rsm.java", "\"STAGE\"")
+          .doesNotContain("raft/Raft.java")
+          .doesNotContain(Canaries.read().all());
+    }
   }
 
   @Test

@@ -16,6 +16,7 @@ import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
 import labkit.events.ViolationKind;
 import labkit.mutation.Claim;
+import labkit.mutation.Claim.Check;
 import labkit.mutation.Claim.Verdict;
 import labkit.mutation.InnocentLayer;
 import labkit.mutation.LineTrace.Visit;
@@ -126,31 +127,66 @@ class PlantedLiesTest {
 
   @ParameterizedTest
   @CsvSource({"2, 4, UPHELD", "2, 5, FALSE", "4, 5, UPHELD", "4, 4, FALSE"})
-  void checksAValueInTheCodeView(int second, String value, Claim.Verdict verdict) {
-    CodeTrace.Value read =
-        new CodeTrace.Value(
-            0,
-            Role.READ,
-            "term",
-            value,
-            Origin.COPY,
-            OMITTED,
-            OMITTED,
-            Origin.COPY,
-            new CodeTrace.Access(0, 1, 1, /* isChange= */ false, List.of()));
+  void checksAValueInTheCodeView(int second, String value, Verdict verdict) {
+    assertThat(check(Check.CODE_VIEW, 20, List.of(second), access(0, Role.READ, value, OMITTED)))
+        .containsExactly(verdict);
+  }
+
+  /** A collection that has changed since it was stored did not come from there. */
+  @ParameterizedTest
+  @CsvSource({"3, 5, UPHELD", "1, 5, FALSE", "3, {}, UPHELD", "1, {}, FALSE"})
+  void checksAnOriginInTheCodeView(int writtenAt, String value, Verdict verdict) {
+    assertThat(
+            check(
+                Check.CODE_VIEW_ORIGINS,
+                20,
+                List.of(writtenAt, 4),
+                access(0, Role.WRITE, value, OMITTED),
+                access(1, Role.READ, value, 0)))
+        .containsExactly(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, UPHELD", "23, FALSE"})
+  void checksAMarkInTheCodeView(int line, Verdict verdict) {
+    assertThat(check(Check.CODE_VIEW_MARKS, line, List.of(2))).containsExactly(verdict);
+  }
+
+  private static CodeTrace.Value access(int step, Role role, String text, int from) {
+    CodeTrace.Access access = new CodeTrace.Access(0, 1, 1, role == Role.WRITE, List.of());
+    return new CodeTrace.Value(
+        step, role, "term", text, Origin.COPY, from, from, Origin.COPY, ABSENT, ABSENT, access);
+  }
+
+  /** The trace has one line, which runs at each of these times. */
+  private static List<Verdict> check(
+      Check check, int line, List<Integer> seconds, CodeTrace.Value... values) {
     CodeTrace trace =
         new CodeTrace(
-            List.of(),
+            List.of(new CodeTrace.SourceFile("raft/Raft.java", "")),
             List.of(new CodeTrace.Method("Raft.adopt", 0, /* isLambda= */ false)),
-            List.of(new CodeTrace.Site(0, 20, ABSENT, List.of(), /* isEmpty= */ false)),
+            List.of(
+                new CodeTrace.Site(
+                    0, line, ABSENT, List.of(), false, false, List.of(), null, List.of())),
             List.of("term"),
-            List.of(new CodeTrace.Call(0, 0, 1, ABSENT, 1, /* hasReturned= */ true)),
-            List.of(new CodeTrace.Step(0, 0, 0, second * 1_000_000L, ABSENT)),
-            List.of(read),
+            seconds.stream()
+                .map(_ -> new CodeTrace.Call(0, 0, 1, ABSENT, 1, true, ABSENT))
+                .toList(),
+            seconds.stream()
+                .map(it -> new CodeTrace.Step(0, seconds.indexOf(it), 0, it * 1_000_000L, ABSENT))
+                .toList(),
+            List.of(values),
             List.of(),
             List.of(),
+            List.of(),
+            List.of(),
+            0,
             5_000_000,
             /* isSameRun= */ true);
-    assertThat(new ValueWitness(trace).check(HISTORY)).map(Claim::verdict).containsExactly(verdict);
+    return new ValueWitness(trace)
+        .check(HISTORY, VISITS).stream()
+            .filter(it -> it.check() == check)
+            .map(Claim::verdict)
+            .toList();
   }
 }

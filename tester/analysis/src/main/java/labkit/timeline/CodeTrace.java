@@ -4,11 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An excerpt of what a solution's code did in a failed run, for the timeline's Code view. Items
- * refer to each other by their indexes in these lists, or by {@link #ABSENT} or {@link #OMITTED}.
+ * An excerpt of what a solution's code did in a run, for the timeline's Code view. Items refer to
+ * each other by their indexes in these lists, or by {@link #ABSENT} or {@link #OMITTED}.
  *
  * @param steps in the order in which they ran
  * @param starts where to begin looking, best first; never empty
+ * @param states the objects whose fields or elements can be shown
+ * @param waiting the steps at which threads were blocked when the recording stopped
+ * @param startMicros the recorder has dropped all but a few steps before this time
  * @param endMicros when the recording stopped
  * @param isSameRun false if an experiment has changed the run's timing
  */
@@ -22,6 +25,9 @@ public record CodeTrace(
     List<Value> values,
     List<Start> starts,
     List<Rpc> rpcs,
+    List<State> states,
+    List<Integer> waiting,
+    long startMicros,
     long endMicros,
     boolean isSameRun) {
 
@@ -42,8 +48,23 @@ public record CodeTrace(
    * @param loopEnd if a loop starts here, its last site
    * @param guards the ways out of branches that lead here
    * @param isEmpty whether it only leaves a block
+   * @param isSilent whether it ends the block above its line, so that the line has not run
+   * @param callees the methods that it may call or start
+   * @param enders if it may block, the sites that could end that wait
+   * @param lastRuns one for each server on which it ran, and one more if it ever failed to finish
    */
-  public record Site(int method, int line, int loopEnd, List<Edge> guards, boolean isEmpty) {}
+  public record Site(
+      int method,
+      int line,
+      int loopEnd,
+      List<Edge> guards,
+      boolean isEmpty,
+      boolean isSilent,
+      List<Integer> callees,
+      @Nullable List<Integer> enders,
+      List<LastRun> lastRuns) {}
+
+  public record LastRun(int server, int step, long micros) {}
 
   public record Edge(int from, int to) {}
 
@@ -53,9 +74,16 @@ public record CodeTrace(
    * @param incarnation how often its server had crashed
    * @param caller the step that made the call, sent the request or created the lambda
    * @param length how many steps it took, including the omitted ones
+   * @param self the state of the server or clerk that it belongs to
    */
   public record Call(
-      int server, int incarnation, int thread, int caller, int length, boolean hasReturned) {}
+      int server,
+      int incarnation,
+      int thread,
+      int caller,
+      int length,
+      boolean hasReturned,
+      int self) {}
 
   /**
    * One execution of a site.
@@ -72,6 +100,8 @@ public record CodeTrace(
    * @param from the value to which {@code origin} refers
    * @param producer the value at the end of that chain of plain copies
    * @param route the least certain link in that chain
+   * @param change if it is an object, its last change up to then
+   * @param state if it is a collection that {@code text} abridges, its elements
    */
   public record Value(
       int step,
@@ -82,6 +112,8 @@ public record CodeTrace(
       int from,
       int producer,
       Origin route,
+      int change,
+      int state,
       @Nullable Access access) {}
 
   /**
@@ -92,6 +124,28 @@ public record CodeTrace(
    * @param guards the last steps that tested a condition that guards a change
    */
   public record Access(int field, int owner, int changes, boolean isChange, List<Integer> guards) {}
+
+  /** An object's history. It has no parts if there was no room for them. */
+  public record State(String type, Shape shape, List<Part> parts) {}
+
+  public enum Shape {
+    OBJECT,
+    LIST,
+    SET,
+    MAP,
+    ATOMIC,
+    FUTURE
+  }
+
+  /**
+   * What a field or an element held from one moment until another. Moment {@code 2n} is when step
+   * {@code n} begins, and moment {@code 2n + 1} is just before any thread takes another step.
+   *
+   * @param key empty for a collection's size, and for the value of a future or an atomic variable
+   * @param text empty if it has a {@code state} of its own
+   * @param writer a step
+   */
+  public record Part(String key, String text, int state, int writer, int from, int until) {}
 
   public enum Role {
     ARGUMENT,
@@ -120,18 +174,31 @@ public record CodeTrace(
     FORGOTTEN
   }
 
-  /** {@code remark} is what the report says about a suspect line, and otherwise empty. */
-  public record Start(Reason reason, int step, String remark) {}
+  /**
+   * A place to begin looking.
+   *
+   * @param remark what the report says about a suspect line, or a line of a script; or else empty
+   * @param wrong the value that the failure is about
+   */
+  public record Start(Reason reason, int step, String remark, int wrong) {}
 
   public enum Reason {
     EXCEPTION,
     FAILED_CALL,
+    /** Where the failed call is blocked. */
+    WAITING_CALL,
+    /** The failed call's last decision to try again. */
+    RETRY,
     WRONG_EVENT,
-    STUCK_THREAD,
+    /** The test failed just after this step returned to it. */
+    LAST_CALL,
+    /** A rerun has shown that waking this thread ends the hang. */
+    UNWOKEN,
     SUSPECT,
-    LAST_MESSAGE,
-    WAITING_THREAD,
-    LAST_STEP
+    LONG_WAIT,
+    LAST_STEP,
+    /** In a run that has passed, something that a line of its script set off. */
+    STAGE
   }
 
   /** The steps that sent a request and that began to handle it. */

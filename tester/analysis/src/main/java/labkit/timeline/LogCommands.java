@@ -50,6 +50,7 @@ public final class LogCommands {
   private record EntryIdentity(Position position, int commandHash) {}
 
   private final Map<Position, List<String>> labels = new LinkedHashMap<>();
+  private final List<Entry> acceptedCommands = new ArrayList<>();
   private final Set<EntryIdentity> seen = new HashSet<>();
   private final Set<Integer> indexesReadFromRpcs = new HashSet<>();
 
@@ -83,7 +84,7 @@ public final class LogCommands {
 
   /** Records a command that a leader accepted from a script. It might never be replicated. */
   public void onAccepted(Event.Accepted accepted, String command) {
-    add(new Position(accepted.index(), accepted.term()), command);
+    acceptedCommands.add(new Entry(accepted.index(), accepted.term(), command));
   }
 
   /** Records an applied command, unless a readable AppendEntries has carried its index. */
@@ -94,10 +95,19 @@ public final class LogCommands {
   }
 
   public List<Entry> entries() {
+    // A Raft that hides its no-op entries gives its commands other indexes than its RPCs do.
+    if (acceptedCommands.stream().noneMatch(this::isAtNoOp)) {
+      acceptedCommands.forEach(it -> add(new Position(it.index, it.term), it.text));
+    }
     return labels.entrySet().stream()
         .map(
             it -> new Entry(it.getKey().index, it.getKey().term, String.join(" / ", it.getValue())))
         .toList();
+  }
+
+  private boolean isAtNoOp(Entry command) {
+    return labels.getOrDefault(new Position(command.index, command.term), List.of()).stream()
+        .anyMatch(it -> it.matches("(?i)no.?op"));
   }
 
   private void add(Position position, String label) {

@@ -57,7 +57,8 @@ import picocli.CommandLine.Spec;
       GradebookCommand.class,
       CalibrateCommand.class,
       SlurmCommand.class,
-      ExportAutograderCommand.class
+      ExportAutograderCommand.class,
+      ReplayCommand.class
     })
 public final class GraderCommand {
 
@@ -278,34 +279,6 @@ public final class GraderCommand {
     System.out.println(
         lines.isEmpty() ? "no differences" : Plurals.of(lines.size(), "difference", "differences"));
     return lines.isEmpty() ? EXIT_OK : EXIT_PARTIALLY_GRADED;
-  }
-
-  @Command(
-      name = "replay",
-      description = {
-        "Prints the command that replays one graded run.",
-        "The command contains a hidden seed, so keep it private."
-      },
-      footer = "  build/grade replay grading/marks ada TestBasic4A 17 --key grading/plan.json.key",
-      exitCodeList = {HELP_EXIT_OK, HELP_EXIT_USAGE})
-  int replay(
-      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out,
-      @Parameters(
-              paramLabel = "ID",
-              description = "The submission's ID, which is its folder name in OUT.")
-          String id,
-      @Parameters(paramLabel = "TEST", description = "A test in the plan.") String test,
-      @Parameters(
-              paramLabel = "K",
-              description = "Which of the test's seeds to use, counting from 1.")
-          int seedNumber,
-      @Option(names = "--key", paramLabel = "FILE", required = true, description = HELP_KEY)
-          Path key)
-      throws IOException {
-    System.out.println(HiddenSeedReplays.open(project, out, key).command(id, test, seedNumber));
-    System.err.println(
-        "This command runs the student's code outside the sandbox, so read the code first.");
-    return EXIT_OK;
   }
 
   @Command(

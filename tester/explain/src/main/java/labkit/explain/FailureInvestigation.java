@@ -27,6 +27,7 @@ import labkit.explain.code.Hints;
 import labkit.explain.code.Investigation;
 import labkit.explain.code.Investigation.Product;
 import labkit.explain.code.Lead;
+import labkit.explain.code.Walkthrough;
 import labkit.timeline.CodeTrace;
 import labkit.usercode.ClassList;
 import labkit.usercode.CodeOrigin;
@@ -77,10 +78,7 @@ final class FailureInvestigation {
       Investigation.Question question,
       ReportDraft report,
       Supplier<Optional<Throwable>> replay) {
-    List<String> classes =
-        ClassList.SOLUTION.read().stream()
-            .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
-            .toList();
+    List<String> classes = usersClasses();
     Set<Product> wanted = EnumSet.noneOf(Product.class);
     Duration cpuLimit =
         Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(report.runCpuTime().multipliedBy(MAX_SLOWDOWN));
@@ -106,6 +104,21 @@ final class FailureInvestigation {
                   Report::plus);
     }
     return lines;
+  }
+
+  private static List<String> usersClasses() {
+    return ClassList.SOLUTION.read().stream()
+        .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
+        .toList();
+  }
+
+  /** Gives the log of a run that has passed a {@link CodeTrace}. {@code replay} repeats the run. */
+  static void recordCode(EventLog log, Runnable replay) {
+    long endNanos = log.entries().stream().mapToLong(RecordedEvent::nanos).max().orElse(0);
+    log.details()
+        .attach(
+            CodeTrace.class,
+            Walkthrough.record(usersClasses(), endNanos, MAX_CPU_LIMIT.multipliedBy(2), replay));
   }
 
   /** For a violation that has not failed its run. */

@@ -102,7 +102,12 @@ final class VerdictExplainer implements Explanation {
     } else if (FailureInvestigation.isPossible(setup)) {
       announceOpening(it -> it.only(Role.REMARK, Role.MESSAGE));
       reruns.ifPresent(it -> it.investigate(report));
+
       announceOpening(UnaryOperator.identity());
+
+      if (report.failure().isEmpty() && setup.artifacts().includesPassingRuns()) {
+        reruns.ifPresent(it -> it.recordCode(report.evidence()));
+      }
     }
   }
 

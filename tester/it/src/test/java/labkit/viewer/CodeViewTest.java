@@ -11,7 +11,6 @@ import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import mutants.Patch;
 import mutants.PatchedSolution;
-import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -128,7 +127,8 @@ class CodeViewTest extends BrowserTest {
             .text();
     assertThat(page).as(printed).exists();
     browser().open(page, WIDTH, HEIGHT);
-    browser().press("c");
+    browser().clickOn("#go-to-code");
+    browser().frame();
     return printed;
   }
 
@@ -159,10 +159,12 @@ class CodeViewTest extends BrowserTest {
     assertThat(printed).containsOnlyOnce("seed 1: Fatal: ");
     assertThat(textOf("code-title")).startsWith("Clerk.get ");
 
-    follow(".current .result .content");
+    assertThat(texts("#code .wrong")).singleElement().asString().contains("returns GetReply");
+    follow(".wrong .content");
     assertThat(currentLine()).isEqualTo("waiter.complete(reply);");
     assertThat(textOf("code-arguments")).contains("args=PutArgs[");
-    assertThat(textOf("code-path")).contains("KvServer.request", "computed on that line");
+    assertThat(textOf("code-path"))
+        .contains("KvServer.request", "reply = GetReply[", " on that line");
     assertThat(number("page.cursor.micros"))
         .isEqualTo(number("page.code.trace.steps[page.code.place.step].micros"));
     assertThat(count("#injected")).isZero();
@@ -198,8 +200,7 @@ class CodeViewTest extends BrowserTest {
   private static void checkLinksFromOtherViews() {
     browser().clickOn("#show-report");
     browser().clickOn("#lines button");
-    assertThat(texts("#lines button").getFirst())
-        .contains(StringUtils.substringBefore(textOf("code-title"), " on "));
+    assertThat(textOf("code-title")).contains(texts("#lines button").getFirst());
 
     browser().press("t");
     browser().press("Escape");
@@ -229,10 +230,10 @@ class CodeViewTest extends BrowserTest {
         INDEX_STORED_AS_TEXT,
         "RUN='-run TestContractSnapshotIndex4C' rsm1");
     assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ");
-    follow("#code-starts li:nth-child(3) button");
-    assertThat(currentLine()).isEqualTo("message = applyChannel.receive();");
-    follow(".callee");
-
+    browser()
+        .evaluate(
+            "[...document.querySelectorAll('#code-source .line')].find((it) => it.textContent.includes('index <= lastApplied')).click()");
+    browser().frame();
     follow("[data-name=lastApplied] .name");
     assertThat(texts("#code-changes li").getFirst()).matches("lastApplied ← \\d{8}.*Rsm.restore.*");
     assertThat(textOf("code-changes")).contains("Before a restart");

@@ -106,7 +106,6 @@ final class ManualPictures {
   private static void followMissingKey(Chromium browser) {
     for (String link :
         List.of(
-            ".current .result .content",
             "#code-path li:nth-last-child(2) button",
             "[data-name=values] .name",
             "#code-changes button")) {
@@ -124,6 +123,7 @@ final class ManualPictures {
           it.textContent = it.textContent.replace(/[.].*/, ' ← {"k"=…}');
         });
         document.querySelector('[data-name=rsm]').remove();
+        document.getElementById('code-state').remove();
         """);
   }
 

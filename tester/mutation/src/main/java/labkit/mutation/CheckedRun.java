@@ -43,7 +43,11 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
           .details()
           .attachment(CodeTrace.class)
           .map(ValueWitness::new)
-          .ifPresent(values -> claims.addAll(values.check(runs.history(run, values.fields()))));
+          .ifPresent(view -> {
+            try (LineTrace trace = new LineTrace(view.needsLinesAt())) {
+              claims.addAll(view.check(runs.history(run, view.fields()), trace.work));
+            }
+          });
       results.add(
           gson.toJson(new CheckedRun(seed, run.failure().isPresent(), run.report(), claims)));
     }

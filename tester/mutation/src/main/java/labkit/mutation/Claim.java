@@ -5,8 +5,12 @@ public record Claim(Check check, Verdict verdict, String text) {
   public enum Check {
     INNOCENT_LAYER,
     SECOND_WITNESS,
-    /** The second witness, on the values in the Code view. */
-    CODE_VIEW
+    /** The second witness, on the values in the Code view and its pane of fields. */
+    CODE_VIEW,
+    /** The same on the lines that those values are said to come from. */
+    CODE_VIEW_ORIGINS,
+    /** The same on the lines that are marked as having run. */
+    CODE_VIEW_MARKS
   }
 
   public enum Verdict {

@@ -9,10 +9,15 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -52,9 +57,15 @@ public final class LineTrace implements AutoCloseable {
     }
   }
 
+  private static final String WORK = "<work>";
+
   private static volatile @Nullable LineTrace current;
 
   final List<Visit> visits = new ArrayList<>();
+
+  /** A line has done more than end the block above it. */
+  final List<Visit> work = new ArrayList<>();
+
   private final LongPredicate isWanted;
 
   /** Records at the wanted times, until it is closed. */
@@ -74,15 +85,16 @@ public final class LineTrace implements AutoCloseable {
     if (trace != null
         && Simulation.isRunning()
         && trace.isWanted.test(Simulation.nanosSinceStart())) {
-      trace.visits.add(
-          new Visit(
-              Simulation.nanosSinceStart(),
-              Inspection.runningThread(),
-              file,
-              method,
-              firstLine,
-              line,
-              callee));
+      (callee.equals(WORK) ? trace.work : trace.visits)
+          .add(
+              new Visit(
+                  Simulation.nanosSinceStart(),
+                  Inspection.runningThread(),
+                  file,
+                  method,
+                  firstLine,
+                  line,
+                  callee));
     }
   }
 
@@ -126,6 +138,7 @@ public final class LineTrace implements AutoCloseable {
     private final List<String> source;
     private int firstLine;
     private int line;
+    private boolean hasWorked;
 
     Probes(String file, String method, List<String> source) {
       this.file = file;
@@ -135,6 +148,17 @@ public final class LineTrace implements AutoCloseable {
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
+      if (element instanceof Instruction instruction
+          && line > 0
+          && !hasWorked
+          && isWork(instruction)) {
+        probe(code, WORK);
+        hasWorked = true;
+      }
+      hasWorked &=
+          !(element instanceof LabelTarget
+              || element instanceof LineNumber
+              || element instanceof BranchInstruction);
       switch (element) {
         case LineNumber number -> {
           line = number.line();
@@ -154,6 +178,12 @@ public final class LineTrace implements AutoCloseable {
         }
         default -> code.with(element);
       }
+    }
+
+    private boolean isWork(Instruction instruction) {
+      return !source.get(line - 1).matches(" *} *(catch|else|finally)\\b[^;]*")
+          || !(instruction instanceof LoadInstruction
+              || List.of(Opcode.GOTO, Opcode.MONITOREXIT).contains(instruction.opcode()));
     }
 
     private void probe(CodeBuilder code, String callee) {

@@ -1,15 +1,23 @@
 package labkit.mutation;
 
+import static labkit.timeline.CodeTrace.ABSENT;
+
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
+import labkit.mutation.Claim.Check;
+import labkit.mutation.Claim.Verdict;
+import labkit.mutation.LineTrace.Visit;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.CodeTrace.Origin;
 import labkit.timeline.CodeTrace.Role;
@@ -17,52 +25,131 @@ import labkit.timeline.CodeTrace.Step;
 import labkit.timeline.CodeTrace.Value;
 
 /**
- * Checks the Code view's values against {@code FIELD=}'s record of the same run. It covers the
- * numbers, booleans and enums that a server's methods read from or write to their own fields.
+ * Checks the Code view against two other records of the same run. {@code FIELD=}'s covers the
+ * numbers, booleans and enums in a server's own fields, and where those and its collections came
+ * from. {@link LineTrace}'s covers the lines that are marked as having run.
  */
 public record ValueWitness(CodeTrace trace) {
 
   private static final Pattern SCALAR = Pattern.compile("-?\\d+|true|false|[A-Z_]+");
+
+  /** A change to an element is none to its collection. */
+  private static final Pattern INSIDE_ELEMENT = Pattern.compile("\\[.*?][.\\[]");
 
   /** A statement takes a moment. */
   private static final long TOLERANCE_MICROS = 100;
 
   /** The fields whose history {@link #check} needs. */
   public Set<String> fields() {
-    return checkableValues().map(Value::name).collect(Collectors.toSet());
+    return fieldAccesses().map(Value::name).collect(Collectors.toSet());
   }
 
-  private Stream<Value> checkableValues() {
+  /** Accepts the times, in nanoseconds, at which {@link #check} needs to know the lines. */
+  LongPredicate needsLinesAt() {
+    Set<Long> micros = trace.steps().stream().map(Step::micros).collect(Collectors.toSet());
+    return nanos -> micros.contains(nanos / 1000);
+  }
+
+  private Stream<Value> fieldAccesses() {
     return trace.values().stream()
         .filter(it -> trace.isSameRun() && it.role() != Role.LINK && serverOf(it) >= 0)
         .filter(
             it -> it.access() != null && it.name().equals(trace.fields().get(it.access().field())))
-        .filter(it -> SCALAR.matcher(it.text()).matches());
+        .filter(it -> SCALAR.matcher(it.text()).matches() || it.text().matches("[\\[{].*"));
   }
 
-  public List<Claim> check(FieldHistory history) {
+  public List<Claim> check(FieldHistory history, List<Visit> work) {
     Map<String, List<FieldChange>> byField =
         history.changes().stream()
             .collect(
                 Collectors.groupingBy(
                     it -> it.owner() + "." + it.variable().type() + "." + it.variable().field()));
-    return checkableValues()
-        .map(value -> {
-          String field = "S" + serverOf(value) + "." + classOf(value) + "." + value.name();
-          List<FieldChange> changes = byField.get(field);
-          Claim.Verdict verdict =
-              changes == null
-                      || isAfterStop(value, history)
-                      || !history.notes().isEmpty()
-                      || changes.getFirst().variable().isStatic()
-                  ? Claim.Verdict.UNCHECKED
-                  : Claim.Verdict.of(wasHeld(value, changes) && matchesItsOrigin(value));
-          return new Claim(
-              Claim.Check.CODE_VIEW,
-              verdict,
-              "%s = %s at %d µs".formatted(field, value.text(), stepOf(value).micros()));
-        })
-        .toList();
+    List<Claim> claims = new ArrayList<>(checkMarks(work));
+    for (Value value : Stream.concat(fieldAccesses(), fieldsInPane()).toList()) {
+      String field = "S" + serverOf(value) + "." + classOf(value) + "." + value.name();
+      List<FieldChange> changes = byField.getOrDefault(field, List.of());
+      boolean isKnown =
+          !changes.isEmpty()
+              && !isAfterStop(value, history)
+              && history.notes().isEmpty()
+              && !changes.getFirst().variable().isStatic();
+      String text = "%s = %s at %d µs".formatted(field, value.text(), stepOf(value).micros());
+      if (SCALAR.matcher(value.text()).matches()) {
+        claims.add(
+            new Claim(
+                Check.CODE_VIEW,
+                isKnown ? Verdict.of(wasHeld(value, changes)) : Verdict.UNCHECKED,
+                text));
+      }
+      originOf(value)
+          .ifPresent(origin ->
+              claims.add(
+                  new Claim(
+                      Check.CODE_VIEW_ORIGINS,
+                      isKnown ? Verdict.of(cameFrom(value, origin, changes)) : Verdict.UNCHECKED,
+                      "%s came from %s at %d µs"
+                          .formatted(text, origin.name(), stepOf(origin).micros()))));
+    }
+    return claims;
+  }
+
+  /** Each scalar that the pane shows for a server's own field, as a write by the step it names. */
+  private Stream<Value> fieldsInPane() {
+    Set<Integer> servers =
+        trace.calls().stream().map(CodeTrace.Call::self).collect(Collectors.toSet());
+    return servers.stream()
+        .filter(it -> it >= 0 && trace.isSameRun())
+        .map(trace.states()::get)
+        .flatMap(state ->
+            state.parts().stream()
+                .filter(it -> it.writer() >= 0 && SCALAR.matcher(it.text()).matches())
+                .map(it ->
+                    new Value(
+                        it.writer(),
+                        Role.WRITE,
+                        it.key(),
+                        it.text(),
+                        Origin.COMPUTED,
+                        ABSENT,
+                        ABSENT,
+                        Origin.COMPUTED,
+                        ABSENT,
+                        ABSENT,
+                        null))
+                .filter(it -> serverOf(it) >= 0 && classOf(it).equals(state.type())));
+  }
+
+  /** A step that continues its site after a call has no line of its own to begin. */
+  private List<Claim> checkMarks(List<Visit> work) {
+    Map<Long, List<Visit>> byMicros =
+        work.stream().collect(Collectors.groupingBy(it -> it.nanos() / 1000));
+    Map<Integer, Step> previous = new HashMap<>();
+    List<Claim> claims = new ArrayList<>();
+    for (Step step : trace.isSameRun() ? trace.steps() : List.<Step>of()) {
+      Step before = previous.put(step.call(), step);
+      boolean beginsSite =
+          step.position() == 0
+              || (before != null
+                  && before.position() + 1 == step.position()
+                  && before.site() != step.site());
+      CodeTrace.Site site = trace.sites().get(step.site());
+      String file = trace.files().get(trace.methods().get(site.method()).file()).name();
+      int server = trace.calls().get(step.call()).server();
+      if (beginsSite && !site.isSilent()) {
+        boolean hasRun =
+            byMicros.getOrDefault(step.micros(), List.of()).stream()
+                .anyMatch(it ->
+                    file.endsWith(it.file())
+                        && it.isOn(site.line())
+                        && it.thread().server().orElse(-1) == server);
+        claims.add(
+            new Claim(
+                Check.CODE_VIEW_MARKS,
+                Verdict.of(hasRun),
+                "%s:%d ran on S%d at %d µs".formatted(file, site.line(), server, step.micros())));
+      }
+    }
+    return claims;
   }
 
   /** {@code FIELD=} stops following a server just before its {@code kill} method is called. */
@@ -79,12 +166,7 @@ public record ValueWitness(CodeTrace trace) {
   /** Whether one of the server's objects had this value at some time during the step. */
   private boolean wasHeld(Value value, List<FieldChange> changes) {
     Step step = stepOf(value);
-    long endMicros =
-        trace.steps().subList(value.step() + 1, trace.steps().size()).stream()
-            .filter(it -> it.call() == step.call())
-            .mapToLong(Step::micros)
-            .findFirst()
-            .orElse(step.exit() == CodeTrace.ABSENT ? step.micros() : trace.endMicros());
+    long endMicros = endOf(value);
     Map<FieldChange.Variable, String> before = new HashMap<>();
     for (FieldChange change : changes) {
       long micros = change.nanos() / 1000;
@@ -97,12 +179,49 @@ public record ValueWitness(CodeTrace trace) {
     return before.containsValue(value.text());
   }
 
-  private boolean matchesItsOrigin(Value read) {
-    if (read.role() != Role.READ || read.origin() != Origin.COPY || read.from() < 0) {
-      return true;
+  private long endOf(Value value) {
+    Step step = stepOf(value);
+    return trace.steps().subList(value.step() + 1, trace.steps().size()).stream()
+        .filter(it -> it.call() == step.call())
+        .mapToLong(Step::micros)
+        .findFirst()
+        .orElse(step.exit() == ABSENT ? step.micros() : trace.endMicros());
+  }
+
+  /** The write that a click on a field's value leads to. */
+  private Optional<Value> originOf(Value read) {
+    if (read.role() != Role.READ
+        || read.origin() != Origin.COPY
+        || read.from() < 0
+        || read.change() == CodeTrace.OMITTED) {
+      return Optional.empty();
     }
     Value write = trace.values().get(read.from());
-    return write.role() == Role.LINK || write.text().equals(read.text());
+    Value change = read.change() < 0 ? write : trace.values().get(read.change());
+    return Optional.of(change.step() < write.step() ? write : change);
+  }
+
+  /** Whether the field had this value there, and kept it until it was read. */
+  private boolean cameFrom(Value read, Value origin, List<FieldChange> changes) {
+    boolean isScalar = SCALAR.matcher(read.text()).matches();
+    if (isScalar && origin.role() != Role.LINK && !origin.text().equals(read.text())) {
+      return false;
+    }
+    long from = endOf(origin) + TOLERANCE_MICROS;
+    long until = stepOf(read).micros();
+    Map<FieldChange.Variable, Boolean> hasKeptIt = new HashMap<>();
+    for (FieldChange change : changes) {
+      long micros = change.nanos() / 1000;
+      if (micros <= from) {
+        hasKeptIt.merge(
+            change.variable(),
+            !isScalar || change.value().equals(read.text()),
+            (old, now) -> now || (old && micros >= until));
+      } else if (micros < until && !INSIDE_ELEMENT.matcher(change.difference()).lookingAt()) {
+        hasKeptIt.put(change.variable(), false);
+      }
+    }
+    return hasKeptIt.containsValue(true);
   }
 
   private Step stepOf(Value value) {

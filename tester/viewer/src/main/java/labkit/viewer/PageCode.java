@@ -19,6 +19,7 @@ public final class PageCode {
           .disableHtmlEscaping()
           .registerTypeAdapter(CodeTrace.Step.class, new StepRow())
           .registerTypeAdapter(CodeTrace.Value.class, new ValueRow())
+          .registerTypeAdapter(CodeTrace.Part.class, new PartRow())
           .create();
 
   private final Background<Optional<String>> json;
@@ -54,12 +55,21 @@ public final class PageCode {
     }
   }
 
+  private static final class PartRow extends WriteOnly<CodeTrace.Part> {
+    @Override
+    public void write(JsonWriter out, CodeTrace.Part part) throws IOException {
+      out.beginArray().value(part.key()).value(part.text()).value(part.state());
+      out.value(part.writer()).value(part.from()).value(part.until()).endArray();
+    }
+  }
+
   private static final class ValueRow extends WriteOnly<CodeTrace.Value> {
     @Override
     public void write(JsonWriter out, CodeTrace.Value value) throws IOException {
       out.beginArray().value(value.step()).value(value.role().name());
       out.value(value.name()).value(value.text()).value(value.origin().name());
       out.value(value.from()).value(value.producer()).value(value.route().name());
+      out.value(value.change()).value(value.state());
       CodeTrace.Access access = value.access();
       if (access != null) {
         out.beginArray().value(access.field()).value(access.owner());

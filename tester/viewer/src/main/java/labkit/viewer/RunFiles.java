@@ -2,10 +2,15 @@ package labkit.viewer;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
@@ -27,6 +32,7 @@ public final class RunFiles {
 
   public static final Path FOLDER = ProjectLayout.CURRENT.timelines();
   private static final int MAX_NAME_LENGTH = 80;
+  private static final Pattern PAGE_DATA = Pattern.compile("gzip\\+base64\">([A-Za-z0-9+/=]+)<");
 
   private final RecordedRun recording;
   private final PageCode code;
@@ -53,6 +59,22 @@ public final class RunFiles {
     PageWriter.write(
         file,
         PageBuilder.build(timeline, code, servers, summary, Optional.empty(), Optional.empty()));
+  }
+
+  /**
+   * Copies a page that a sandbox has written. Only its data is kept, so that the copy runs no
+   * script but the kit's own. Returns false if there is no such page.
+   */
+  public static boolean copyUntrustedPage(Path from, Path to) throws IOException {
+    if (!Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    Matcher data = PAGE_DATA.matcher(Files.readString(from, StandardCharsets.ISO_8859_1));
+    boolean isPage = data.find();
+    if (isPage) {
+      AtomicFile.write(FileTree.withParents(to), PageWriter.html(data.group(1), "", ""));
+    }
+    return isPage;
   }
 
   /** Names the files after the test and seed. The timeline also shows any similar passing run. */

@@ -164,6 +164,10 @@ final class Chromium implements AutoCloseable {
     navigate(() -> send("Page.navigate", Map.of("url", address.toString())));
   }
 
+  void reload() {
+    navigate(() -> send("Page.reload", Map.of()));
+  }
+
   void closePage() {
     if (session != null) {
       send("Page.close", Map.of());

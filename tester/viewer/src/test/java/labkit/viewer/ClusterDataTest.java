@@ -64,6 +64,17 @@ class ClusterDataTest {
   }
 
   @Test
+  void putsNoCommandAtTheIndexOfAHiddenNoOp() {
+    SyntheticRun run = new SyntheticRun().start(2);
+    run.send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, "null")).accept(1, 1);
+    run.add(new Event.ScriptLine(1, "submit S0 x", new Action.Submit(0, "x")));
+    run.add(new Event.Accepted(0, 1, 1));
+    run.send(0, 1, "Raft.appendEntries", ScriptedRuns.append(1, "'x'")).accept(1, 1);
+    assertThat(cluster(run).commands().getFirst().entries())
+        .containsExactly(new LogCommands.Entry(1, 1, "no-op"), new LogCommands.Entry(2, 1, "x"));
+  }
+
+  @Test
   void dropsAnUnsentEntryThatANewLeaderOverwrites() {
     SyntheticRun run = ScriptedRuns.story("x").add(new Event.Accepted(0, 3, 1));
     run.appendEntries(1, 0, 2, 1, 1, 0).accept(0, 2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import labkit.events.Event;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,24 @@ class StoryViewTest extends BrowserTest {
     assertThat(count("#details .attempts > li")).isEqualTo(3);
     assertThat(number("page.drawn.followedMessages")).isEqualTo(3);
     assertNoAxeFindings();
+  }
+
+  @Test
+  void numbersTheLogAsItsRpcsDoIfRaftHidesItsNoOps() throws IOException {
+    ServiceRun service = new ServiceRun();
+    ServiceRun.Command put = ServiceRun.put("a", 0);
+    service.callPut(0, "a", 0);
+    for (int follower = 1; follower <= 2; follower++) {
+      service.run.send(0, follower, "Raft.appendEntries", ScriptedRuns.append(0, "null"));
+      service.run.accept(follower, 1).arrive();
+      service.append(0, follower, 1, 2, put);
+    }
+    service.apply(1, put, 0, 1);
+    open(service.page(), "view=cluster&t=99", 1280, 720);
+
+    assertThat(IntStream.range(0, 3).mapToObj(row -> logRow(row).getFirst()))
+        .allMatch(it -> it.contains("no-op"));
+    assertThat(isHidden("shifted")).isFalse();
   }
 
   @Test

@@ -5,20 +5,16 @@ import static labkit.timeline.CodeTrace.OMITTED;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.OneLine;
+import labkit.explain.code.StartingPlaces.Start;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.CodeTrace.Origin;
-import labkit.timeline.CodeTrace.Reason;
 import labkit.timeline.CodeTrace.Role;
 import labkit.usercode.SolutionSource;
 import org.jspecify.annotations.Nullable;
@@ -26,20 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** Converts an {@link Excerpt} of a recording to the {@link CodeTrace} that a timeline shows. */
 public final class CodeTraces {
 
-  private static final int MAX_STARTS_PER_REASON = 4;
   private static final int MAX_TEXT_LENGTH = 300;
-
-  private record Start(Reason reason, Step step, String remark) {}
 
   private final Recording recording;
   private final Excerpt excerpt;
   private final List<Step> steps;
+  private final StateExport states;
+  private final Waits waits;
   private final Map<Step, Integer> stepIndexes = new HashMap<>();
 
-  private CodeTraces(Recording recording, List<Start> starts) {
+  private CodeTraces(Recording recording, List<Start> starts, List<Step> waiting) {
     this.recording = recording;
-    excerpt = new Excerpt(recording, starts.stream().map(Start::step).toList());
+    waits = new Waits(recording.program);
+    excerpt = new Excerpt(recording, starts.stream().map(Start::step).toList(), waiting, waits);
     steps = excerpt.steps();
+    states = new StateExport(recording, steps);
     steps.forEach(step -> stepIndexes.put(step, stepIndexes.size()));
   }
 
@@ -49,59 +46,20 @@ public final class CodeTraces {
     if (recording.steps.isEmpty()) {
       return Optional.empty();
     }
-    List<Start> starts = startsOf(recording, symptom, hints, suspects);
-    return Optional.of(new CodeTraces(recording, starts).build(starts, isSameRun));
+    List<Step> waiting =
+        Stream.concat(symptom.stuckThreads.stream(), symptom.otherThreads.stream()).toList();
+    return of(
+        recording, StartingPlaces.of(recording, symptom, hints, suspects), waiting, isSameRun);
   }
 
-  private static List<Start> startsOf(
-      Recording recording, Symptom symptom, Hints hints, List<Lead> suspects) {
-    Starts origins = new Starts(recording, symptom, hints);
-    List<Start> starts = new ArrayList<>();
-    add(starts, Reason.EXCEPTION, origins.thrower().stream());
-    add(starts, Reason.FAILED_CALL, origins.decisionOfFailedCall().stream());
-    add(starts, Reason.WRONG_EVENT, Stream.ofNullable(symptom.blamed));
-    // A young thread is serving a request, whereas an old one may only be waiting for work.
-    add(
-        starts,
-        Reason.STUCK_THREAD,
-        Stream.concat(
-            Stream.ofNullable(symptom.unwoken),
-            symptom.stuckThreads.stream().sorted(Comparator.comparingInt(it -> -it.thread))));
-    for (Lead lead : suspects) {
-      lead.anchor()
-          .map(it -> it.step)
-          .or(() ->
-              recording.steps.reversed().stream()
-                  .filter(it -> Starts.isAt(it.site, lead.place()))
-                  .findFirst())
-          .ifPresent(step -> starts.add(new Start(Reason.SUSPECT, step, lead.fact())));
-    }
-    add(
-        starts,
-        Reason.LAST_MESSAGE,
-        recording.lastMessages.stream()
-            .map(Message::step)
-            .filter(symptom::involves)
-            .sorted(Comparator.comparingInt(it -> -it.number)));
-    add(starts, Reason.WAITING_THREAD, symptom.otherThreads.stream().filter(symptom::involves));
-    starts.removeIf(it -> it.step.number > recording.steps.getLast().number);
-    if (starts.isEmpty()) {
-      starts.add(new Start(Reason.LAST_STEP, recording.steps.getLast(), ""));
-    }
-    return starts;
+  static Optional<CodeTrace> of(
+      Recording recording, List<Start> starts, List<Step> waiting, boolean isSameRun) {
+    return starts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CodeTraces(recording, starts, waiting).build(starts, waiting, isSameRun));
   }
 
-  /** Many threads may be at the same line, so each line counts once. */
-  private static void add(List<Start> starts, Reason reason, Stream<Step> steps) {
-    Set<Site> seen =
-        starts.stream().map(it -> it.step.site).collect(Collectors.toCollection(HashSet::new));
-    steps
-        .filter(step -> seen.add(step.site))
-        .limit(MAX_STARTS_PER_REASON)
-        .forEach(step -> starts.add(new Start(reason, step, "")));
-  }
-
-  private CodeTrace build(List<Start> starts, boolean isSameRun) {
+  private CodeTrace build(List<Start> starts, List<Step> waiting, boolean isSameRun) {
     Program program = recording.program;
     Map<Step, Integer> callIndexes = new HashMap<>();
     List<CodeTrace.Call> calls = new ArrayList<>();
@@ -116,7 +74,8 @@ public final class CodeTraces {
                 step.thread,
                 caller,
                 step.call.last.position + 1,
-                step.call.hasReturned));
+                step.call.hasReturned,
+                states.include(step.call.self)));
       }
       int exit = step.next != null ? step.next.site.number : step.isForgotten ? OMITTED : ABSENT;
       rows.add(
@@ -129,6 +88,8 @@ public final class CodeTraces {
     }
     Map<String, CodeTrace.SourceFile> files = filesRun();
     List<String> paths = List.copyOf(files.keySet());
+    Map<String, List<String>> lines = new HashMap<>();
+    files.forEach((path, file) -> lines.put(path, file.text().lines().toList()));
     return new CodeTrace(
         List.copyOf(files.values()),
         program.methods.stream()
@@ -138,7 +99,9 @@ public final class CodeTraces {
                     paths.indexOf(it.path()),
                     it.name.startsWith("lambda$")))
             .toList(),
-        program.sites.stream().map(CodeTraces::convert).toList(),
+        program.sites.stream()
+            .map(it -> convert(it, lines.getOrDefault(it.method.path(), List.of())))
+            .toList(),
         program.variables.stream()
             .map(it -> it.isField() ? it.name() : "any " + it.name())
             .toList(),
@@ -146,10 +109,18 @@ public final class CodeTraces {
         rows.reversed(),
         values(),
         starts.stream()
-            .filter(it -> indexOf(it.step) >= 0)
-            .map(it -> new CodeTrace.Start(it.reason, indexOf(it.step), it.remark))
+            .filter(it -> indexOf(it.step()) >= 0)
+            .map(it ->
+                new CodeTrace.Start(
+                    it.reason(),
+                    indexOf(it.step()),
+                    it.remark(),
+                    it.wrong() == null ? ABSENT : it.wrong().index))
             .toList(),
         isSameRun ? rpcs() : List.of(),
+        states.states(),
+        waiting.stream().map(this::indexOf).filter(it -> it >= 0).toList(),
+        recording.steps.getFirst().number == 0 ? 0 : recording.steps.getFirst().nanos / 1000,
         recording.endNanos / 1000,
         isSameRun);
   }
@@ -164,20 +135,29 @@ public final class CodeTraces {
     return files;
   }
 
-  private static CodeTrace.Site convert(Site site) {
-    int loopEnd =
-        site.method.sites.stream()
-            .skip(site.index)
-            .filter(later -> later.exits.stream().anyMatch(edge -> edge.to.equals(site)))
-            .mapToInt(later -> later.number)
-            .max()
-            .orElse(ABSENT);
+  private CodeTrace.Site convert(Site site, List<String> source) {
     return new CodeTrace.Site(
         site.method.number,
         site.line,
-        loopEnd,
+        site.loopEnd(),
         site.guards.stream().map(it -> new CodeTrace.Edge(it.from.number, it.to.number)).toList(),
-        site.isEmpty());
+        site.isEmpty(),
+        0 < site.line && site.line <= source.size() && isSilent(site, source.get(site.line - 1)),
+        site.callees.stream().map(it -> it.number).distinct().toList(),
+        waits.endersOf(site).map(all -> all.stream().map(it -> it.number).toList()).orElse(null),
+        excerpt.lastRunsOf(site).stream()
+            .map(it -> new CodeTrace.LastRun(it.server, indexOf(it), it.nanos / 1000))
+            .toList());
+  }
+
+  /** The jump that ends a block has the line of its brace, which a catch or an else may share. */
+  private static boolean isSilent(Site site, String line) {
+    List<Site> sites = site.method.sites;
+    boolean endsLine =
+        site.index + 1 == sites.size() || sites.get(site.index + 1).line != site.line;
+    return site.isEmpty()
+        && line.strip().startsWith("}")
+        && !(endsLine && line.matches("[^/]*\\b(break|continue|return)\\b.*"));
   }
 
   private List<CodeTrace.Rpc> rpcs() {
@@ -220,10 +200,7 @@ public final class CodeTraces {
     for (int i = 0; i < chain.size() - 1; i++) {
       route = Collections.max(List.of(route, chain.get(i).origin));
     }
-    Expression expression = value.expression;
-    String text =
-        Previews.format(
-            value.preview, (value.isOperand ? expression.operands.getLast() : expression).type);
+    String text = Previews.format(value.preview, value.type);
     return new CodeTrace.Value(
         indexOf(value.step),
         roleOf(value),
@@ -233,6 +210,8 @@ public final class CodeTraces {
         include(value.from, all),
         include(chain.isEmpty() ? null : chain.getLast(), all),
         route,
+        include(value.lastWrite, all),
+        states.include(value.history),
         value.variable == null
             ? null
             : new CodeTrace.Access(
@@ -265,7 +244,7 @@ public final class CodeTraces {
   }
 
   private static Role roleOf(Value value) {
-    if (!value.isShown()) {
+    if (!value.isShown() && value.expression.kind != Expression.Kind.PARAMETER) {
       return Role.LINK;
     }
     return switch (value.expression.kind) {

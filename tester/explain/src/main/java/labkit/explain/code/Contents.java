@@ -28,6 +28,12 @@ final class Contents {
   /** For an array or a library's object. */
   @Nullable Value lastChange;
 
+  /** The last change of any kind since it was constructed. */
+  @Nullable Value lastWrite;
+
+  /** Null unless the Code view can show its state. */
+  @Nullable ObjectHistory history;
+
   /** The last one that may have affected every key, such as {@code putAll}. */
   @Nullable Value lastBulkChange;
 

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,26 +42,42 @@ final class Excerpt {
   private final int lastNumber;
   private final Map<Step, List<Step>> callees = new HashMap<>();
   private final NavigableMap<Integer, Deque<Step>> byClicks = new TreeMap<>();
+  private final Map<Site, Map<Integer, Step>> lastRuns = new HashMap<>();
   private final Set<Step> kept = new HashSet<>();
 
-  Excerpt(Recording recording, Collection<Step> starts) {
+  Excerpt(Recording recording, List<Step> starts, List<Step> waiting, Waits waits) {
 
     skips = recording.skips();
     lastNumber = recording.steps.getLast().number;
     starts.forEach(step -> offer(step, 0));
-    Map<Long, Step> lastCalls = new TreeMap<>(); // by method and server
+    Set<Step> blocked = new HashSet<>(waiting);
     for (Step step : recording.steps) {
-      if (step.position == 0) {
-        lastCalls.put(((long) step.site.number << Integer.SIZE) + step.server, step);
-        if (step.caller != null) {
-          callees.computeIfAbsent(step.caller, _ -> new ArrayList<>(1)).add(step);
-        }
+      // An exception or a crash has ended the call there, unless the thread is still at it.
+      boolean isCutShort =
+          step.next == null
+              ? !step.call.hasReturned && !blocked.contains(step)
+              : step.exit == null && !step.next.site.equals(step.site);
+      lastRuns
+          .computeIfAbsent(step.site, _ -> new TreeMap<>())
+          .put(2 * step.server + (isCutShort ? 1 : 0), step);
+      if (step.position == 0 && step.caller != null) {
+        callees.computeIfAbsent(step.caller, _ -> new ArrayList<>(1)).add(step);
       }
       if (step.site.count <= MAX_RUNS_OF_RARE_SITE) {
         offer(step, CLICKS_TO_RARE_STEP);
       }
     }
-    lastCalls.values().forEach(step -> offer(step, CLICKS_TO_RARE_STEP));
+    for (Step start : starts) {
+      waits.endersOf(start.site).orElse(List.of()).stream()
+          .flatMap(it -> lastRunsOf(it).stream())
+          .filter(it -> it.server == start.server)
+          .forEach(it -> offer(it, 1));
+    }
+    Set<Integer> servers = starts.stream().map(it -> it.server).collect(Collectors.toSet());
+    Stream.concat(
+            waiting.stream(),
+            recording.program.sites.stream().flatMap(it -> lastRunsOf(it).stream()))
+        .forEach(it -> offer(it, CLICKS_TO_RARE_STEP - (servers.contains(it.server) ? 1 : 0)));
     keepNearest();
     recording.steps.reversed().stream().takeWhile(_ -> kept.size() < MAX_STEPS).forEach(kept::add);
   }
@@ -67,6 +85,11 @@ final class Excerpt {
   /** Oldest first. */
   List<Step> steps() {
     return kept.stream().sorted(Comparator.comparingInt(it -> it.number)).toList();
+  }
+
+  /** See {@link labkit.timeline.CodeTrace.Site}. */
+  Collection<Step> lastRunsOf(Site site) {
+    return lastRuns.getOrDefault(site, Map.of()).values();
   }
 
   /** The branches that could have changed what was read, since it last changed. */
@@ -137,6 +160,7 @@ final class Excerpt {
       if (value.isShown()) {
         List<Value> chain = value.chain();
         chain.forEach(link -> offer(link.step, link.equals(chain.getLast()) ? clicks : clicks + 1));
+        offer(value.lastWrite == null ? null : value.lastWrite.step, clicks);
         guardsOf(value).forEach(guard -> offer(guard, clicks + 1));
         Value change = value.previousChange;
         for (int i = 0;

@@ -33,7 +33,9 @@ final class Expression {
   final int number;
 
   final Kind kind;
-  final ClassDesc type;
+
+  /** Bytecode has only ints for booleans, so a constant gets its type from its use. */
+  ClassDesc type;
 
   /** A receiver comes first, and a value to be stored last. */
   final List<Expression> operands;

@@ -1,6 +1,7 @@
 package labkit.explain.code;
 
 import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
@@ -223,6 +224,8 @@ final class ExpressionReader {
         variables.stream()
             .filter(it -> it.slot() == slot && it.name().length() > 0)
             .filter(it ->
+                !it.name().stringValue().matches("patt.*\\$temp|\\$.*|.*\\$")) // the compiler's
+            .filter(it ->
                 code.labelToBci(it.startScope()) <= offset
                     && offset <= code.labelToBci(it.endScope()))
             .findFirst();
@@ -270,6 +273,7 @@ final class ExpressionReader {
     String owner = call.owner().asInternalName();
     String name = call.name().stringValue();
     ClassDesc type = call.typeSymbol().returnType();
+    markBooleans(call.typeSymbol().parameterList());
     if (BOXING.matcher(owner + "." + name + call.type()).matches()) {
       return conversion(type);
     }
@@ -295,6 +299,19 @@ final class ExpressionReader {
     result.owner = owner;
     result.foreignCall = program.foreignCallNumber(call).map(program.calls::get).orElse(null);
     return result;
+  }
+
+  private void markBooleans(List<ClassDesc> parameters) {
+    int place = stack.size();
+    for (ClassDesc parameter : parameters.reversed()) {
+      place -= TypeKind.from(parameter).slotSize();
+      Expression argument = stack.get(place);
+      if (parameter.equals(CD_boolean) && argument.kind == Kind.COMPUTED) {
+        argument.type = CD_boolean;
+        argument.text =
+            Map.of("0", "false", "1", "true").getOrDefault(argument.text, argument.text);
+      }
+    }
   }
 
   private Expression dynamicCall(InvokeDynamicInstruction call) {

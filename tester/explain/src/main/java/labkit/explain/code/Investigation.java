@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventLog;
@@ -349,26 +348,6 @@ public final class Investigation {
       Thread.currentThread().interrupt();
     } finally {
       Inspection.abandonRun();
-    }
-  }
-
-  private static final class RunningThreads implements Recorder.Threads {
-
-    @Override
-    public @Nullable ThreadSteps running() {
-      InspectedThread thread = Inspection.runningThreadOrNull();
-      return thread == null ? null : ThreadSteps.of(thread);
-    }
-
-    @Override
-    public int server() {
-      InspectedThread thread = Inspection.runningThreadOrNull();
-      return thread == null ? Caller.TESTER : thread.server().orElse(Caller.TESTER);
-    }
-
-    @Override
-    public long nowNanos() {
-      return Simulation.nanosSinceStart();
     }
   }
 }

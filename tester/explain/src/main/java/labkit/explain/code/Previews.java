@@ -1,5 +1,7 @@
 package labkit.explain.code;
 
+import static labkit.explain.code.ObjectHistory.SUMMARY;
+
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.Array;
@@ -7,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,7 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedCollection;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +32,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.OneLine;
+import labkit.timeline.CodeTrace.Shape;
 import labkit.usercode.ClassList;
+import org.apache.commons.lang3.ClassUtils;
+import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +50,10 @@ final class Previews {
   private static final int MAX_SCALAR_ELEMENTS = 7;
   private static final int MAX_OTHER_ELEMENTS = 2;
   private static final int MAX_STRING_LENGTH = 60;
+  private static final int MAX_ENTRIES = 30;
+
+  /** Enough for a log entry's operation, its request and that one's arguments. */
+  private static final int RECORD_DEPTH = 5;
 
   /** Reading these takes no lock, and calls no comparator or subclass. */
   private static final Pattern PLAIN_COLLECTION =
@@ -61,7 +74,15 @@ final class Previews {
     MAP
   }
 
-  private record Layout(String name, Form form, List<Field> fields) {}
+  /** {@code hasContract} if it implements one of a lab's interfaces. */
+  private record Layout(String name, Form form, List<Field> fields, boolean hasContract) {
+    Layout(String name, Form form) {
+      this(name, form, List.of(), false);
+    }
+  }
+
+  /** A field, an element or a mapping. */
+  record Entry(@Nullable Object key, @Nullable Object content) {}
 
   /** It has {@code size} parts, of which only some are pictured. A map's are keys and values. */
   private record Composite(Layout layout, int size, List<@Nullable Object> parts) {}
@@ -125,7 +146,7 @@ final class Previews {
           };
       return new Composite(layout, size, parts);
     } catch (IllegalAccessException | ConcurrentModificationException _) { // a stale sublist
-      return new Composite(new Layout(layout.name, Form.CONTAINER, List.of()), 0, List.of());
+      return new Composite(new Layout(layout.name, Form.CONTAINER), 0, List.of());
     }
   }
 
@@ -172,6 +193,113 @@ final class Previews {
     return parts.size() / partsPerElement < (areScalars ? MAX_SCALAR_ELEMENTS : MAX_OTHER_ELEMENTS);
   }
 
+  // ---- For a server's state
+
+  boolean implementsContract(Object object) {
+    return layoutOf(object.getClass()).hasContract;
+  }
+
+  /** Null if the object never changes, or its entries cannot be followed. */
+  @Nullable Shape shapeOf(Object object) {
+    if (object instanceof AtomicInteger
+        || object instanceof AtomicLong
+        || object instanceof AtomicBoolean
+        || object instanceof AtomicReference) {
+      return Shape.ATOMIC;
+    } else if (object.getClass().equals(CompletableFuture.class)) {
+      return Shape.FUTURE;
+    } else if (isImmutable(object, RECORD_DEPTH)) {
+      return null;
+    }
+    Layout layout = layoutOf(object.getClass());
+    return switch (layout.form) {
+      case OPAQUE, CONTAINER -> null;
+      case OBJECT -> Shape.OBJECT;
+      case MAP -> Shape.MAP;
+      // A view's changes count as its list's.
+      case SEQUENCE ->
+          layout.name.equals("SubList") ? null : object instanceof Set ? Shape.SET : Shape.LIST;
+    };
+  }
+
+  private boolean isImmutable(@Nullable Object object, int depth) {
+    return isScalar(object)
+        || object instanceof byte[]
+        || (object instanceof Record
+            && depth > 0
+            && entriesOf(object, Shape.OBJECT).stream()
+                .allMatch(it -> isImmutable(it.content, depth - 1)));
+  }
+
+  /** Has only the class's name if the object may change. */
+  @Nullable Object ofLastingParts(@Nullable Object object) {
+    if (object == null
+        || isImmutable(unwrap(object), RECORD_DEPTH)
+        || Optional.empty().equals(object)) {
+      return of(object, object instanceof byte[] ? 0 : RECORD_DEPTH);
+    }
+    Layout layout = layoutOf(object.getClass());
+    boolean holdsData = !layout.name.matches(".*(Condition(Object)?|Channel|Persister)");
+    Form form = holdsData && layout.form != Form.OPAQUE ? Form.CONTAINER : Form.OPAQUE;
+    return new Composite(new Layout(layout.name, form), 0, List.of());
+  }
+
+  /** Of a large list, only the end. */
+  List<Entry> entriesOf(Object object, Shape shape) {
+    List<Entry> entries = new ArrayList<>();
+    switch (shape) {
+      case OBJECT -> {
+        for (Field field : layoutOf(object.getClass()).fields) {
+          entries.add(new Entry(field.getName(), Failable.get(() -> field.get(object))));
+        }
+      }
+      case MAP -> {
+        entries.add(new Entry(SUMMARY, ((Map<?, ?>) object).size()));
+        ((Map<?, ?>) object)
+            .entrySet().stream()
+                .limit(MAX_ENTRIES)
+                .forEach(it -> entries.add(new Entry(it.getKey(), it.getValue())));
+      }
+      case SET -> {
+        entries.add(new Entry(SUMMARY, ((Set<?>) object).size()));
+        ((Set<?>) object).stream().limit(MAX_ENTRIES).forEach(it -> entries.add(new Entry(it, it)));
+      }
+      case LIST -> {
+        Object all = object instanceof ArrayDeque<?> deque ? deque.toArray() : object;
+        int size = all instanceof List<?> list ? list.size() : Array.getLength(all);
+        entries.add(new Entry(SUMMARY, size));
+        for (int i = Math.max(0, size - MAX_ENTRIES); i < size; i++) {
+          entries.add(new Entry(i, all instanceof List<?> list ? list.get(i) : Array.get(all, i)));
+        }
+      }
+      case ATOMIC ->
+          entries.add(
+              new Entry(
+                  SUMMARY, object instanceof AtomicReference<?> it ? it.get() : of(object, 0)));
+      case FUTURE -> {
+        Future<?> future = (Future<?>) object;
+        Future.State state = future.state();
+        entries.add(new Entry(SUMMARY, state == Future.State.SUCCESS ? future.resultNow() : state));
+      }
+    }
+    return entries;
+  }
+
+  /** False for a lock, a thread and the like. */
+  static boolean isState(@Nullable Object preview) {
+    return !(preview instanceof Composite composite) || composite.layout.form != Form.OPAQUE;
+  }
+
+  /** Whether it is a collection of which something is left out. */
+  static boolean isAbridged(@Nullable Object preview) {
+    return unwrap(preview) instanceof Composite(Layout layout, int size, var parts)
+        && (layout.form == Form.SEQUENCE || layout.form == Form.MAP)
+        && size > 0
+        && (parts.size() < size || !isScalar(parts.getLast()) || size > MAX_SCALAR_ELEMENTS);
+  }
+
+  // ---- Classes
+
   boolean isPlainCollection(@Nullable Object object) {
     return object instanceof Collection && layoutOf(object.getClass()).form == Form.SEQUENCE;
   }
@@ -190,12 +318,10 @@ final class Previews {
   private Layout newLayout(Class<?> type) {
     String name = type.isHidden() ? "lambda" : type.getSimpleName();
     if (type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches()) {
-      return new Layout(
-          name, Map.class.isAssignableFrom(type) ? Form.MAP : Form.SEQUENCE, List.of());
+      return new Layout(name, Map.class.isAssignableFrom(type) ? Form.MAP : Form.SEQUENCE);
     }
     if (!isOpen(type)) {
-      return new Layout(
-          name, CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE, List.of());
+      return new Layout(name, CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE);
     }
     List<Field> fields =
         Stream.<Class<?>>iterate(type, this::isOpen, Class::getSuperclass)
@@ -203,7 +329,11 @@ final class Previews {
             .filter(it ->
                 !Modifier.isStatic(it.getModifiers()) && !it.isSynthetic() && it.trySetAccessible())
             .toList();
-    return new Layout(name, Form.OBJECT, fields);
+    boolean hasContract =
+        !type.isRecord()
+            && ClassUtils.getAllInterfaces(type).stream()
+                .anyMatch(it -> it.getClassLoader() != null && !isOpen(it));
+    return new Layout(name, Form.OBJECT, fields, hasContract);
   }
 
   private boolean isOpen(Class<?> type) {

@@ -31,7 +31,7 @@ public final class Recorder implements StepHooks.Listener {
   }
 
   /** Older steps forget what they depend on, which bounds the memory at about 100 MB. */
-  private static final int MAX_STEPS = 400_000;
+  static final int MAX_STEPS = 400_000;
 
   /** A rarer line's values cost little, and are the likeliest to matter. */
   private static final int MIN_RUNS_TO_SKIM = 2000;
@@ -123,6 +123,7 @@ public final class Recorder implements StepHooks.Listener {
   }
 
   Step newStep(Site site, int thread, int server) {
+    values.state.now = stepCount;
     Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
@@ -134,6 +135,10 @@ public final class Recorder implements StepHooks.Listener {
               && symptomNanos - step.nanos > 2 * (step.nanos - oldest.nanos);
     }
     return step;
+  }
+
+  int stepCount() {
+    return stepCount;
   }
 
   int incarnationOf(int server) {

@@ -40,6 +40,13 @@ public final class Recording {
     return skips;
   }
 
+  /** The steps from one number up to another, as far as they are still kept. */
+  List<Step> between(int from, int until) {
+    long first = steps.isEmpty() ? 0 : steps.getFirst().number;
+    return steps.subList(
+        Math.clamp(from - first, 0, steps.size()), Math.clamp(until - first, 0, steps.size()));
+  }
+
   /** An experiment may have run others since. */
   List<Site> sitesRun() {
     return program.sites.stream().filter(it -> it.count > 0 && it.firstNanos <= endNanos).toList();

@@ -45,6 +45,7 @@ final class Registers {
         expression.kind == Expression.Kind.LAMBDA || expression.isRpc() ? 0 : Previews.FULL_DEPTH;
     Value value = newValue(step, expression, object(expression, position), depth);
     value.isOperand = true;
+    value.type = expression.operands.get(position).type;
     return value.copiedFrom(values[expression.operands.get(position).register()]);
   }
 
@@ -61,7 +62,11 @@ final class Registers {
 
   private Value newValue(Step step, Expression expression, @Nullable Object object, int depth) {
     Value value = new Value(expression, step, store.previews.of(object, depth));
+    if (expression.isShown && Previews.isAbridged(value.preview)) {
+      value.history = store.state.follow(Previews.unwrap(object), server);
+    }
     value.contents = store.findContents(Previews.unwrap(object), server);
+    value.lastWrite = value.contents == null ? null : value.contents.lastWrite;
     return value;
   }
 

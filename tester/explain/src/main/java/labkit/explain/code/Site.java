@@ -5,6 +5,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.util.ArrayList;
 import java.util.List;
+import labkit.timeline.CodeTrace;
 import org.jspecify.annotations.Nullable;
 
 /** A straight run of instructions from one line. Each execution of it is a {@link Step}. */
@@ -88,6 +89,18 @@ final class Site {
                 || it.opcode() == Opcode.RETURN
                 || it.opcode() == Opcode.GOTO
                 || it.opcode() == Opcode.MONITOREXIT);
+  }
+
+  /** If a loop starts here, the number of its last site; otherwise negative. */
+  int loopEnd() {
+    for (Site later : method.sites.subList(index, method.sites.size()).reversed()) {
+      for (Edge edge : later.exits) {
+        if (edge.to.equals(this)) {
+          return later.number;
+        }
+      }
+    }
+    return CodeTrace.ABSENT;
   }
 
   boolean isOnLineOf(Site other) {

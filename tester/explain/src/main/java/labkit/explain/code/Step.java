@@ -53,6 +53,9 @@ final class Step {
     /** The ID of the request, if the method is its handler. */
     long handledRpc = NO_RPC;
 
+    /** The server or clerk that it, or its nearest caller, is a method of. */
+    @Nullable ObjectHistory self;
+
     Call(Step first) {
       this.first = first;
       last = first;

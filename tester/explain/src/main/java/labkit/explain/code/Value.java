@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.lang.constant.ClassDesc;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.timeline.CodeTrace;
@@ -26,6 +27,15 @@ final class Value {
 
   /** If it is an object, what was stored in that. */
   @Nullable Contents contents;
+
+  /** If it is an object, its last change up to then. */
+  @Nullable Value lastWrite;
+
+  /** If it is a collection, its elements. */
+  @Nullable ObjectHistory history;
+
+  /** Differs from its expression's if it is an operand. */
+  ClassDesc type;
 
   /** Whether it is not its expression's result, but what a call or a lambda was given. */
   boolean isOperand;
@@ -54,6 +64,7 @@ final class Value {
     this.expression = expression;
     this.step = step;
     this.preview = preview;
+    type = expression.type;
     previous = step.lastValue;
     step.lastValue = this;
   }
@@ -99,5 +110,6 @@ final class Value {
     origin = from == null ? origin : Origin.FORGOTTEN;
     from = null;
     previousChange = null;
+    lastWrite = null;
   }
 }

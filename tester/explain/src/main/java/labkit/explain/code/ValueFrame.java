@@ -24,6 +24,7 @@ final class ValueFrame {
   private final @Nullable Value[] locals;
 
   private int parametersRead;
+  private @Nullable ObjectHistory self;
 
   ValueFrame(
       ValueStore store,
@@ -36,6 +37,7 @@ final class ValueFrame {
     this.server = server;
     this.parent = parent;
     this.creator = creator;
+    self = parent == null ? null : parent.self;
     registers = new Registers(store, server, method.expressions.size());
     outgoing = new OutgoingCall(store, server, registers);
     locals = new Value[method.localCount];
@@ -49,9 +51,34 @@ final class ValueFrame {
     Expression expression = method.expressions.get(number);
     registers.objects[expression.register()] = result;
     if (step != null) {
+      updateState(step, expression);
       registers.values[expression.register()] =
           step.isSkimmed ? skim(step, expression, result) : evaluate(step, expression, result);
     }
+  }
+
+  private void updateState(Step step, Expression expression) {
+    if (expression.hasReceiver() && expression.isAssignment()) {
+      Object owner = registers.object(expression, 0);
+      if (method.isConstructor()) {
+        adoptIfServer(owner, step);
+      }
+      store.state.onChanged(owner, step);
+    } else if (expression.foreignCall != null && expression.kind == Expression.Kind.CALL) {
+      for (int changed : expression.foreignCall.changed()) {
+        int position = expression.hasReceiver() ? changed : changed - 1;
+        if (position >= 0 && position < expression.operands.size()) {
+          store.state.onChanged(registers.object(expression, position), step);
+        }
+      }
+    }
+  }
+
+  private void adoptIfServer(@Nullable Object object, Step step) {
+    if (object != null && store.previews.implementsContract(object)) {
+      self = store.state.follow(object, server);
+    }
+    step.call.self = self;
   }
 
   /** Records only what later steps may read from the heap. */
@@ -154,6 +181,9 @@ final class ValueFrame {
   // ---- As the callee
 
   private void readParametersOnce(Step step) {
+    if (parametersRead == 0) {
+      adoptIfServer(method.isStatic || method.isConstructor() ? null : registers.objects[0], step);
+    }
     while (parametersRead < method.parameters.size()) {
       int i = parametersRead++;
       Expression parameter = method.parameters.get(i);

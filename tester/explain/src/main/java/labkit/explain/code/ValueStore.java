@@ -24,6 +24,7 @@ final class ValueStore {
   private static final int MAX_HANDED_OUT = 40_000;
 
   final Previews previews;
+  final StateRecorder state = new StateRecorder(this);
 
   private final Heap heap;
 
@@ -89,6 +90,9 @@ final class ValueStore {
     value.isChange = old == null || !isSame(old, value);
     value.owner = contents.id;
     Method method = value.step.site.method;
+    if (value.isChange && !(method.isConstructor() && key instanceof String)) {
+      contents.lastWrite = value;
+    }
     contents.isConstructed |= method.isConstructor() && !method.parameters.isEmpty();
     // A constructor that merely keeps its argument decides nothing.
     value.isStored = !method.isConstructor() || !comesFromParameter(value);
@@ -168,6 +172,7 @@ final class ValueStore {
     int server = value.step.server;
     Contents contents = contentsOf(container, server);
     contents.lastChange = value;
+    contents.lastWrite = value;
     if (key == null) {
       contents.parts.clear();
       contents.lastBulkChange = value;

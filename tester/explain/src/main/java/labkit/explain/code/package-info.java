@@ -9,7 +9,8 @@
  * labkit.explain.code.Step} (one execution of a line, and what it depends on), {@link
  * labkit.explain.code.Recorder} (follows one run), {@link labkit.explain.code.Slice} and {@link
  * labkit.explain.code.Suspects} (chooses the lines). For the Code view, {@link
- * labkit.explain.code.ValueFrame} adds values to the steps, and {@link
+ * labkit.explain.code.ValueFrame} adds values to the steps, {@link
+ * labkit.explain.code.StateRecorder} follows the servers' fields, and {@link
  * labkit.explain.code.CodeTraces} exports them. {@link labkit.explain.code.Investigation} repeats
  * the run.
  */

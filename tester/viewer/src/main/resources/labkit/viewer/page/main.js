@@ -30,7 +30,7 @@ import { extendWith, selectedServers, toggleServer } from './state/mode.js';
 import { goToStep, stepPosition } from './state/navigation.js';
 import { drawn, lanes, pane } from './state/pane.js';
 import { panes, startPanes } from './state/panes.js';
-import { codePlace, resetPlace, startPlaces } from './state/place.js';
+import { codePlace, resetPlace, restorePlace, startPlaces } from './state/place.js';
 import { selected } from './state/selection.js';
 import { follow, followed } from './state/story.js';
 import { showStart, view, zoom } from './state/viewport.js';
@@ -131,7 +131,10 @@ async function start() {
   load(run);
   // Without logs, a script or a story, as in MapReduce, the timeline has more to say.
   const hasPicture = hasLogs() || isScript() || hasProof() || followed !== null;
-  const wanted = addressValue('view') ?? (hasPicture ? 'cluster' : 'timeline');
+  // An exception is a line of code.
+  const hasThrown = trace?.starts[0].reason === 'EXCEPTION';
+  const usual = hasThrown ? 'code' : hasPicture ? 'cluster' : 'timeline';
+  const wanted = restorePlace() ? history.state.view : (addressValue('view') ?? usual);
   setView(wanted === 'timeline' || (wanted === 'code' && trace) ? wanted : 'cluster');
   if (wanted !== 'code') readAddress();
   drawNow();

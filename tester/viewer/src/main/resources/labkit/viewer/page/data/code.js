@@ -1,7 +1,7 @@
 // What the solution's code did: the data from CodeTrace.java. Steps and values go by their indexes.
 
 import { mainRun } from './run.js';
-import { statementStart, statementText } from './statements.js';
+import { linesOfFile, statementEnd, statementStart, statementText } from './statements.js';
 
 export const ABSENT = -1;
 export const OMITTED = -2;
@@ -12,7 +12,7 @@ export let trace;
 let stepsByCall;
 let valuesByStep;
 let callsByCaller;
-let sitesByMethod;
+export let sitesByMethod;
 let changesByField;
 
 /** By step, how often its call had jumped backward or passed over omitted steps. */
@@ -36,7 +36,7 @@ function readAccess([field, owner, changes, isChange, ...guards]) {
   return { field, owner, changes, isChange, guards };
 }
 
-function readValue([step, role, name, text, origin, from, producer, route, access]) {
+function readValue([step, role, name, text, origin, from, producer, route, change, state, access]) {
   return {
     step,
     role,
@@ -46,13 +46,30 @@ function readValue([step, role, name, text, origin, from, producer, route, acces
     from,
     producer,
     route,
+    change,
+    state,
     access: access && readAccess(access),
   };
 }
 
+const readPart = ([key, text, state, writer, from, until]) => ({
+  key,
+  text,
+  state,
+  writer,
+  from,
+  until,
+});
+const readState = ({ type, shape, parts }) => ({ type, shape, parts: parts.map(readPart) });
+
 export function indexCode() {
   const { code } = mainRun;
-  trace = code && { ...code, steps: code.steps.map(readStep), values: code.values.map(readValue) };
+  trace = code && {
+    ...code,
+    steps: code.steps.map(readStep),
+    values: code.values.map(readValue),
+    states: code.states.map(readState),
+  };
   if (!trace) return;
   for (const site of trace.sites) {
     const file = trace.files[trace.methods[site.method].file];
@@ -74,9 +91,10 @@ export function indexCode() {
 }
 
 const historyKey = (value) => `${value.access.field} ${callOfStep(value.step).server}`;
-const siteNumber = (step) => trace.steps[step].site;
-const follows = (before, step) => trace.steps[step].position === trace.steps[before].position + 1;
-const stepsBeside = (step) => stepsByCall(trace.steps[step].call);
+export const siteNumber = (step) => trace.steps[step].site;
+export const follows = (before, step) =>
+  trace.steps[step].position === trace.steps[before].position + 1;
+export const stepsBeside = (step) => stepsByCall(trace.steps[step].call);
 
 export const siteOfStep = (step) => trace.sites[siteNumber(step)];
 export const callOfStep = (step) => trace.calls[trace.steps[step].call];
@@ -90,100 +108,32 @@ export const isSameExecution = (first, second) =>
 
 // ---- One call
 
-/**
- * What each line of a step's method did in that call, or in that iteration if they share a loop.
- * A line that ran has the `steps` of the nearest of its `count` executions. One that did not has
- * the `condition` that went the other way, if there is one.
- */
-export function linesAround(step) {
-  const sites = sitesByMethod(siteOfStep(step).method);
-  const loops = sites.filter((it) => isInLoop(siteNumber(step), it)).reverse();
-  const lines = new Map();
-  for (const line of new Set(sites.map((it) => trace.sites[it].line))) {
-    const own = sites.filter((it) => trace.sites[it].line === line);
-    if (line !== siteOfStep(step).line && /^([\s});]|else|\{)*$/.test(sourceLine(step, line)))
-      continue;
-    const loop = loops.find((start) => own.some((it) => isInLoop(it, start)));
-    const { range, isWhole } = loop === undefined ? wholeCall(step) : iteration(step, loop);
-    const ran = range.filter((it) => siteOfStep(it).line === line);
-    const nearest = ran.findLast((it) => laps[it] <= laps[step]) ?? ran[0];
-    lines.set(line, {
-      steps: withLoopSetup(ran.filter((it) => laps[it] === laps[nearest])),
-      count: new Set(ran.map((it) => laps[it])).size,
-      condition: ran.length === 0 ? conditionAgainst(own, range) : undefined,
-      isWhole,
-      isInLoop: loop !== undefined,
-    });
-  }
-  return lines;
-}
-
-/** A `for` statement evaluates its first part only once, but that matters in every iteration. */
-function withLoopSetup(someSteps) {
-  const [first] = someSteps;
-  if (first === undefined || siteOfStep(first).loopEnd === ABSENT) return someSteps;
-  const all = stepsBeside(first);
-  let i = all.indexOf(first);
-  while (i > 0 && follows(all[i - 1], all[i]) && siteNumber(all[i]) >= siteNumber(first)) i--;
-  const setup = all.filter(
-    (it) => isSameExecution(it, all[i]) && siteNumber(it) < siteNumber(first),
-  );
-  return siteOfStep(all[i]).line === siteOfStep(first).line ? [...setup, ...someSteps] : someSteps;
-}
-
-const isInLoop = (site, start) => start <= site && site <= trace.sites[start].loopEnd;
-
-function wholeCall(step) {
-  const range = stepsBeside(step);
-  return { range, isWhole: range.length === callOfStep(step).length };
-}
-
-function iteration(step, loop) {
-  const all = stepsBeside(step);
-  const isJoined = (i) => i > 0 && i < all.length && follows(all[i - 1], all[i]);
-  const startsAt = (i) =>
-    siteNumber(all[i]) === loop && !(isJoined(i) && siteNumber(all[i - 1]) === loop);
-  let first = all.indexOf(step);
-  let end = first + 1;
-  while (!startsAt(first) && isJoined(first)) first--;
-  while (isJoined(end) && !startsAt(end) && isInLoop(siteNumber(all[end]), loop)) end++;
-  const { exit } = trace.steps[all[end - 1]];
-  const hasEnded = exit === loop || (exit !== OMITTED && !isInLoop(exit, loop));
-  return { range: all.slice(first, end), isWhole: startsAt(first) && hasEnded };
-}
-
-export function endOfPreviousIteration(step) {
-  const all = stepsBeside(step);
-  const first = all.findIndex((it) => laps[it] === laps[step]);
-  if (first === 0 || !follows(all[first - 1], all[first])) return undefined;
-  return all.slice(0, first).findLast((it) => /\w/.test(sourceLine(it)));
-}
-
 /** Its thread was waiting there when the record ended, or had crashed or thrown. */
 export const isLastOfUnfinishedCall = (step) =>
   trace.steps[step].exit === ABSENT && !callOfStep(step).hasReturned;
 
-/** Climbs from sites that did not run to the last branch that turned away from them. */
-function conditionAgainst(sites, range) {
-  const real = sites.filter((it) => !trace.sites[it].isEmpty);
-  const unreached = new Set(real.length > 0 ? real : sites);
-  // Staying in a loop only postpones what comes after it.
-  const earlierLoops = sitesByMethod(trace.sites[sites[0]].method).filter(
-    (it) => trace.sites[it].loopEnd < sites[0],
-  );
-  const leadsAway = ({ site, exit }, to) =>
-    exit >= 0 &&
-    exit !== to &&
-    !earlierLoops.some((it) => isInLoop(site, it) && isInLoop(exit, it));
-  const found = [];
-  for (const site of unreached) {
-    for (const { from, to } of trace.sites[site].guards) {
-      const test = range.findLast((it) => siteNumber(it) === from);
-      if (test === undefined) unreached.add(from);
-      else if (leadsAway(trace.steps[test], to)) found.push(test);
-    }
-  }
-  return found.length > 0 ? Math.max(...found) : undefined;
+/** An exception or a crash has ended its call there. */
+export const isCutShort = (step) => isLastOfUnfinishedCall(step) && !trace.waiting.includes(step);
+
+/** The line that declares a step's method, and so its parameters. */
+export function declarationLine(step) {
+  const { name, isLambda } = methodOfStep(step);
+  const first = trace.sites[sitesByMethod(siteOfStep(step).method)[0]].line;
+  const lines = linesOfFile(fileOfStep(step));
+  const start = `${name.replace(/'s .*/, '').replace(/.*\./, '')}(`;
+  const isDeclaration = (text) =>
+    isLambda ? text.includes('->') : text.replace(/\s+\(/g, '(').includes(' ' + start);
+  const end = isLambda ? statementEnd(fileOfStep(step), first) : first;
+  const found = lines
+    .slice(0, end)
+    .findLastIndex((it) => !/^\s*(\*|\/[/*])/.test(it) && isDeclaration(it));
+  return found < 0 ? first : statementStart(fileOfStep(step), found + 1);
+}
+
+/** The value with which a step changed a field, preferably the one with this name. */
+export function changeMadeBy(step, name) {
+  const changes = valuesByStep(step).filter((it) => trace.values[it].access?.isChange);
+  return changes.find((it) => trace.fields[trace.values[it].access.field] === name) ?? changes[0];
 }
 
 /** The values that some steps read and wrote, without repetitions. */
@@ -203,7 +153,9 @@ export function shownValues(someSteps) {
 }
 
 export const argumentsOf = (step) =>
-  valuesByStep(stepsBeside(step)[0]).filter((it) => trace.values[it].role === 'ARGUMENT');
+  valuesByStep(stepsBeside(step)[0]).filter(
+    (it) => trace.values[it].role === 'ARGUMENT' && !/^(this\b|…)/.test(trace.values[it].name),
+  );
 
 /** For each method, handler or lambda that some steps called, the first step of its first call. */
 export function calleesOf(someSteps) {
@@ -218,7 +170,7 @@ export function calleesOf(someSteps) {
 /** The next or previous line of a call; undefined at either end of what is kept. */
 export function adjacentLine(step, by) {
   const others = stepsBeside(step).filter(
-    (it) => !isSameExecution(it, step) && /\w/.test(sourceLine(it)),
+    (it) => !isSameExecution(it, step) && !siteOfStep(it).isSilent && /\w/.test(sourceLine(it)),
   );
   return by > 0 ? others.find((it) => it > step) : others.findLast((it) => it < step);
 }
@@ -239,6 +191,26 @@ export function nearestStep(step, by, matches) {
     if (callOfStep(other).server === server && matches(other)) return other;
   }
   return undefined;
+}
+
+/** The nearest other execution of a step's line, at its last step. A line may have many sites. */
+export function otherExecution(step, by) {
+  const { method, line } = siteOfStep(step);
+  const stepsOf = (one) => stepsBeside(one).filter((it) => isSameExecution(it, one));
+  const found = nearestStep(stepsOf(step)[0], by, (it) => {
+    const site = siteOfStep(it);
+    return site.method === method && site.line === line && !site.isSilent && stepsOf(it)[0] === it;
+  });
+  return found === undefined ? undefined : stepsOf(found).at(-1);
+}
+
+/** If a value is an object that had been changed by then, that change. It may be OMITTED. */
+export function lastChangeOf(value) {
+  let link = trace.values[value];
+  // A decoded message has the changes of its original.
+  while (link.change === ABSENT && link.origin === 'COPY' && link.from >= 0)
+    link = trace.values[link.from];
+  return link.change;
 }
 
 /** The changes that the page has of the field that a value belongs to, newest first. */

@@ -5,7 +5,7 @@ import { begunAt, firstAtLeast } from '../lib/lists.js';
 import { indexRange } from '../lib/text.js';
 import { ROLES, clientName } from './names.js';
 import { groupOf, isDuring, livesOf, mainRun } from './run.js';
-import { requestsIn, snapshotSource, withUnsentEntries } from './service.js';
+import { areIndexesShifted, requestsIn, snapshotSource, withUnsentEntries } from './service.js';
 
 const TERM_COLORS = 8;
 /** @type {ServerState} */
@@ -102,7 +102,8 @@ export function commandAt(server, index, term) {
   );
   if (!table) return '';
   table.byPosition ??= new Map(table.entries.map((it) => [`${it.index}/${it.term}`, it.text]));
-  const applied = index <= server.commit ? table.byPosition.get(`${index}/0`) : undefined;
+  const applied =
+    index <= server.commit && !areIndexesShifted ? table.byPosition.get(`${index}/0`) : undefined;
   return (term > 0 ? table.byPosition.get(`${index}/${term}`) : undefined) ?? applied ?? '';
 }
 

@@ -20,8 +20,16 @@ let unsentByServer = new Map();
 
 const UNSENT_MICROS = 1000;
 
+/** Whether the service's indexes differ from the RPCs', as when Raft hides no-op entries. */
+export let areIndexesShifted = false;
+
 export function indexService() {
   const { entries, attempts, findings } = mainRun.service;
+  // Then no request can be matched with an entry that was sent, and so none has a term.
+  areIndexesShifted =
+    entries.length > 0 &&
+    entries.every(({ term }) => term === 0) &&
+    mainRun.cluster.commands.some((table) => table.entries.some(({ term }) => term > 0));
   entriesByIndex = Map.groupBy(entries, ({ group, index }) => `${group}/${index}`);
   writesByKey = Map.groupBy(
     entries.filter(({ newVersion }) => newVersion !== undefined),
@@ -53,6 +61,7 @@ function requestsAtIndex(group, index, micros) {
 
 /** The requests in a server's entry. There are several if the service batches them. */
 export function requestsIn(server, index, term) {
+  if (areIndexesShifted) return [];
   const all = requestsAtIndex(groupOf(server.number), index, server.atMicros);
   const exact = all.filter((it) => term > 0 && it.term === term);
   if (exact.length > 0 || index > server.commit) return exact;

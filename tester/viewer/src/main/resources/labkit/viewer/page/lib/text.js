@@ -31,7 +31,7 @@ export function withoutHalf(text) {
 }
 
 /** A time of the run, with enough decimals to distinguish steps of this size. */
-export function at(micros, stepMicros = 100) {
+export function at(micros, stepMicros = 1000) {
   const decimals = Math.max(0, Math.min(6, Math.ceil(6 - Math.log10(Math.max(1, stepMicros)))));
   return (micros / 1e6).toFixed(decimals) + ' s';
 }

@@ -1,13 +1,15 @@
 // Where the Code view is, and the trail that the browser's Back button retraces.
 
 import { trace } from '../data/code.js';
-import { jumpTo } from './cursor.js';
+import { mainRun } from '../data/run.js';
+import { jumpTo, readAddress } from './cursor.js';
 import { redraw } from './frames.js';
-import { currentView } from './mode.js';
+import { currentView, playground } from './mode.js';
 
 /**
  * A step, and what the user asked to get there: where a `value` came from, or how the `field` of a
- * value changed. A `note` explains any other jump.
+ * value changed, or why the site that is `absent` has not run. A `note` explains any other jump.
+ * `expanded` is a value whose elements are shown, and `isEntry` stands for the method's parameters.
  *
  * @type {Place}
  */
@@ -17,16 +19,32 @@ let showView;
 
 export function startPlaces(setView) {
   showView = setView;
-  addEventListener('popstate', ({ state }) => {
-    // The file may have been rewritten since that entry was made.
-    if (!trace || state?.stepCount !== trace.steps.length) return;
-    codePlace = state.place;
-    showView(state.view);
+  addEventListener('popstate', () => {
+    if (!restorePlace()) return;
+    showView(history.state.view);
+    if (currentView !== 'code') readAddress();
   });
 }
 
+/** The file may have been rewritten since an entry of the browser's history was made. */
+const fingerprint = () => `${mainRun?.endMicros} ${trace?.steps.length} ${trace?.values.length}`;
+
+/** Returns false unless the user has been here before, as after Back or a reload. */
+export function restorePlace() {
+  if (history.state?.fingerprint !== fingerprint()) return false;
+  codePlace = history.state.place;
+  return true;
+}
+
+/** If the failure is a wrong result, its path is open from the start. */
+export function placeOfStart(position) {
+  const { reason, step, remark, wrong } = trace.starts[position];
+  const note = reason === 'SUSPECT' ? 'The report says: ' + remark : undefined;
+  return { step, note, value: wrong >= 0 ? wrong : undefined };
+}
+
 export function resetPlace() {
-  codePlace = trace && { step: trace.starts[0].step };
+  codePlace = trace && placeOfStart(0);
 }
 
 /** Makes the other views show the moment of the current step. */
@@ -36,23 +54,24 @@ export function shareMoment() {
 }
 
 /** Follows a link, which Back undoes. */
-export function visit(place) {
+export function visit(place, view = 'code') {
   remember('replaceState');
   codePlace = place;
-  showView('code');
+  showView(view);
   remember('pushState');
 }
 
 /** Moves a little, without lengthening the trail. */
 export function moveWithin(step, note = undefined) {
-  codePlace = { ...codePlace, step, note };
+  codePlace = { ...codePlace, step, note, isEntry: false, expanded: undefined };
   shareMoment();
   remember('replaceState');
 }
 
 function remember(method) {
+  if (playground.server) return; // its next run may be a different one
   try {
-    history[method]({ view: currentView, place: codePlace, stepCount: trace.steps.length }, '');
+    history[method]({ view: currentView, place: codePlace, fingerprint: fingerprint() }, '');
   } catch {
     // Browsers limit how often a page may do this.
   }

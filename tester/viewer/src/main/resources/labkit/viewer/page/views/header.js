@@ -5,7 +5,7 @@ import { at, oneLine } from '../lib/text.js';
 import { hasProof, isHistory, isScript, mainRun } from '../data/run.js';
 import { findingOf } from '../data/service.js';
 import { playground } from '../state/mode.js';
-import { placeLink } from './code/links.js';
+import { withLinks } from './code/mentions.js';
 
 const BADGES = { PASSED: 'passed', FAILED: 'failed', INTERRUPTED: 'warning', SKIPPED: 'warning' };
 
@@ -28,25 +28,33 @@ export function fillHeader() {
   element('show-proof').hidden = !hasProof() || isHistory();
   element('replay').textContent = run.replay;
   element('again').hidden = run.replay === '';
-  element('notes').textContent = notes.map(oneLine).join('\n');
+  patch(
+    element('notes'),
+    notes.map((note, i) => [i > 0 && '\n', withLinks(oneLine(note))]),
+  );
   patch(
     element('lines'),
     verdict.lines.map((line, i) => [i > 0 && '\n', reportLine(line, verdict.lines[i + 1])]),
   );
-  element('found').textContent = verdict.found.join('\n');
+  patch(
+    element('found'),
+    verdict.found.map((line, i) => [i > 0 && '\n', withLinks(line)]),
+  );
   for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
   element('show-report').hidden = verdict.lines.length + verdict.found.length + notes.length === 0;
   fillVerdict();
   fillScript(run.asScript);
 }
 
-/** A suspect line, which is followed by its fact, is a link to the Code view. */
-function reportLine({ role, indent, text, source }, next) {
-  const line = ' '.repeat(indent) + text + (source ? ` | ${source}` : '');
-  const suspect =
-    role === 'SUSPECT' && mainRun.code?.starts.find(({ remark }) => remark === next?.text);
-  return suspect ? placeLink({ step: suspect.step }, {}, line) : line;
+/** A suspect line is followed by its fact, which says which of its executions is meant. */
+function reportLine({ role, indent, text, source = undefined }, next) {
+  const fact = role === 'SUSPECT' ? next?.text : undefined;
+  return [' '.repeat(indent), ...withLinks(text, fact), source && ` | ${source}`];
 }
+
+/** Rounds the report's times to the page's three decimals. */
+const bannerText = (text) =>
+  withLinks(oneLine(text).replace(/\b(\d+\.\d{6}) s\b/g, (_, it) => at(it * 1e6)));
 
 const hasDoneNothing = () =>
   (isScript() || Boolean(playground.server)) &&
@@ -71,13 +79,33 @@ function fillVerdict() {
   element('go-to-problem').textContent = problem
     ? `${problem.label} at ${at(problem.atMicros, 1000)}`
     : '';
-  element('sentence').textContent = oneLine(headline);
-  element('evidence').textContent = (problem?.evidence ?? []).map(oneLine).join('\n');
+  patch(element('sentence'), bannerText(headline));
+  patch(
+    element('evidence'),
+    (problem?.evidence ?? []).map((line, i) => [i > 0 && '\n', bannerText(line)]),
+  );
   // The proof gives the same evidence, with the operations that it rests on.
   element('evidence').hidden = Boolean(problem?.isFailure && isStoryOfProof());
   element('symptom').hidden = isRepeated;
-  element('symptom').textContent =
-    (problem || finding ? 'The test reports: ' : '') + oneLine(symptom);
+  patch(element('symptom'), (problem || finding) && 'The test reports: ', bannerText(symptom));
+  const remarks = verdict.lines.filter((it) =>
+    isWorthAdding(it, [headline, ...(problem?.evidence ?? [])]),
+  );
+  patch(
+    element('observed'),
+    remarks.map(({ text }, i) => [i > 0 && '\n', bannerText(text.trim())]),
+  );
+}
+
+/** Such as what the kit observed in a hang, and an exception that a future has captured. */
+function isWorthAdding({ role, text }, shown) {
+  const namesCode = (role === 'NOTE' || role === 'REMARK') && /\.java:\d/.test(text);
+  const isFailure = mainRun.verdict.result === 'FAILED';
+  return (
+    isFailure &&
+    (role === 'DIAGNOSIS' || namesCode) &&
+    !shown.some((it) => it.trim() !== '' && text.includes(it.trim()))
+  );
 }
 
 const isStoryOfProof = () =>

@@ -4,6 +4,7 @@ import { closestData, downloadSvg, element, setAria, uiScale } from '../lib/dom.
 import { trace } from '../data/code.js';
 import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
 import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
+import { areIndexesShifted } from '../data/service.js';
 import { steps } from '../data/steps.js';
 import { cursor, followCursor, saveAddress, setCursor, stopPlaying } from '../state/cursor.js';
 import { redraw, startFrames } from '../state/frames.js';
@@ -18,7 +19,7 @@ import {
   stepCursor,
 } from '../state/navigation.js';
 import { enter } from '../state/pane.js';
-import { shareMoment } from '../state/place.js';
+import { codePlace, shareMoment, visit } from '../state/place.js';
 import { togglePlaying } from '../state/playback.js';
 import { selected, selectedIn } from '../state/selection.js';
 import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
@@ -102,6 +103,7 @@ function showPanels(calls) {
   setAria(element('toggle-storyboard'), 'pressed', isShown);
   element('logs').hidden = !hasLogs();
   element('unreadable').hidden = mainRun.cluster.areLogsReadable;
+  element('shifted').hidden = !areIndexesShifted;
   element('clients').hidden = calls.length === 0;
   element('story').hidden = followed === null;
   element('proof').hidden = !isProofShown();
@@ -157,7 +159,7 @@ export function setView(name) {
 }
 
 function switchView(name) {
-  setView(name);
+  if (name !== currentView) visit(codePlace, name);
   saveAddress();
 }
 
@@ -185,6 +187,8 @@ function setScheme(scheme) {
   redraw();
 }
 
+const showHelp = () => element(currentView === 'code' ? 'code-help' : 'help').showModal();
+
 // ---- Keys and buttons
 
 const SHARED_KEYS = {
@@ -195,7 +199,7 @@ const SHARED_KEYS = {
   t: () => switchView(currentView === 'cluster' ? 'timeline' : 'cluster'),
   f: togglePresenting,
   v: goToProblem,
-  '?': () => element('help').showModal(),
+  '?': showHelp,
 };
 
 const CLUSTER_KEYS = {
@@ -257,7 +261,8 @@ export function startShell() {
     play: withRun(togglePlaying),
     present: togglePresenting,
     scheme: () => setScheme(document.documentElement.dataset.scheme === 'dark' ? 'light' : 'dark'),
-    'keys-help': () => element('help').showModal(),
+    'keys-help': showHelp,
+    'go-to-code': CODE_KEYS.v,
     'go-to-problem': () => (currentView === 'code' ? CODE_KEYS.v() : goToProblem()),
     'show-proof': goToProof,
     'show-report': () => element('report').showModal(),

@@ -6,24 +6,24 @@ import {
   adjacentLine,
   calleesOf,
   callOfStep,
-  isSameExecution,
-  linesAround,
   methodOfStep,
   nearestStep,
   omittedBetween,
+  otherExecution,
   siteOfStep,
   trace,
 } from '../../data/code.js';
-import { codePlace, moveWithin, visit } from '../../state/place.js';
+import { mainRun } from '../../data/run.js';
+import { linesAround } from '../../data/lines.js';
+import { codePlace, moveWithin, placeOfStart, visit } from '../../state/place.js';
+import { placeOfAbsence } from './absences.js';
 import { evidenceParts } from './evidence.js';
+import { statePane, toggleRow } from './fields.js';
 import { fileAndLine, isAcrossRestart, methodTitle, whereAndWhen } from './links.js';
 import { saveWithoutCode } from './sharing.js';
 import { argumentChips, linksInSource, sourceRows } from './source.js';
 
 let drawnPlace;
-
-const otherRun = (step, by) =>
-  nearestStep(step, by, (it) => siteOfStep(it) === siteOfStep(step) && !isSameExecution(it, step));
 
 const callerOf = (step) => (callOfStep(step).caller >= 0 ? callOfStep(step).caller : undefined);
 
@@ -33,8 +33,8 @@ const MOVES = {
   'code-forward': (step) => adjacentLine(step, 1) ?? callerOf(step),
   'code-into': (step) => calleesOf(linesAround(step).get(siteOfStep(step).line)?.steps ?? [])[0],
   'code-out': callerOf,
-  'code-earlier': (step) => otherRun(step, -1),
-  'code-again': (step) => otherRun(step, 1),
+  'code-earlier': (step) => otherExecution(step, -1),
+  'code-again': (step) => otherExecution(step, 1),
 };
 
 function moveBy(button) {
@@ -53,7 +53,7 @@ export const CODE_KEYS = {
   ArrowLeft: () => moveBy('code-out'),
   '[': () => moveBy('code-earlier'),
   ']': () => moveBy('code-again'),
-  v: () => visit({ step: trace.starts[0].step }),
+  v: () => visit(placeOfStart(0)),
 };
 
 /** Prefers the current server, and the past. */
@@ -69,8 +69,15 @@ function visitNearest(...tests) {
 
 function visitOtherMethod(line) {
   const { file } = methodOfStep(codePlace.step);
-  const site = trace.sites.find((it) => it.line === line && trace.methods[it.method].file === file);
+  const site = trace.sites.find(
+    (it) => it.line === line && !it.isSilent && trace.methods[it.method].file === file,
+  );
   if (!site || site.method === siteOfStep(codePlace.step).method) return;
+  const { server } = callOfStep(codePlace.step);
+  if (site.lastRuns.every((it) => it.server !== server)) {
+    visit(placeOfAbsence(trace.sites.indexOf(site), codePlace.step));
+    return;
+  }
   const isInMethod = (step) => siteOfStep(step).method === site.method;
   visitNearest((step) => isInMethod(step) && siteOfStep(step).line === line, isInMethod);
 }
@@ -79,7 +86,11 @@ export function startCode() {
   document.addEventListener('click', ({ target }) => {
     const { place } = closestData(target, '[data-place]');
     const { line } = closestData(target, '#code-source [data-line]');
-    if (place) {
+    const toggle = /** @type {Element} */ (target).closest('#code-state [data-path]');
+    if (toggle) {
+      toggleRow(toggle);
+      patch(element('code-state'), statePane(codePlace));
+    } else if (place) {
       element('report').close();
       visit(JSON.parse(place));
     } else if (line && getSelection().isCollapsed) visitOtherMethod(Number(line));
@@ -91,8 +102,10 @@ export function startCode() {
 }
 
 export function fillCode() {
-  for (const id of ['show-code', 'has-code']) element(id).hidden = !trace;
+  for (const id of ['show-code', 'has-code', 'go-to-code']) element(id).hidden = !trace;
   if (!trace) return;
+  // The warning is for whoever shares a failure, so it goes in the banner if there is one.
+  element(mainRun.verdict.result === 'PASSED' ? 'code-hint' : 'run').append(element('has-code'));
   const names = [...new Set(trace.steps.map((_, step) => methodOfStep(step).name))].sort();
   patch(
     element('code-methods'),
@@ -105,12 +118,12 @@ export function fillCode() {
 
 export function drawCode() {
   if (drawnPlace === codePlace) return;
-  const { step, note, value, field } = codePlace;
+  const { step, note, value, field, absent } = codePlace;
   const [source, evidence] = [element('code-source'), element('code-evidence')];
   const isPast = nearestStep(step, 1, (it) => isAcrossRestart(step, it)) !== undefined;
   const title = `${methodTitle(methodOfStep(step))} (${fileAndLine(step)}) on ${whereAndWhen(step)}${isPast ? ', before a restart' : ''}`;
   const keepsFocus = document.activeElement.closest(
-    '#code-tools, #code-path, #code-changes, #code-later',
+    '#code-tools, #code-path, #code-changes, #code-later, #code-starts',
   );
   element('code-title').textContent = title;
   element('code-note').textContent = note ?? '';
@@ -120,7 +133,13 @@ export function drawCode() {
   patch(element('code-arguments'), argumentChips(codePlace));
   patch(source, sourceRows(codePlace));
   patch(evidence, evidenceParts(codePlace));
-  if (value !== drawnPlace?.value || field !== drawnPlace?.field) evidence.scrollTop = 0;
+  patch(element('code-state'), statePane(codePlace));
+  const isSameQuestion =
+    value === drawnPlace?.value && field === drawnPlace?.field && absent === drawnPlace?.absent;
+  if (!isSameQuestion) evidence.scrollTop = 0;
+  const change = element('code-state').querySelector('.changed');
+  if (codePlace.expanded !== undefined) element('code-state').scrollTop = 0;
+  else if (change) reveal(change, element('code-state'));
   const row = source.querySelector('.current');
   if (row && drawnPlace && methodOfStep(drawnPlace.step) === methodOfStep(step))
     reveal(row, source);

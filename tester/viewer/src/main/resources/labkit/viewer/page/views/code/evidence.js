@@ -1,17 +1,28 @@
 // The panel beside the source: a value's path, a field's changes, the callers and where to start.
 
 import { html } from '../../lib/dom.js';
-import { beginning } from '../../lib/text.js';
+import { beginning, oneLine } from '../../lib/text.js';
 import {
   ABSENT,
   callOfStep,
   isSameExecution,
   keptChanges,
+  lastChangeOf,
   OMITTED,
   pathOfValue,
   trace,
 } from '../../data/code.js';
-import { fileAndLine, hostOfStep, isAcrossRestart, quotedStep } from './links.js';
+import { mainRun } from '../../data/run.js';
+import { placeOfStart } from '../../state/place.js';
+import { absenceSection, waitSection } from './absences.js';
+import {
+  fileAndLine,
+  hostOfStep,
+  isAcrossRestart,
+  listSection,
+  quotedStep,
+  remarkItem,
+} from './links.js';
 
 const MAX_CALLERS = 6;
 
@@ -22,11 +33,13 @@ const MAX_LATER_CHANGES = 3;
 const REASONS = {
   EXCEPTION: 'An exception or a failed check came from here',
   FAILED_CALL: 'The call that the failure names',
-  WRONG_EVENT: 'Behind the first wrong event',
-  STUCK_THREAD: 'A thread that may be stuck',
+  WAITING_CALL: 'The call that the failure names is waiting here',
+  RETRY: 'The call that the failure names decided here to try again',
+  WRONG_EVENT: 'The step that the report calls wrong',
+  LAST_CALL: 'The test failed right after this call',
+  UNWOKEN: 'Nothing woke this thread',
   SUSPECT: 'Suspect line (a guess)',
-  LAST_MESSAGE: 'The last message from this line',
-  WAITING_THREAD: 'A waiting thread',
+  LONG_WAIT: 'This thread has waited for over a second',
   LAST_STEP: 'The last recorded step',
 };
 
@@ -45,57 +58,102 @@ const ENDINGS = {
   FORGOTTEN: 'The record ends here, because only the end of a long run is recorded.',
 };
 
-const NOT_KEPT = 'The trail ends here, because this page keeps only the steps near the failure.';
+const NOT_KEPT = 'The trail ends here, because this page keeps only some of the steps.';
 
-const listSection = (id, title, items) =>
-  items.length > 0 && html('section', { id }, html('h3', {}, title), html('ol', {}, items));
-
-const remarkItem = (text) => html('li', { class: 'remark' }, text);
-
-const valueInWords = ({ name, text }) => beginning(name === '' ? text : `${name} = ${text}`, 90);
+const valueInWords = ({ name, text }) =>
+  beginning(['', '…', text].includes(name) ? text : `${name} = ${text}`, 90);
 
 /** @param {Place} place */
 export const evidenceParts = (place) => [
   place.value !== undefined && pathSection(place),
   place.field !== undefined && fieldSections(place),
-  callerSection(place),
-  listSection(
-    'code-starts',
-    'Places to start',
-    trace.starts.map(({ reason, step, remark }) =>
-      quotedStep(
-        { step, note: remark ? 'The report says: ' + remark : undefined },
-        isSameExecution(step, place.step),
-        REASONS[reason],
-      ),
-    ),
-  ),
+  place.absent !== undefined && absenceSection(place),
+  waitSection(place),
+  mainRun.verdict.result === 'FAILED'
+    ? [startSection(place), callerSection(place)]
+    : [callerSection(place), startSection(place)],
 ];
 
 /** @param {Place} place */
-function pathSection({ step: current, value }) {
+function startSection({ step: current }) {
+  return listSection(
+    'code-starts',
+    'Places to start',
+    trace.starts.map(({ reason, step, remark }, i) => [
+      reason === 'STAGE' &&
+        remark !== '' &&
+        !isSameStage(i - 1, i) &&
+        html('li', { class: 'stage' }, oneLine(remark)),
+      quotedStep(placeOfStart(i), isSameExecution(step, current), REASONS[reason]),
+    ]),
+  );
+}
+
+/** A script may repeat a line. */
+function isSameStage(first, second) {
+  const stageOf = ({ step }) =>
+    mainRun.cluster.steps.findLastIndex((it) => it.startMicros <= trace.steps[step].micros);
+  const [one, other] = [trace.starts[first], trace.starts[second]];
+  return one?.remark === other.remark && stageOf(one) === stageOf(other);
+}
+
+const changeInWords = ({ name, text }) =>
+  beginning(
+    name +
+      ((name.endsWith(')') && /^(lambda|[[{])/.test(text)) || name.endsWith('()')
+        ? ''
+        : ' ← ' + text),
+    110,
+  );
+
+/** An object's contents come from its last change, wherever the object itself came from. */
+function lastChangeItems(value, current) {
+  const change = lastChangeOf(value);
+  if (change === ABSENT) return [];
+  const { step, access } = trace.values[change] ?? {};
+  const place = { step, value, field: access ? change : undefined };
+  return [
+    remarkItem(
+      'Its contents were last changed ' +
+        (change >= 0 ? 'by:' : 'by a step that is not in this page.'),
+    ),
+    change >= 0 &&
+      quotedStep(place, isSameExecution(step, current), changeInWords(trace.values[change])),
+    remarkItem('The object itself came from:'),
+  ];
+}
+
+/** @param {Place} place */
+function pathSection({ step: current, value, isEntry: isAtEntry }) {
   const path = pathOfValue(value);
-  const items = [];
+  const items = lastChangeItems(value, current);
+  const isChanged = items.length > 0;
   path.forEach((index, i) => {
     const link = trace.values[index];
     const later = trace.values[path[i - 1]];
+    const isEntry = link.role === 'ARGUMENT';
     if (later) {
       const isDirect = later.from === index;
       const origin = isDirect ? later.origin : later.route;
       if (!isDirect) items.push(remarkItem('Some copies are not in this page.'));
       if (origin in LINKS) {
         items.push(remarkItem(`${LINKS[origin]}${origin === 'PART' ? ' ' + link.name : ''}:`));
-      } else if (isSameExecution(link.step, later.step)) return;
+      } else if (isSameExecution(link.step, later.step) && isEntry === (later.role === 'ARGUMENT'))
+        return;
       if (isAcrossRestart(link.step, later.step)) {
         items.push(remarkItem(`Before ${hostOfStep(link.step)} restarted:`));
       }
     }
-    items.push(quotedStep({ step: link.step, value }, isSameExecution(link.step, current)));
+    const isCurrent = isSameExecution(link.step, current) && isEntry === Boolean(isAtEntry);
+    const heading = (isEntry ? 'parameter ' : '') + valueInWords(link);
+    items.push(quotedStep({ step: link.step, value, isEntry }, isCurrent, heading));
   });
   const { origin } = trace.values[path.at(-1)];
   // After any other link, the last line is about a container rather than this value.
   const isSameValue = path.every((it) => !['PART', 'LAST_CHANGE'].includes(trace.values[it].route));
-  if (origin !== 'COMPUTED' || isSameValue) items.push(remarkItem(ENDINGS[origin] ?? NOT_KEPT));
+  const ending =
+    origin === 'COMPUTED' && isChanged ? 'It was created on that line.' : ENDINGS[origin];
+  if (origin !== 'COMPUTED' || isSameValue) items.push(remarkItem(ending ?? NOT_KEPT));
   return listSection('code-path', `Where ${valueInWords(trace.values[value])} came from`, items);
 }
 
@@ -147,11 +205,11 @@ function changeItems(changes, asked, by, item) {
       change.access.owner !== asked.access.owner &&
       change.name.endsWith(']') === asked.name.endsWith(']') &&
       !hasRestarted(asked);
-    const what = change.name + (change.name.endsWith('()') ? '' : ' ← ' + change.text);
+
     return [
       missing > 0 && remarkItem(`Changes in between that are not in this page: ${missing}`),
       hasRestarted(previous) && remarkItem(`${by < 0 ? 'Before' : 'After'} a restart:`),
-      item(change.step, beginning(what, 110) + (isOtherObject ? ' (in another object)' : '')),
+      item(change.step, changeInWords(change) + (isOtherObject ? ' (in another object)' : '')),
     ];
   });
 }

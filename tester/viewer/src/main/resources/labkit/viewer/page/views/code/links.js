@@ -4,12 +4,14 @@ import { html } from '../../lib/dom.js';
 import { at, oneLine } from '../../lib/text.js';
 import {
   callOfStep,
+  declarationLine,
   fileOfStep,
   methodOfStep,
   siteOfStep,
   sourceLine,
   trace,
 } from '../../data/code.js';
+import { statementText } from '../../data/statements.js';
 import { mainRun } from '../../data/run.js';
 import { visit } from '../../state/place.js';
 
@@ -22,8 +24,8 @@ export const methodTitle = ({ name, isLambda }) => (isLambda ? 'a lambda in ' : 
 export const fileAndLine = (step) =>
   `${fileOfStep(step).name.replace(/.*\//, '')}:${siteOfStep(step).line}`;
 
-export const hostOfStep = (step) =>
-  callOfStep(step).server < 0 ? 'a client or the test' : 'S' + callOfStep(step).server;
+export const hostName = (server) => (server < 0 ? 'a client' : 'S' + server);
+export const hostOfStep = (step) => hostName(callOfStep(step).server);
 
 export const whereAndWhen = (step) => `${hostOfStep(step)} at ${at(trace.steps[step].micros)}`;
 
@@ -31,24 +33,44 @@ export const isAcrossRestart = (first, second) =>
   callOfStep(first).server === callOfStep(second).server &&
   callOfStep(first).incarnation < callOfStep(second).incarnation;
 
-/** A list item that quotes a step's line. */
-export function quotedStep(place, isCurrent, heading = undefined) {
-  const { step } = place;
+export const listSection = (id, title, items) =>
+  items.length > 0 && html('section', { id }, html('h3', {}, title), html('ol', {}, items));
+
+export const remarkItem = (text) => html('li', { class: 'remark' }, text);
+
+/** The line to highlight. A parameter belongs to no statement. */
+export const lineOfPlace = ({ step, isEntry = false }) =>
+  isEntry ? declarationLine(step) : siteOfStep(step).line;
+
+function quotation(place, isCurrent, heading, code, source) {
+  const parts = [
+    heading && html('b', {}, oneLine(heading)),
+    html('code', {}, oneLine(code)),
+    html('small', {}, source),
+  ];
   return html(
     'li',
     {},
-    placeLink(
-      place,
-      { 'aria-current': isCurrent && 'true' },
-      heading && html('b', {}, oneLine(heading)),
-      html('code', {}, oneLine(sourceLine(step))),
-      html(
-        'small',
-        {},
-        `${methodOfStep(step).name}, line ${siteOfStep(step).line} · ${whereAndWhen(step)}`,
-      ),
-    ),
+    place.step >= 0
+      ? placeLink(place, { 'aria-current': isCurrent && 'true' }, parts)
+      : html('div', { title: 'That step is not in this page.' }, parts),
   );
+}
+
+/** A list item that quotes a step's line. */
+export function quotedStep(place, isCurrent, heading = undefined) {
+  const { step } = place;
+  const line = lineOfPlace(place);
+  const source = `${methodOfStep(step).name}, line ${line} · ${whereAndWhen(step)}`;
+  return quotation(place, isCurrent, heading, sourceLine(step, line), source);
+}
+
+/** The same for a line that may not have run. It leads to a step, if there is one. */
+export function quotedSite(site, step, heading, place = {}, isCurrent = false) {
+  const { method, line } = trace.sites[site];
+  const { name, file } = trace.methods[method];
+  const code = statementText(trace.files[file], line);
+  return quotation({ ...place, step }, isCurrent, heading, code, `${name}, line ${line}`);
 }
 
 /** The actions that lead from a message in the other views to its code. */
@@ -61,7 +83,7 @@ export function codeActions(message) {
     const title =
       micros > trace.endMicros
         ? `The record of your code ends at ${at(trace.endMicros)}.`
-        : 'This page does not have that call. It is too far from the failure, or not your code.';
+        : "This page does not have that call. It keeps only some of the run's steps, and only of your code.";
     return { label, title, isDisabled: true };
   };
   const actions = [action("Sender's code", rpc?.sender, sentMicros[message])];

@@ -3,21 +3,23 @@
 import { classes, html } from '../../lib/dom.js';
 import { beginning, oneLine } from '../../lib/text.js';
 import {
+  ABSENT,
   argumentsOf,
   calleesOf,
   callOfStep,
-  endOfPreviousIteration,
   fileOfStep,
   isLastOfUnfinishedCall,
   isSameExecution,
-  linesAround,
+  lastChangeOf,
   methodOfStep,
   shownValues,
   siteOfStep,
+  sourceLine,
   trace,
 } from '../../data/code.js';
+import { linesAround } from '../../data/lines.js';
 import { linesOfFile, statementEnd, statementStart } from '../../data/statements.js';
-import { hostOfStep, methodTitle, placeLink } from './links.js';
+import { hostOfStep, lineOfPlace, methodTitle, placeLink } from './links.js';
 
 const SIGNS = { ARGUMENT: '=', READ: '=', WRITE: '←', RESULT: 'returns' };
 
@@ -56,6 +58,8 @@ const highlighted = (tokens) =>
 /** @param {Place} place */
 export function sourceRows(place) {
   const lines = linesAround(place.step);
+  const current = lineOfPlace(place);
+  const seen = seenArguments(place);
   const [first, last] = [Math.min(...lines.keys()), Math.max(...lines.keys())];
   const file = tokensOf(fileOfStep(place.step));
   if (file.length < last) return html('p', {}, 'The source of this class was not saved with it.');
@@ -72,52 +76,112 @@ export function sourceRows(place) {
     const kind = classes(
       'line',
       line >= first && line <= last && 'inside',
-      state && (state.count > 0 ? 'ran' : 'skipped'),
-      line === siteOfStep(place.step).line && 'current',
+      state && (state.steps.length > 0 ? 'ran' : 'skipped'),
+      line === current && 'current',
     );
     return html(
       'div',
       { class: kind, 'data-line': line },
-      state ? lineWithLinks(place, line, state, text) : html('span', { class: 'text' }, text),
+      state ? lineWithLinks(place, line, state, text, seen) : html('span', { class: 'text' }, text),
     );
   });
 }
 
 /** The links among the rows, without the cost of the rest of the file. */
-export const linksInSource = (place) =>
-  [...linesAround(place.step)].map(([line, state]) => lineWithLinks(place, line, state, []));
+export function linksInSource(place) {
+  const seen = seenArguments(place);
+  return [...linesAround(place.step)].map(([line, state]) =>
+    lineWithLinks(place, line, state, [], seen),
+  );
+}
 
-function lineWithLinks(place, line, state, text) {
-  if (state.count === 0) {
-    const target = { step: state.condition ?? place.step, note: whyNotRun(line, state) };
-    return [
-      placeLink(target, { class: 'text', title: 'Why did this line not run?' }, text),
-      html(
-        'small',
-        {},
-        state.isWhole ? (state.condition === undefined ? 'not reached' : 'skipped') : 'no record',
-      ),
-    ];
-  }
+/** The same for a variable's write and for each read of that write. */
+function identityOf(value) {
+  const { role, name, text, from } = trace.values[value];
+  return `${role === 'READ' ? from : value} ${name} ${text}`;
+}
+
+const seenArguments = (place) => new Set(argumentsOf(place.step).map(identityOf));
+
+/**
+ * A final field, such as `me`, says the same on every line.
+ *
+ * @param {CodeValue} value
+ */
+function isConstant({ access, name, from, change }) {
+  const source = trace.values[from];
+  return (
+    !access &&
+    change < 0 &&
+    source?.role === 'WRITE' &&
+    source.name === name &&
+    source.access !== undefined
+  );
+}
+
+/** Away from the current line, leaves out constants and what the lines above have shown. */
+function newsAmong(values, seen, isCurrent) {
+  const news = values.filter((it) => {
+    const value = trace.values[it];
+    const isRepeated =
+      seen.has(identityOf(it)) && !/\b(if|while|switch)\b/.test(sourceLine(value.step));
+    return isCurrent || value.role !== 'READ' || !(isRepeated || isConstant(value));
+  });
+  for (const value of values) seen.add(identityOf(value));
+  return news;
+}
+
+function lineWithLinks(place, line, state, text, seen) {
+  if (state.steps.length === 0) return skippedLine(place, line, state, text);
   const step = state.steps.at(-1);
+  const isCurrent = line === siteOfStep(place.step).line;
+  const target = { ...place, step, note: undefined, isEntry: false, expanded: undefined };
   return [
-    placeLink({ ...place, step, note: undefined }, { class: 'text', tabindex: '-1' }, text),
+    placeLink(target, { class: 'text', tabindex: '-1' }, text),
     html(
       'span',
       { class: 'values' },
-      state.count > 1 && html('small', {}, `ran ${state.count}${state.isWhole ? '' : '+'} times`),
-      shownValues(state.steps).map((value) => valueChip(value, place)),
+      newsAmong(shownValues(state.steps), seen, isCurrent).map((it) => valueChip(it, place)),
       calleesOf(state.steps).map((callee) => calleeChip(callee, step)),
-      isLastOfUnfinishedCall(step) && html('small', {}, 'this call got no further'),
-      line === siteOfStep(place.step).line && iterationLink(step),
+      state.loop && iterationLinks(state.loop),
+      isLastOfUnfinishedCall(step) &&
+        html(
+          'small',
+          { class: 'end' },
+          trace.waiting.includes(step) ? 'still waiting here' : 'this call got no further',
+        ),
     ),
   ];
 }
 
-function iterationLink(step) {
-  const before = endOfPreviousIteration(step);
-  return (
-    before !== undefined && placeLink({ step: before }, { class: 'callee' }, '↺ previous iteration')
+function skippedLine(place, line, state, text) {
+  const { condition, anotherIteration, isWhole } = state;
+  const target = { step: condition ?? place.step, note: whyNotRun(line, state) };
+  return [
+    placeLink(target, { class: 'text', title: 'Why did this line not run?' }, text),
+    html(
+      'small',
+      {},
+      isWhole ? (condition === undefined ? 'not reached' : 'skipped') : 'no record',
+    ),
+    anotherIteration !== undefined &&
+      placeLink({ step: anotherIteration }, { class: 'callee' }, 'ran in another iteration'),
+  ];
+}
+
+function iterationLinks({ number, count, previous, next }) {
+  const link = (step, label, title) =>
+    step !== undefined &&
+    placeLink({ step }, { class: 'callee', title, 'aria-label': title }, label);
+  let words = `iteration ${number} of ${count}`;
+  if (number === undefined) words = 'one iteration';
+  else if (number === 0) words = `done after ${count} iteration${count === 1 ? '' : 's'}`;
+  return html(
+    'small',
+    { class: 'loop' },
+    link(previous, '◂', 'Previous iteration'),
+    words,
+    link(next, '▸', 'Next iteration'),
   );
 }
 
@@ -138,16 +202,24 @@ export const argumentChips = (place) => argumentsOf(place.step).map((it) => valu
 
 /** A field's name leads to its changes, and any value to the step that produced it. */
 function valueChip(value, place) {
-  const { step, role, name, text, origin, producer, access } = trace.values[value];
+  const { step, role, name, text, origin, producer, state, access } = trace.values[value];
   const source = trace.values[producer];
+  const change = trace.values[lastChangeOf(value)];
   const isComputedHere =
-    (source?.origin ?? origin) === 'COMPUTED' && isSameExecution(source?.step ?? step, step);
+    lastChangeOf(value) === ABSENT &&
+    (source?.origin ?? origin) === 'COMPUTED' &&
+    isSameExecution(source?.step ?? step, step);
+  const target = change && !(source?.step > change.step) ? change : (source ?? trace.values[value]);
+  const isWrong = trace.starts.some(({ wrong }) => wrong === value);
   const isInFull = role === 'ARGUMENT' || isSameExecution(step, place.step);
   const shownText = beginning(text, isInFull ? Infinity : MAX_CHIP_LENGTH);
   const isMarked = [place.value, place.field, trace.values[place.value]?.producer].includes(value);
   return html(
     'span',
-    { class: classes('datum', role.toLowerCase(), isMarked && 'marked'), 'data-name': name },
+    {
+      class: classes('datum', role.toLowerCase(), isMarked && 'marked', isWrong && 'wrong'),
+      'data-name': name,
+    },
     access
       ? placeLink(
           { step, field: value },
@@ -159,10 +231,16 @@ function valueChip(value, place) {
     isComputedHere
       ? html('b', { title: 'Computed on this line' }, shownText)
       : placeLink(
-          { step: source?.step ?? step, value },
+          { step: target.step, value, isEntry: target.role === 'ARGUMENT' },
           { class: 'content', title: 'Where did this value come from?' },
           shownText,
         ),
+    state >= 0 &&
+      placeLink(
+        { step, expanded: value },
+        { class: 'expand', title: 'Show its elements', 'aria-label': 'Show its elements' },
+        '⊞',
+      ),
   );
 }
 

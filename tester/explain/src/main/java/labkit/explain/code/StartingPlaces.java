@@ -1,0 +1,96 @@
+package labkit.explain.code;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.timeline.CodeTrace.Reason;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses where the Code view of a failure opens, and the few other places that it offers. */
+final class StartingPlaces {
+  private static final int MAX_WAITING_THREADS = 2;
+
+  /** A thread that has moved more recently may only be polling, or waiting for a reply. */
+  private static final Duration LONG_WAIT = Duration.ofSeconds(1);
+
+  /** {@code wrong} is the value that the failure is about, if the step has it. */
+  record Start(Reason reason, Step step, String remark, @Nullable Value wrong) {
+    Start(Reason reason, Step step, String remark) {
+      this(reason, step, remark, null);
+    }
+  }
+
+  private final Recording recording;
+  private final List<Start> starts = new ArrayList<>();
+
+  private StartingPlaces(Recording recording) {
+    this.recording = recording;
+  }
+
+  /** Best first, and never empty. */
+  static List<Start> of(Recording recording, Symptom symptom, Hints hints, List<Lead> suspects) {
+    Starts origins = new Starts(recording, symptom, hints);
+    StartingPlaces places = new StartingPlaces(recording);
+    boolean isHang = !symptom.stuckThreads.isEmpty() || symptom.stuckSinceNanos.isPresent();
+    origins.thrower().ifPresent(it -> places.add(Reason.EXCEPTION, it));
+    origins
+        .decisionOfFailedCall()
+        .ifPresent(it -> places.addCulprit(Reason.FAILED_CALL, it, isHang));
+    Optional.ofNullable(symptom.blamed)
+        .ifPresent(it -> places.addCulprit(Reason.WRONG_EVENT, it, isHang));
+    Optional.ofNullable(symptom.unwoken).ifPresent(it -> places.add(Reason.UNWOKEN, it));
+    for (Lead lead : suspects) {
+      lead.anchor()
+          .map(it -> it.step)
+          .ifPresent(it -> places.add(new Start(Reason.SUSPECT, it, lead.fact())));
+    }
+    if (places.starts.isEmpty()) {
+      places.addLongWaits(symptom);
+    }
+    if (places.starts.isEmpty()) {
+      places.add(Reason.LAST_STEP, recording.steps.getLast());
+    }
+    return places.starts;
+  }
+
+  private void addLongWaits(Symptom symptom) {
+    symptom.stuckThreads.stream()
+        .filter(it -> symptom.involves(it) && recording.endNanos - it.nanos > LONG_WAIT.toNanos())
+        .sorted(Comparator.comparingInt(it -> -it.thread)) // an old thread may only be idle
+        .limit(MAX_WAITING_THREADS)
+        .forEach(it -> add(Reason.LONG_WAIT, it));
+  }
+
+  /** In a hang, what went wrong is not a value. */
+  private void addCulprit(Reason reason, Step step, boolean isHang) {
+    add(new Start(reason, step, "", isHang ? null : outputOf(step)));
+  }
+
+  /** What the step returned, or else the message that it sent. */
+  private static @Nullable Value outputOf(Step step) {
+    return step.values().reversed().stream()
+        .flatMap(it ->
+            it.expression.kind == Expression.Kind.RETURN
+                ? Stream.of(it)
+                : Stream.ofNullable(
+                    it.isOperand && (it.isStored || it.expression.isRpc()) ? it.from : null))
+        .filter(it -> it.isShown() && it.step.call.equals(step.call))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private void add(Reason reason, Step step) {
+    add(new Start(reason, step, ""));
+  }
+
+  /** Each line is listed once. */
+  private void add(Start start) {
+    if (start.step.number <= recording.steps.getLast().number
+        && starts.stream().noneMatch(it -> it.step.site.isOnLineOf(start.step.site))) {
+      starts.add(start);
+    }
+  }
+}

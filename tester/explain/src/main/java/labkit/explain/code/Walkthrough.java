@@ -1,0 +1,118 @@
+package labkit.explain.code;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import labkit.events.Event;
+import labkit.events.EventHooks;
+import labkit.events.RecordedEvent;
+import labkit.explain.code.StartingPlaces.Start;
+import labkit.simulator.Inspection;
+import labkit.simulator.Simulation;
+import labkit.simulator.hooks.StepHooks;
+import labkit.timeline.CodeTrace;
+import labkit.timeline.CodeTrace.Reason;
+
+/**
+ * Records the Code view of a run that has passed. With no failure to start from, it offers a few
+ * steps for each line of the script: where a client's call returned, and where the rarest code ran.
+ */
+public final class Walkthrough {
+  private static final int MAX_STARTS_PER_LINE = 3;
+  private static final int MAX_STARTS_WITHOUT_SCRIPT = 12;
+
+  /** A line of the script, the number of the first step after it began, and what returned. */
+  private record Stage(String text, int firstStep, List<Step> returns) {}
+
+  private final Recorder recorder;
+  private final List<Stage> stages = new ArrayList<>(List.of(new Stage("", 0, new ArrayList<>())));
+  private long lastEventNanos;
+
+  private Walkthrough(Recorder recorder) {
+    this.recorder = recorder;
+  }
+
+  /**
+   * Repeats the run. The result takes a while, and is empty if the code could not be recorded.
+   *
+   * @param classes the internal names of the classes whose source the user has
+   * @param cpuLimit if the rerun takes longer, the record ends early
+   */
+  public static Supplier<Optional<CodeTrace>> record(
+      List<String> classes, long endNanos, Duration cpuLimit, Runnable replay) {
+    Program program = new Program(classes, ClassLoader.getSystemClassLoader());
+    program.includeValues();
+    Walkthrough tour = new Walkthrough(new Recorder(program, new RunningThreads(), endNanos));
+    Inspection.setCpuLimit(cpuLimit);
+    try {
+      return StepRecording.withHooks(program, () -> tour.follow(replay))
+              && tour.recorder.valueError().isEmpty()
+          ? tour::trace
+          : Optional::empty;
+    } finally {
+      Inspection.setCpuLimit(null);
+    }
+  }
+
+  private void follow(Runnable replay) {
+    EventHooks.setObserver((_, entry) -> onEvent(entry));
+    StepHooks.setStepListener(recorder);
+    try {
+      replay.run();
+    } finally {
+      StepHooks.setStepListener(null);
+      EventHooks.setObserver(null);
+    }
+  }
+
+  private void onEvent(RecordedEvent entry) {
+    if (!Simulation.isRunning()) {
+      return;
+    }
+    lastEventNanos = entry.nanos();
+    Optional<Anchor> cause = recorder.onEvent(entry.event());
+    if (entry.event() instanceof Event.ScriptLine line) {
+      stages.add(new Stage(line.text(), recorder.stepCount(), new ArrayList<>()));
+    } else if (entry.event() instanceof Event.Returned && stages.size() > 1) {
+      cause.ifPresent(it -> stages.getLast().returns.add(it.step));
+    }
+  }
+
+  private Optional<CodeTrace> trace() {
+    Recording recording = recorder.snapshot(lastEventNanos);
+    List<Start> starts = new ArrayList<>();
+    int limit = stages.size() > 1 ? MAX_STARTS_PER_LINE : MAX_STARTS_WITHOUT_SCRIPT;
+    for (int i = 0; i < stages.size(); i++) {
+      Stage stage = stages.get(i);
+      int end = i + 1 < stages.size() ? stages.get(i + 1).firstStep : Integer.MAX_VALUE;
+      List<Step> chosen = new ArrayList<>(stage.returns.stream().limit(limit).toList());
+      rarestOfEachMethod(recording.between(stage.firstStep, end)).stream()
+          .filter(it -> chosen.stream().noneMatch(other -> other.call.equals(it.call)))
+          .limit(limit)
+          .forEachOrdered(chosen::add);
+      chosen.sort(Comparator.comparingInt(it -> it.number));
+      chosen.forEach(it -> starts.add(new Start(Reason.STAGE, it, stage.text)));
+    }
+    return CodeTraces.of(recording, starts, List.of(), /* isSameRun= */ true);
+  }
+
+  /** The rarest first. A line that changes something says more than one that only looks. */
+  private static List<Step> rarestOfEachMethod(List<Step> steps) {
+    Comparator<Step> byInterest =
+        Comparator.comparingInt((Step it) -> it.site.count * (it.write == null ? 2 : 1))
+            .thenComparingInt(it -> it.number);
+    Map<String, Step> rarest = new HashMap<>();
+    for (Step step : steps) {
+      Site site = step.site;
+      if (!site.isEmpty() && !site.method.isGenerated() && !site.method.name.equals("kill")) {
+        rarest.merge(site.method.sourceName, step, (a, b) -> byInterest.compare(a, b) <= 0 ? a : b);
+      }
+    }
+    return rarest.values().stream().sorted(byInterest).toList();
+  }
+}

@@ -1,0 +1,69 @@
+// When each line last ran on a server, and what has kept a line from running.
+
+import { callOfStep, isCutShort, siteNumber, sitesByMethod, trace } from './code.js';
+import { statementStart } from './statements.js';
+
+const MAX_OBSTACLES = 5;
+
+const latest = (runs) => runs.toSorted((a, b) => a.micros - b.micros || a.step - b.step).at(-1);
+
+/** Undefined if the site did not run there while the recorder kept its steps. */
+export const lastRunOf = (site, server) =>
+  latest(trace.sites[site].lastRuns.filter((it) => it.server === server));
+
+/** The sites that may call or start a method. */
+export const callersOf = (method) =>
+  [...trace.sites.keys()].filter((it) => trace.sites[it].callees.includes(method));
+
+/**
+ * Climbs from a site through its conditions and callers, to the nearest ones that have run on a
+ * server since it last did. Each result has that `site` and its last `run`.
+ */
+export function obstaclesTo(target, server) {
+  const since = lastRunOf(target, server)?.micros ?? -1;
+  const unreached = new Set([target]);
+  const found = new Map();
+  for (const site of unreached) {
+    const { guards, method } = trace.sites[site];
+    const earlier = guards.map(({ from }) => from).filter((it) => it < site);
+    const entry = sitesByMethod(method)[0];
+    // With no condition in the way, a call that began has stopped on an earlier line.
+    const ways = earlier.length > 0 ? earlier : site > entry ? [site - 1] : callersOf(method);
+    for (const way of ways) {
+      const run = lastRunOf(way, server);
+      if (run && run.micros > since) found.set(way, { site: way, run });
+      else unreached.add(way);
+    }
+  }
+  return [...found.values()].sort((a, b) => b.run.micros - a.run.micros).slice(0, MAX_OBSTACLES);
+}
+
+/** The sites of the statement at a line of a file, which is named without its folder. */
+export function sitesAt(name, line) {
+  return [...trace.sites.keys()].filter((it) => {
+    const site = trace.sites[it];
+    const file = trace.files[trace.methods[site.method].file];
+    return `/${file?.name}`.endsWith('/' + name) && site.line === statementStart(file, line);
+  });
+}
+
+/**
+ * The step that a report most likely means by these sites; undefined if the page has none.
+ *
+ * @param servers the preferred ones, best first
+ */
+export function stepMeantBy(sites, servers, hasThrown) {
+  const runs = sites.flatMap((it) => trace.sites[it].lastRuns).map(({ step }) => step);
+  const isHere = (step) => step >= 0 && sites.includes(siteNumber(step));
+  const candidates = [
+    hasThrown ? runs.filter((it) => it >= 0 && isCutShort(it)) : [],
+    trace.starts.map(({ step }) => step).filter(isHere),
+    trace.waiting.filter(isHere),
+    [...trace.steps.keys()].filter(isHere).reverse(),
+  ];
+  const isOn = (server) => (step) => callOfStep(step).server === server;
+  return [
+    ...servers.slice(0, -1).flatMap((server) => candidates.map((it) => it.find(isOn(server)))),
+    ...candidates.map((it) => it.find(isOn(servers.at(-1))) ?? it[0]),
+  ].find((it) => it !== undefined);
+}

@@ -1,0 +1,135 @@
+// What each line of a method did in one call, and in one iteration of each of its loops.
+
+import {
+  ABSENT,
+  callOfStep,
+  follows,
+  OMITTED,
+  siteNumber,
+  siteOfStep,
+  sitesByMethod,
+  sourceLine,
+  stepsBeside,
+  trace,
+} from './code.js';
+
+const isInLoop = (site, start) => start <= site && site <= trace.sites[start].loopEnd;
+
+/** The first sites of a method's loops, outer ones before inner ones. */
+const loopsAround = (step) =>
+  sitesByMethod(siteOfStep(step).method).filter((it) => trace.sites[it].loopEnd !== ABSENT);
+
+/** Divides the steps of a loop. A site takes several steps in a row if it calls other methods. */
+function iterationsOf(loop, someSteps) {
+  const iterations = [];
+  for (const step of someSteps.filter((it) => isInLoop(siteNumber(it), loop))) {
+    const before = iterations.at(-1)?.at(-1);
+    const isNew =
+      before === undefined ||
+      !follows(before, step) ||
+      (siteNumber(step) === loop && siteNumber(before) !== loop);
+    if (isNew) iterations.push([]);
+    iterations.at(-1).push(step);
+  }
+  return iterations;
+}
+
+/** Whether these steps only found that a loop was over. */
+function isFinalTest(iteration, loop) {
+  const { exit } = trace.steps[iteration.at(-1)];
+  return (
+    exit >= 0 &&
+    !isInLoop(exit, loop) &&
+    /^(\w+:\s*)?(for|while)\b(?!.*\b(break|return)\b)/.test(sourceLine(iteration[0])) &&
+    iteration.every((it) => siteOfStep(it).line === trace.sites[loop].line)
+  );
+}
+
+function isWholeIteration(iteration, loop) {
+  const { exit } = trace.steps[iteration.at(-1)];
+  const hasEnded = exit === loop || (exit !== OMITTED && !isInLoop(exit, loop));
+  return siteNumber(iteration[0]) === loop && hasEnded;
+}
+
+/** One path through a step's call: of each loop, the step's own iteration or else the nearest. */
+function pathThrough(step) {
+  let path = stepsBeside(step);
+  const scopes = [{ loop: undefined, isWhole: path.length === callOfStep(step).length }];
+  for (const loop of loopsAround(step)) {
+    const all = iterationsOf(loop, path);
+    const full = all.filter((it) => !isFinalTest(it, loop));
+    const chosen =
+      all.find((it) => it.includes(step)) ?? full.findLast((it) => it[0] < step) ?? all[0];
+    if (!chosen) continue;
+    const outer = scopes.findLast((it) => it.loop === undefined || isInLoop(loop, it.loop));
+    const position = all.indexOf(chosen);
+    scopes.push({
+      loop,
+      isWhole: isWholeIteration(chosen, loop),
+      // Both are unknown if steps are missing.
+      number: outer.isWhole ? full.indexOf(chosen) + 1 : undefined,
+      count: outer.isWhole ? full.length : undefined,
+      others: all.filter((it) => it !== chosen).flat(),
+      previous: all[position - 1]?.[0],
+      next: all[position + 1]?.[0],
+    });
+    const own = new Set(chosen);
+    path = path.filter((it) => own.has(it) || !isInLoop(siteNumber(it), loop));
+  }
+  return { path, scopes };
+}
+
+/**
+ * By line, its `steps` on the path through a step's call. A line that has none may have the
+ * `condition` that went the other way, and a step from `anotherIteration`. A loop's first line also
+ * has the `loop`.
+ */
+export function linesAround(step) {
+  const { path, scopes } = pathThrough(step);
+  const hasLine = (site) => !trace.sites[site].isSilent || site === siteNumber(step);
+  const sites = sitesByMethod(siteOfStep(step).method).filter(hasLine);
+  const lines = new Map();
+  for (const [line, own] of Map.groupBy(sites, (it) => trace.sites[it].line)) {
+    const isPunctuation = /^([\s});]|else|\{)*$/.test(sourceLine(step, line));
+    if (isPunctuation && line !== siteOfStep(step).line) continue;
+    const scope = scopes.findLast(
+      ({ loop }) => loop === undefined || own.some((it) => isInLoop(it, loop)),
+    );
+    const isOwn = (it) => own.includes(siteNumber(it));
+    const steps = path.filter(isOwn);
+    const others = steps.length > 0 ? [] : (scope.others ?? []).filter(isOwn);
+    lines.set(line, {
+      site: own.find((it) => !trace.sites[it].isEmpty) ?? own[0],
+      steps,
+      condition: steps.length === 0 ? conditionAgainst(own, path) : undefined,
+      anotherIteration: others.findLast((it) => it < step) ?? others[0],
+      isWhole: scope.isWhole,
+      isInLoop: scope.loop !== undefined,
+      loop: own.includes(scope.loop) ? scope : undefined,
+    });
+  }
+  return lines;
+}
+
+/** Climbs from sites that did not run to the last branch that turned away from them. */
+function conditionAgainst(sites, path) {
+  const real = sites.filter((it) => !trace.sites[it].isEmpty);
+  const unreached = new Set(real.length > 0 ? real : sites);
+  // Staying in a loop only postpones what comes after it.
+  const earlierLoops = sitesByMethod(trace.sites[sites[0]].method).filter(
+    (it) => trace.sites[it].loopEnd < sites[0],
+  );
+  const leadsAway = ({ site, exit }, to) =>
+    exit >= 0 &&
+    exit !== to &&
+    !earlierLoops.some((it) => isInLoop(site, it) && isInLoop(exit, it));
+  const found = [];
+  for (const site of unreached) {
+    for (const { from, to } of trace.sites[site].guards) {
+      const test = path.findLast((it) => siteNumber(it) === from);
+      if (test === undefined) unreached.add(from);
+      else if (leadsAway(trace.steps[test], to)) found.push(test);
+    }
+  }
+  return found.length > 0 ? Math.max(...found) : undefined;
+}

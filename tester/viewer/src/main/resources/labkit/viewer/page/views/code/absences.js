@@ -1,0 +1,86 @@
+// The evidence about what did not happen: what could have ended a wait, and why a line did not run.
+
+import { at } from '../../lib/text.js';
+import {
+  callOfStep,
+  isSameExecution,
+  nearestStep,
+  siteNumber,
+  siteOfStep,
+  stepsBeside,
+  trace,
+} from '../../data/code.js';
+import { lastRunOf, obstaclesTo } from '../../data/last-runs.js';
+import { hostName, listSection, quotedSite, remarkItem } from './links.js';
+
+const isOwnCode = (site) => trace.methods[trace.sites[site].method].file >= 0;
+
+const neverRan = (server) =>
+  trace.startMicros > 0
+    ? `Has not run on ${hostName(server)} since ${at(trace.startMicros)}`
+    : `Never ran on ${hostName(server)}`;
+
+/** Where to look for the reason why a site has not run on a step's server, or not lately. */
+export function placeOfAbsence(site, step) {
+  const obstacle = obstaclesTo(site, callOfStep(step).server).find(({ run }) => run.step >= 0);
+  return { step: obstacle?.run.step ?? step, absent: site };
+}
+
+/** @param {Place} place */
+export function absenceSection({ step, absent }) {
+  const { server } = callOfStep(step);
+  const last = lastRunOf(absent, server);
+  const obstacles = obstaclesTo(absent, server).filter(({ site }) => isOwnCode(site));
+  return listSection('code-absence', `Why this line has not run${last ? ' again' : ''}`, [
+    quotedSite(absent, last?.step, last ? `Last ran at ${at(last.micros)}` : neverRan(server)),
+    remarkItem(
+      obstacles.length > 0
+        ? 'The way to it leads through these lines, which ran but did not get there:'
+        : 'No recorded line that leads to it has run. Does anything call its method?',
+    ),
+    ...obstacles.map(({ site, run }) =>
+      quotedSite(site, run.step, `Last ran at ${at(run.micros)}`, { absent }, run.step === step),
+    ),
+  ]);
+}
+
+/** @param {Place} place */
+export function waitSection({ step }) {
+  const own = stepsBeside(step).filter((it) => isSameExecution(it, step));
+  const wait = own.findLast((it) => siteOfStep(it).enders);
+  if (wait === undefined) return false;
+  const isBlocked = own.some((it) => trace.waiting.includes(it));
+  const enders = siteOfStep(wait).enders.filter(isOwnCode);
+  const lines = Map.groupBy(enders, (it) => `${trace.sites[it].method}:${trace.sites[it].line}`);
+  const items = [...lines.values()].map(([site]) => enderItem(site, wait, isBlocked));
+  if (items.length === 0 && !isBlocked) return false;
+  const title = isBlocked
+    ? `Waiting since ${at(trace.steps[wait].micros)}. These lines could end the wait`
+    : 'Lines that can end this wait';
+  return listSection(
+    'code-enders',
+    title,
+    items.length > 0 ? items : [remarkItem('None of yours: only a timeout or precompiled code.')],
+  );
+}
+
+function enderItem(site, wait, isBlocked) {
+  const { server } = callOfStep(wait);
+  const last = lastRunOf(site, server);
+  if (!last) {
+    const place = placeOfAbsence(site, wait);
+    return quotedSite(site, place.step, neverRan(server), place);
+  }
+  const end = stepsBeside(wait).find((it) => it > wait) ?? wait;
+  if (isBlocked || last.micros < trace.steps[end].micros) {
+    const order = last.micros < trace.steps[wait].micros ? 'before' : 'after';
+    const heading = `Last ran at ${at(last.micros)}, ${order} this wait began`;
+    return quotedSite(site, last.step, heading, { absent: isBlocked ? site : undefined });
+  }
+  const near = nearestStep(end, -1, (it) => siteNumber(it) === site);
+  const heading =
+    near === undefined
+      ? `Last ran at ${at(last.micros)}, after this wait`
+      : `Ran at ${at(trace.steps[near].micros)}, ${near < wait ? 'before' : 'during'} this wait`;
+  return quotedSite(site, near ?? last.step, heading);
+}
