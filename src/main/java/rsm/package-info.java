@@ -6,7 +6,7 @@
  * rsm.RsmPeer#submit} with a request, and gets back a {@link rsm.SubmitResult}. Each replica
  * executes committed requests by calling the service's {@link rsm.StateMachine} methods. Then read
  * {@link rsm.Rsm}, which connects the two, and {@link rsm.Op}, which carries a request through the
- * log.
+ * log. If your course gives you this package precompiled, the interfaces are all that you need.
  *
  * <p>The {@code kvraft} package builds on this one, and its documentation follows one request from
  * end to end.

@@ -439,9 +439,19 @@ final class SelfGrading {
       auditQueue.run(raceChecks, threads);
     } else {
       status.begin("audit: running the servers as separate processes");
+      long total = passedAudits() + audit.pendingTests().size();
+      status.summarize(
+          () -> "audit, in real time: %d of %d tests passed".formatted(passedAudits(), total));
       new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads, raceChecks);
       whyNotAudited = audit.whyPostponed();
     }
+  }
+
+  private long passedAudits() {
+    return audited.stream()
+        .flatMap(file -> file.findings().stream())
+        .filter(AuditFile.Finding::hasPassed)
+        .count();
   }
 
   /** Keeps each pass at once, so that an interrupted audit resumes. */
