@@ -25,6 +25,15 @@ public final class Journeys {
   private long field;
   private long arrived;
 
+  public Journeys() {
+    this(0);
+    arrived = 0;
+  }
+
+  private Journeys(long first) {
+    field = first;
+  }
+
   private void arrive(long value) {
     arrived = value;
   }

@@ -177,7 +177,7 @@ public record CodeTrace(
   /**
    * A place to begin looking.
    *
-   * @param remark what the report says about a suspect line, or a line of a script; or else empty
+   * @param remark what the report says about a suspect line, or the script's latest lines
    * @param wrong the value that the failure is about
    */
   public record Start(Reason reason, int step, String remark, int wrong) {}

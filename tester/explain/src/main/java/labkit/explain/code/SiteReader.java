@@ -15,6 +15,7 @@ import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.SwitchCase;
@@ -48,6 +49,9 @@ final class SiteReader {
 
   /** The first array or collection that the statement has loaded, which it probably changes. */
   private @Nullable Variable subject;
+
+  /** How many objects have been allocated, but not yet constructed. */
+  private int unconstructed;
 
   private SiteReader(Program program, Method method) {
     this.program = program;
@@ -147,7 +151,8 @@ final class SiteReader {
   }
 
   /** An approximation, which is enough for javac's code: false if a statement could end here. */
-  private static boolean leavesOperand(Instruction instruction) {
+  private boolean leavesOperand(Instruction instruction) {
+    unconstructed += instruction instanceof NewObjectInstruction ? 1 : 0;
     return switch (instruction) {
       case StoreInstruction _,
           ArrayStoreInstruction _,
@@ -156,10 +161,12 @@ final class SiteReader {
           MonitorInstruction _ ->
           false;
       case FieldInstruction field -> !isWrite(field);
-      case InvokeInstruction call ->
-          call.name().equalsString(ConstantDescs.INIT_NAME)
-              ? !call.owner().asInternalName().matches("java/lang/(Object|Record)")
-              : !call.typeSymbol().returnType().equals(ConstantDescs.CD_void);
+      case InvokeInstruction call when call.name().equalsString(ConstantDescs.INIT_NAME) -> {
+        boolean isNew = unconstructed > 0; // or else it is this(...) or super(...)
+        unconstructed -= isNew ? 1 : 0;
+        yield isNew;
+      }
+      case InvokeInstruction call -> !call.typeSymbol().returnType().equals(ConstantDescs.CD_void);
       default ->
           fallsThrough(instruction)
               && instruction.opcode() != Opcode.POP

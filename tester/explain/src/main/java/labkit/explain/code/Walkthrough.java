@@ -87,8 +87,10 @@ public final class Walkthrough {
     Recording recording = recorder.snapshot(lastEventNanos);
     List<Start> starts = new ArrayList<>();
     int limit = stages.size() > 1 ? MAX_STARTS_PER_LINE : MAX_STARTS_WITHOUT_SCRIPT;
-    for (int i = 0; i < stages.size(); i++) {
+    List<String> lines = new ArrayList<>(); // a line that runs no code joins the next one
+    for (int i = stages.size() > 1 ? 1 : 0; i < stages.size(); i++) {
       Stage stage = stages.get(i);
+      lines.add(stage.text);
       int end = i + 1 < stages.size() ? stages.get(i + 1).firstStep : Integer.MAX_VALUE;
       List<Step> chosen = new ArrayList<>(stage.returns.stream().limit(limit).toList());
       rarestOfEachMethod(recording.between(stage.firstStep, end)).stream()
@@ -96,7 +98,10 @@ public final class Walkthrough {
           .limit(limit)
           .forEachOrdered(chosen::add);
       chosen.sort(Comparator.comparingInt(it -> it.number));
-      chosen.forEach(it -> starts.add(new Start(Reason.STAGE, it, stage.text)));
+      for (Step step : chosen) {
+        starts.add(new Start(Reason.STAGE, step, String.join("\n", lines)));
+        lines.clear();
+      }
     }
     return CodeTraces.of(recording, starts, List.of(), /* isSameRun= */ true);
   }
@@ -109,7 +114,9 @@ public final class Walkthrough {
     Map<String, Step> rarest = new HashMap<>();
     for (Step step : steps) {
       Site site = step.site;
-      if (!site.isEmpty() && !site.method.isGenerated() && !site.method.name.equals("kill")) {
+      boolean isDecision = step.write != null || site.isBranch() || step.position > 0;
+      boolean isSetup = site.method.isConstructor() && (step.server < 0 || step.call.self == null);
+      if (isDecision && !isSetup && !site.isEmpty() && !site.method.isGenerated()) {
         rarest.merge(site.method.sourceName, step, (a, b) -> byInterest.compare(a, b) <= 0 ? a : b);
       }
     }

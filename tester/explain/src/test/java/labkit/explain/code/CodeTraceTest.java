@@ -2,6 +2,7 @@ package labkit.explain.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -97,6 +98,42 @@ class CodeTraceTest {
     assertThat(trace.steps()).hasSizeLessThan(20_000);
     assertThat(methodOf(trace, producerOfArrival(trace))).isEqualTo("Journeys.store");
     assertThat(producerOfArrival(trace).origin()).isEqualTo(CodeTrace.Origin.FORGOTTEN);
+  }
+
+  @Test
+  void givesTheStatementAfterAConstructorsCallItsOwnLine() {
+    CodeTrace trace = record("field", Set.of(Product.CODE_TRACE));
+
+    assertThat(lineOf(trace, "arrived")).isEqualTo(trace.sites().getFirst().line() + 1);
+  }
+
+  private static int lineOf(CodeTrace trace, String name) {
+    CodeTrace.Value first =
+        trace.values().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+    return trace.sites().get(trace.steps().get(first.step()).site()).line();
+  }
+
+  @Test
+  void startsARunThatPassesAtEachLineOfItsScript() {
+    Runnable run =
+        () ->
+            Simulation.run(
+                1,
+                SimulationOptions.DEFAULT,
+                () -> {
+                  EventLog log = new EventLog(Simulation::nanosSinceStart, TraceLevel.EVENTS_ONLY);
+                  Journeys journeys = new Journeys();
+                  for (String route : List.of("map", "queue")) {
+                    log.add(new Event.ScriptLine(1, route));
+                    journeys.travel(route);
+                  }
+                  log.add(new Event.ScriptLine(3, "end"));
+                });
+    List<String> classes = InvestigationTest.classesIn(Journeys.class);
+    CodeTrace trace = Walkthrough.record(classes, 0, Duration.ofMinutes(1), run).get().orElseThrow();
+
+    assertThat(trace.starts()).map(CodeTrace.Start::remark).containsSubsequence("map", "queue");
+    assertThat(trace.starts()).allMatch(it -> it.reason() == CodeTrace.Reason.STAGE);
   }
 
   @Test

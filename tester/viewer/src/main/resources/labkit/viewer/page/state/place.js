@@ -2,7 +2,7 @@
 
 import { trace } from '../data/code.js';
 import { mainRun } from '../data/run.js';
-import { jumpTo, readAddress } from './cursor.js';
+import { cursor, jumpTo, readAddress } from './cursor.js';
 import { redraw } from './frames.js';
 import { currentView, playground } from './mode.js';
 
@@ -41,6 +41,14 @@ export function placeOfStart(position) {
   const { reason, step, remark, wrong } = trace.starts[position];
   const note = reason === 'SUSPECT' ? 'The report says: ' + remark : undefined;
   return { step, note, value: wrong >= 0 ? wrong : undefined };
+}
+
+/** A run that has passed has no failure to open at, so the Code view follows the other views. */
+export function placeAtCursor() {
+  const microsOf = ({ step }) => trace.steps[step].micros;
+  if (trace?.starts[0].reason !== 'STAGE' || microsOf(codePlace) === cursor.micros) return codePlace;
+  const next = trace.starts.findIndex((it) => microsOf(it) >= cursor.micros);
+  return placeOfStart(next < 0 ? trace.starts.length - 1 : next);
 }
 
 export function resetPlace() {

@@ -19,7 +19,7 @@ import {
   stepCursor,
 } from '../state/navigation.js';
 import { enter } from '../state/pane.js';
-import { codePlace, shareMoment, visit } from '../state/place.js';
+import { codePlace, placeAtCursor, shareMoment, visit } from '../state/place.js';
 import { togglePlaying } from '../state/playback.js';
 import { selected, selectedIn } from '../state/selection.js';
 import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
@@ -159,7 +159,7 @@ export function setView(name) {
 }
 
 function switchView(name) {
-  if (name !== currentView) visit(codePlace, name);
+  if (name !== currentView) visit(name === 'code' ? placeAtCursor() : codePlace, name);
   saveAddress();
 }
 

@@ -12,7 +12,6 @@ import {
   pathOfValue,
   trace,
 } from '../../data/code.js';
-import { mainRun } from '../../data/run.js';
 import { placeOfStart } from '../../state/place.js';
 import { absenceSection, waitSection } from './absences.js';
 import {
@@ -69,9 +68,8 @@ export const evidenceParts = (place) => [
   place.field !== undefined && fieldSections(place),
   place.absent !== undefined && absenceSection(place),
   waitSection(place),
-  mainRun.verdict.result === 'FAILED'
-    ? [startSection(place), callerSection(place)]
-    : [callerSection(place), startSection(place)],
+  startSection(place),
+  callerSection(place),
 ];
 
 /** @param {Place} place */
@@ -82,19 +80,10 @@ function startSection({ step: current }) {
     trace.starts.map(({ reason, step, remark }, i) => [
       reason === 'STAGE' &&
         remark !== '' &&
-        !isSameStage(i - 1, i) &&
-        html('li', { class: 'stage' }, oneLine(remark)),
+        remark.split('\n').map((line) => html('li', { class: 'stage' }, oneLine(line))),
       quotedStep(placeOfStart(i), isSameExecution(step, current), REASONS[reason]),
     ]),
   );
-}
-
-/** A script may repeat a line. */
-function isSameStage(first, second) {
-  const stageOf = ({ step }) =>
-    mainRun.cluster.steps.findLastIndex((it) => it.startMicros <= trace.steps[step].micros);
-  const [one, other] = [trace.starts[first], trace.starts[second]];
-  return one?.remark === other.remark && stageOf(one) === stageOf(other);
 }
 
 const changeInWords = ({ name, text }) =>
