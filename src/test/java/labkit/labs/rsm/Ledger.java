@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
+import labkit.events.NumberedRequest;
 import org.jspecify.annotations.Nullable;
 import rsm.StateMachine;
 
@@ -31,7 +32,7 @@ final class Ledger implements StateMachine {
    * Appends a unique number. All instances are nevertheless equal, as two operations of a real
    * service may be, so an Rsm cannot use equals() to recognize its own operation.
    */
-  record LedgerAdd(int number) {
+  record LedgerAdd(int number) implements NumberedRequest {
 
     @Override
     public boolean equals(@Nullable Object other) {

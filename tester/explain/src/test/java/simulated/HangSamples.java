@@ -204,6 +204,30 @@ public final class HangSamples {
     }
   }
 
+  public static final class LockedTwice implements Server {
+    private final LeakedLock worker = new LeakedLock();
+    private final ReentrantLock lock = worker.lock;
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      worker.work(done);
+    }
+
+    @Override
+    @SuppressWarnings("LockNotBeforeTry") // the bug
+    public void offer() {
+      lock.lock();
+      lock.lock();
+      lock.unlock();
+      finish();
+    }
+
+    @SuppressWarnings("LockNotBeforeTry")
+    private void finish() {
+      lock.lock();
+    }
+  }
+
   public static final class SkippedNotify implements Server {
     private int offered;
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
 
 /** Servers that give a wrong answer. In each, the line with the bug is marked. */
 public final class WrongResults {
@@ -268,6 +269,95 @@ public final class WrongResults {
         total += new ArrayList<>(List.of(i)).size(); // the bug
       }
       return total;
+    }
+  }
+
+  public static final class TwoKeys implements Server {
+    private final Map<String, Integer> versions = new HashMap<>();
+
+    private void putMine() {
+      versions.put("mine", versions.size() + 7); // the bug
+    }
+
+    private void putTheirs() {
+      versions.put("theirs", versions.size());
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      putMine();
+      putTheirs();
+      return versions.getOrDefault("mine", 0);
+    }
+  }
+
+  public static final class StaleView implements Server {
+    record Request(List<Integer> entries) {}
+
+    private final List<Integer> log = new ArrayList<>(List.of(1, 2));
+
+    private Request build() {
+      return new Request(log.subList(1, 2)); // the bug
+    }
+
+    private void append() {
+      log.add(3);
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      Request request = build();
+      append();
+      return request.entries().size();
+    }
+  }
+
+  public static final class Compared implements Server {
+    record Op(int id) {
+      @Override
+      public boolean equals(@Nullable Object other) {
+        return other instanceof Op op && op.id == id;
+      }
+
+      @Override
+      public int hashCode() {
+        return id;
+      }
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      return Outsider.countEqual(new Op(1), new Op(2)); // the bug
+    }
+  }
+
+  /** Only the store that is never called could have changed the total. */
+  public static final class TwoStores implements Server {
+    interface Store {
+      void put();
+    }
+
+    private final Store store = () -> {};
+    private int total;
+    public int limit;
+
+    final class Counting implements Store {
+      @Override
+      public void put() {
+        total++;
+      }
+    }
+
+    private void update() {
+      if (limit > 0) {
+        store.put();
+      }
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      update();
+      return total; // the bug
     }
   }
 

@@ -26,8 +26,9 @@ import labkit.grader.grades.ShortHash;
  *
  * @param faulty the methods that the bug changes or adds; none if it only changes a field
  * @param cited the first few of the solution's methods whose lines the report mentions
+ * @param suspects the method of each suspect line
  */
-record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
+record Citations(String mutant, Set<Method> faulty, List<Method> cited, List<Method> suspects) {
 
   /** A student will read this many methods. */
   static final int MAX_METHODS = 3;
@@ -36,15 +37,35 @@ record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
   private static final Pattern LOCATION =
       Pattern.compile("(?:(\\w+\\.java):|\\(line )(\\d++)(?! of \\S+\\.jar)");
 
+  private static final Pattern SUSPECT =
+      Pattern.compile("^ +[^|(]+ \\((\\w+\\.java):(\\d+)\\) \\|");
+
   record Method(Path file, String name) {}
 
   Citations {
     faulty = Set.copyOf(faulty);
     cited = List.copyOf(cited);
+    suspects = List.copyOf(suspects);
   }
 
   static Citations of(PatchedSolution mutant, List<String> report) {
-    return new Citations(mutant.title(), faultyMethods(mutant), citedMethods(mutant, report));
+    return new Citations(
+        mutant.title(),
+        faultyMethods(mutant),
+        citedMethods(mutant, report),
+        suspectMethods(mutant, report));
+  }
+
+  private static List<Method> suspectMethods(PatchedSolution mutant, List<String> report) {
+    return report.stream()
+        .flatMap(row ->
+            SUSPECT
+                .matcher(row)
+                .results()
+                .map(it ->
+                    methodAt(mutant, it.group(1), Integer.parseInt(it.group(2)), row)
+                        .orElse(new Method(Path.of(it.group(1)), ""))))
+        .toList();
   }
 
   static Set<Method> faultyMethods(PatchedSolution mutant) {
@@ -129,7 +150,20 @@ record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
   }
 
   static String summarize(List<Citations> all) {
-    return "reports that cite the faulty method: " + shares(all);
+    List<Citations> placed = all.stream().filter(it -> !it.faulty.isEmpty()).toList();
+    int lines = placed.stream().mapToInt(it -> it.suspects.size()).sum();
+    long inFaulty =
+        placed.stream()
+            .mapToLong(it -> it.suspects.stream().filter(it.faulty::contains).count())
+            .sum();
+    return String.format(
+        Locale.ROOT,
+        "reports that cite the faulty method: %s%nsuspect lines per report: %.2f; in the faulty method: %d of %d (%.0f%%)",
+        shares(all),
+        1.0 * lines / Math.max(1, placed.size()),
+        inFaulty,
+        lines,
+        100.0 * inFaulty / Math.max(1, lines));
   }
 
   private static String shares(List<Citations> all) {
@@ -161,7 +195,7 @@ record Citations(String mutant, Set<Method> faulty, List<Method> cited) {
                       .thenComparing(Method::toString))
               .limit(MAX_METHODS)
               .toList();
-      guesses.add(new Citations(mutant.title(), faultsOf.apply(mutant), usual));
+      guesses.add(new Citations(mutant.title(), faultsOf.apply(mutant), usual, List.of()));
     }
     return "baseline, if each named its test's usual three methods: " + shares(guesses);
   }

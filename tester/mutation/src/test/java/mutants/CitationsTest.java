@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CitationsTest {
@@ -40,6 +41,21 @@ class CitationsTest {
 
     assertThat(Citations.of(mutant, early).citesFaultyMethod()).isTrue();
     assertThat(Citations.of(mutant, late).citesFaultyMethod()).isFalse();
+  }
+
+  @Test
+  void countsTheSuspectLinesAndThoseInTheFaultyMethod() {
+    List<String> report =
+        Stream.of("commitUpTo", "start")
+            .map(it -> "      Raft.%s (Raft.java:%d) | }".formatted(it, lineOf(it)))
+            .toList();
+
+    assertThat(
+            Citations.summarize(
+                List.of(
+                    Citations.of(mutant, report),
+                    Citations.of(mutant, List.of(cite("commitUpTo"))))))
+        .endsWith("suspect lines per report: 1.00; in the faulty method: 1 of 2 (50%)");
   }
 
   @Test

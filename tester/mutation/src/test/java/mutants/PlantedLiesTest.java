@@ -6,18 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Caller;
+import labkit.events.Event;
 import labkit.events.FieldChange;
 import labkit.events.FieldHistory;
+import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
+import labkit.explain.code.Lead;
 import labkit.mutation.Claim;
 import labkit.mutation.Claim.Check;
 import labkit.mutation.Claim.Verdict;
+import labkit.mutation.ConnectionWitness;
 import labkit.mutation.InnocentLayer;
 import labkit.mutation.LineTrace.Visit;
 import labkit.mutation.SecondWitness;
@@ -53,7 +59,8 @@ class PlantedLiesTest {
                           "adopt",
                           line,
                           line,
-                          "Vote")))
+                          "Vote",
+                          Set.of("term"))))
           .toList();
 
   private static FieldChange change(int second, String value) {
@@ -76,11 +83,10 @@ class PlantedLiesTest {
       textBlock =
           """
           1.000 s: set term to 4 | 1.000 s: set term to 5
-          1.000 s: went on to line 21 | 1.000 s: went on to line 22
-          1.000 s: went on to line 21 | 1.500 s: went on to line 21
-          1.000 s: built the Vote | 1.000 s: built the Reply
+          1.000 s: called Vote() | 1.000 s: called Reply()
+          1.000 s: called Vote() | 1.500 s: called Vote()
           3.000 s: set term to 5 | 3.500 s: set term to 5
-          2.000 s: set term to 4, which changed nothing | 1.000 s: set term to 4, which changed nothing
+          2.000 s: set term to 4 again | 1.000 s: set term to 4 again
           2.000 s: skipped a change to term on line 20 | 3.000 s: skipped a change to term on line 20
           2.000 s: term = 4 from line 20 at 1.000 s | 4.000 s: term = 4 from line 20 at 1.000 s
           4.000 s: term = 5 from line 20 at 3.000 s | 4.000 s: term = 5 from line 20 at 1.000 s
@@ -101,6 +107,55 @@ class PlantedLiesTest {
     return new SecondWitness(
             List.of("Raft.adopt (Raft.java:20) | term = later;", "  on S0 at " + remark))
         .check(HISTORY, VISITS).stream().map(Claim::verdict).toList();
+  }
+
+  @Test
+  void connectionWitnessRefutesALinkOrAnEndThatNoMessageSupports() {
+    Lead.Hop early = hop(0, 1, 1);
+    List<RecordedEvent> rpc =
+        List.of(
+            new RecordedEvent(
+                0,
+                1_500_000_000L,
+                new Event.Sent(7, Caller.server(0), 1, "m", MessageJson.NONE),
+                null),
+            new RecordedEvent(1, 1_600_000_000L, new Event.Delivered(7, 1), null));
+    Lead.Hop remote = hop(1, 2, 2);
+
+    assertThat(connections(rpc, 1, early, remote)).containsOnly(Verdict.UPHELD);
+    assertThat(connections(rpc, 1, hop(0, 1, 2), remote))
+        .as("sent earlier")
+        .contains(Verdict.FALSE);
+    assertThat(connections(rpc, 2, early, remote)).as("another subject").contains(Verdict.FALSE);
+    assertThat(connections(rpc, 0, hop(0, 1, 9))).as("never ran").contains(Verdict.FALSE);
+  }
+
+  private static Lead.Hop hop(int server, int thread, int second) {
+    return new Lead.Hop(
+        new StackTraceElement("Raft", "adopt", "Raft.java", 20),
+        second,
+        server,
+        thread,
+        second * 1_000_000_000L,
+        /* isShared= */ false);
+  }
+
+  private static List<Verdict> connections(
+      List<RecordedEvent> events, int subject, Lead.Hop... path) {
+    List<Visit> visits = new ArrayList<>(VISITS);
+    visits.add(
+        new Visit(
+            2_000_000_000L,
+            new RunningThread(2, OptionalInt.of(1), null),
+            "Raft.java",
+            "adopt",
+            20,
+            20,
+            "",
+            Set.of()));
+    Lead lead = new Lead(path[0].place(), "", List.of(path));
+    return new ConnectionWitness(List.of(lead), Set.of(subject), events)
+        .check(visits).stream().map(Claim::verdict).toList();
   }
 
   @Test

@@ -109,11 +109,6 @@ public final class Advisor implements Explainer {
     return findings.divergence();
   }
 
-  @Override
-  public boolean hasMisdirectedResult() {
-    return findings.hasMisdirectedResult;
-  }
-
   private Optional<Holdup> holdup(long atNanos, @Nullable Harm harm, List<ThreadPosition> threads) {
     if (hasThrown) { // the exception is the failure
       return Optional.empty();

@@ -17,7 +17,6 @@ final class Findings {
   private final List<Violation> violations = new ArrayList<>();
   private final Map<Violation, OpenQuestion> questions = new HashMap<>();
   private Optional<String> divergence = Optional.empty();
-  boolean hasMisdirectedResult;
 
   /** Keeps only the first violation of each kind. */
   void add(Violation violation) {

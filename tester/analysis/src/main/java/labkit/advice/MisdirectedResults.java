@@ -16,8 +16,8 @@ import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traces a wrong answer to the result of another operation. It compares only the values in messages
- * and commands, because a solution chooses their types and field names.
+ * Traces a wrong answer to the result of another operation, or of a second execution. It compares
+ * only the values in messages and commands, because a solution chooses their types and field names.
  */
 final class MisdirectedResults extends Monitor {
 
@@ -33,6 +33,7 @@ final class MisdirectedResults extends Monitor {
 
   // By operation.
   private final Map<Integer, Attempt> lastAttempts = new HashMap<>();
+  private final Map<Integer, Long> callEventNumbers = new HashMap<>();
   private final Map<Integer, Long> replyEventNumbers = new HashMap<>();
 
   MisdirectedResults(Findings findings) {
@@ -58,7 +59,10 @@ final class MisdirectedResults extends Monitor {
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Called called -> callsByClient.put(called.client(), called);
+      case Event.Called called -> {
+        callsByClient.put(called.client(), called);
+        callEventNumbers.put(called.operation(), facts.eventNumber());
+      }
       case Executed executed -> executions.add(new Execution(facts.eventNumber(), executed));
       case Event.Returned returned when !facts.latestViolations().isEmpty() ->
           trace(returned.operation());
@@ -85,10 +89,13 @@ final class MisdirectedResults extends Monitor {
       return;
     }
     List<Event.Called> owners = callsBehind(sources.getFirst());
+    if (owners.equals(List.of(wrong.call))) {
+      findEarlierExecution(wrong.call, sources.getFirst());
+    }
     if (owners.stream().map(Event.Called::text).distinct().count() == 1
         && !owners.contains(wrong.call)) {
       Event.Called owner = owners.getFirst();
-      findings.hasMisdirectedResult = true;
+
       findings.setDivergence(
           "S%d's reply to client %d's %s equals what doOp() had just returned for %s %s"
               .formatted(
@@ -100,6 +107,28 @@ final class MisdirectedResults extends Monitor {
                       : "another call,",
                   OneLine.of(owner.text(), MAX_TEXT_LENGTH)));
     }
+  }
+
+  /** A retry can put a request in the log twice, and then its reply may be the second result. */
+  private void findEarlierExecution(Event.Called call, Executed last) {
+    List<String> request = valuesOf(last.request());
+    executions.stream()
+        .filter(it -> it.eventNumber > callEventNumbers.getOrDefault(call.operation(), 0L))
+        .map(Execution::event)
+        .filter(it -> it.server() == last.server() && it.index() > 0 && it.index() < last.index())
+        .filter(it -> valuesOf(it.request()).equals(request))
+        .filter(it -> !valuesOf(it.result()).equals(valuesOf(last.result())))
+        .findFirst()
+        .ifPresent(first ->
+            findings.setDivergence(
+                "doOp() ran client %d's request more than once on S%d: entry %d returned %s, and entry %d returned %s"
+                    .formatted(
+                        call.client(),
+                        last.server(),
+                        first.index(),
+                        CommandReader.describe(first.result()),
+                        last.index(),
+                        CommandReader.describe(last.result()))));
   }
 
   /** The calls with the longest request that the command contains, since a Put has a Get's key. */

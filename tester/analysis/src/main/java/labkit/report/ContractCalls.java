@@ -70,17 +70,19 @@ final class ContractCalls {
   /** The first submit() that gave up although its server kept leading. That can be legitimate. */
   static Optional<String> abandonedSubmitNote(Timeline timeline) {
     Map<List<Integer>, StartReturned> starts = new HashMap<>(); // by server and call
-    record Refusal(int lastCall, String note) {}
+    record Refusal(long eventNumber, String note) {}
     Map<Integer, Refusal> refusalsByTerm = new HashMap<>();
-    Map<Integer, Integer> lastCalls = new HashMap<>(); // by server
+    Map<List<Integer>, Long> callEventNumbers = new HashMap<>();
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof SubmitCalled it) {
-        lastCalls.put(it.server(), it.call());
+        callEventNumbers.put(List.of(it.server(), it.call()), entry.number());
       } else if (entry.event() instanceof StartReturned it) {
         starts.put(List.of(it.server(), it.call()), it);
         // Only the start() of a later call proves that the server had not stepped down.
         Refusal refusal = it.index() > 0 ? refusalsByTerm.get(it.term()) : null;
-        if (refusal != null && refusal.lastCall < it.call()) {
+        if (refusal != null
+            && refusal.eventNumber
+                < callEventNumbers.getOrDefault(List.of(it.server(), it.call()), -1L)) {
           return Optional.of(refusal.note);
         }
       } else if (entry.event() instanceof SubmitRefused it) {
@@ -92,8 +94,8 @@ final class ContractCalls {
             "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d; a retry can execute it twice"
                 .formatted(
                     LogLine.seconds(entry.nanos()), it.server(), start.index(), start.term());
-        int lastCall = lastCalls.getOrDefault(it.server(), 0);
-        refusalsByTerm.putIfAbsent(start.term(), new Refusal(lastCall, note));
+
+        refusalsByTerm.putIfAbsent(start.term(), new Refusal(entry.number(), note));
       }
     }
     return Optional.empty();

@@ -17,6 +17,7 @@ import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.events.Subject;
 import labkit.events.Violation;
 import labkit.messages.RaftMessage;
 import labkit.timeline.EventFormatter;
@@ -92,7 +93,7 @@ public final class EntryHistory {
 
   /** Traces the entry that the failure itself names, if any. */
   static Optional<EntryHistory> ofFailure(Timeline timeline) {
-    Violation.Subjects failure = timeline.recording().log().diagnosis().ranker().failureSubjects();
+    Subject failure = timeline.recording().log().diagnosis().subjects().subject();
     return failure.indexes().stream()
         .findFirst()
         .map(index -> new EntryHistory(timeline, index, failure.servers(), Long.MAX_VALUE));
@@ -117,8 +118,7 @@ public final class EntryHistory {
               indexes.getLast();
           default -> indexes.getFirst();
         };
-    List<Integer> failed =
-        timeline.recording().log().diagnosis().ranker().failureSubjects().indexes();
+    List<Integer> failed = timeline.recording().log().diagnosis().subjects().subject().indexes();
     return index > 0 && (failed.isEmpty() || failed.contains(index))
         ? Optional.of(new EntryHistory(timeline, index, violation.servers(), violation.nanos()))
         : ofFailure(timeline);

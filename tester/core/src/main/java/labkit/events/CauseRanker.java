@@ -3,8 +3,6 @@ package labkit.events;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import labkit.events.Violation.Subjects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +21,7 @@ public final class CauseRanker {
   /** The kind of harm that the failure demonstrates; null if unknown. */
   private volatile @Nullable Harm failureHarm;
 
-  private final AtomicReference<Subjects> failureSubjects = new AtomicReference<>(Subjects.NONE);
+  private final SubjectTracker subjects;
 
   /** Whether the failure already names the threads that block the others. */
   private volatile boolean areBlockedThreadsKnown;
@@ -34,7 +32,9 @@ public final class CauseRanker {
   /** Whether the test can pass even if servers persist nothing. */
   private volatile boolean isPersistenceOptional;
 
-  CauseRanker() {}
+  CauseRanker(SubjectTracker subjects) {
+    this.subjects = subjects;
+  }
 
   /** Records what kind of damage the failure shows, such as wrong data or lack of progress. */
   public void setFailureHarm(Harm harm) {
@@ -43,15 +43,6 @@ public final class CauseRanker {
 
   @Nullable Harm failureHarm() {
     return failureHarm;
-  }
-
-  /** Records what the failure is about. Only the first call counts, since it is the verdict. */
-  public void setFailureSubjects(Subjects subjects) {
-    failureSubjects.compareAndSet(Subjects.NONE, subjects);
-  }
-
-  public Subjects failureSubjects() {
-    return failureSubjects.get();
   }
 
   public boolean failureDemonstrates(Harm harm) {
@@ -89,8 +80,8 @@ public final class CauseRanker {
 
   /** Whether {@code rival} is about the failure, and {@code violation} did not lead to it. */
   private boolean isUnrelated(Violation violation, Violation rival) {
-    if (violation.isAbout(failureSubjects())
-        || !rival.isAbout(failureSubjects())
+    if (violation.isAbout(subjects.blamed())
+        || !rival.isAbout(subjects.blamed())
         || (violation.isSure() && !rival.isSure())) {
       return false;
     }
@@ -102,7 +93,7 @@ public final class CauseRanker {
           && Collections.disjoint(violation.servers(), rival.subjects().servers());
     }
     // Operations on different keys do not affect each other.
-    return !failureSubjects().keys().isEmpty()
+    return !subjects.blamed().keys().isEmpty()
         && !violation.subjects().keys().isEmpty()
         && !rival.kind().isSymptom();
   }

@@ -31,7 +31,7 @@ public record CodePosition(String thread, List<StackTraceElement> frames) {
   /** The position of the calling thread; null if none of the student's code is on its stack. */
   static @Nullable CodePosition current() {
     List<StackTraceElement> lines = STACK.walk(CodePosition::userLines);
-    return lines.isEmpty() ? null : new CodePosition(Thread.currentThread().getName(), lines);
+    return lines.isEmpty() ? null : new CodePosition(ThreadNames.of(Thread.currentThread()), lines);
   }
 
   /** Describes an exception in one line, with the thread and the student's source lines. */
@@ -42,9 +42,7 @@ public record CodePosition(String thread, List<StackTraceElement> frames) {
         thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
     return lines.isEmpty()
         ? summary
-        : summary
-            + (thread.getName().isEmpty() ? ", " : ", in ")
-            + new CodePosition(thread.getName(), lines);
+        : summary + ", in " + new CodePosition(ThreadNames.of(thread), lines);
   }
 
   /** The student's innermost method and line in the stack trace; empty if there is none. */

@@ -25,28 +25,25 @@ public final class Diagnosis {
         }
       };
 
-  /** How long a test may take to check a result. */
-  private static final long MAX_CHECK_NANOS = 1_000_000;
-
-  private record Return(FailedCall call, long nanos) {}
-
   private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
   private final LongSupplier clock;
   private final EventListener listener;
   private final boolean hasListener;
-  private final CauseRanker ranker = new CauseRanker();
+  private final SubjectTracker subjects;
+  private final CauseRanker ranker;
   private final CopyOnWriteArrayList<Assumption> waived = new CopyOnWriteArrayList<>();
 
   private volatile @Nullable ViolationCallback callback;
   private volatile @Nullable List<ThreadPosition> threadsAtFailure;
   private volatile long failureNanos;
-  private volatile Optional<FailedCall> failedCall = Optional.empty();
-  private volatile @Nullable Return lastReturn;
+
   private volatile boolean hasEnded;
 
   Diagnosis(LongSupplier clock, @Nullable EventListener listener) {
     this.clock = clock;
+    subjects = new SubjectTracker(clock);
+    ranker = new CauseRanker(subjects);
     this.listener = listener == null ? NO_LISTENER : listener;
     hasListener = listener != null;
   }
@@ -58,6 +55,10 @@ public final class Diagnosis {
   /** Holds what is known about the failure. */
   public CauseRanker ranker() {
     return ranker;
+  }
+
+  public SubjectTracker subjects() {
+    return subjects;
   }
 
   /** Stops blaming servers for behavior that is wrong only under this assumption. */
@@ -75,9 +76,9 @@ public final class Diagnosis {
 
   void onEvent(RecordedEvent entry) {
     if (entry.event() instanceof Event.Conflict(int index, int first, int second)) {
-      ranker.setFailureSubjects(new Violation.Subjects(List.of(second, first), List.of(index)));
+      subjects.blame(new Subject(List.of(second, first), List.of(index)));
     } else if (entry.event() instanceof Event.Threw threw) {
-      ranker.setFailureSubjects(new Violation.Subjects(List.of(threw.server()), List.of()));
+      subjects.blame(new Subject(List.of(threw.server()), List.of()));
     }
     listener.onEvent(entry);
     ViolationCallback armed = callback;
@@ -114,22 +115,9 @@ public final class Diagnosis {
     threadsAtFailure = List.copyOf(threads);
   }
 
-  public void setFailedCall(FailedCall call) {
-    failedCall = Optional.of(call);
-  }
-
-  /** A check that fails right afterward is taken to be about this call's result. */
-  public void onReturned(FailedCall call) {
-    lastReturn = new Return(call, clock.getAsLong());
-  }
-
-  public Optional<FailedCall> failedCall() {
-    return failedCall.or(() ->
-        Optional.ofNullable(lastReturn)
-            .filter(it -> Math.abs(failureNanos - it.nanos) < MAX_CHECK_NANOS)
-            .filter(_ -> ranker.failureSubjects().equals(Violation.Subjects.NONE))
-            .filter(_ -> explanation().isEmpty())
-            .map(Return::call));
+  /** Call this on the thread that fails the test, which belongs to the server if there is one. */
+  public void onFailure(Optional<Integer> failingServer) {
+    subjects.onFailure(failingServer, ranker.failureHarm());
   }
 
   void onEnd() {
@@ -200,10 +188,6 @@ public final class Diagnosis {
   /** If the failure is a wrong result, see {@link EventListener#describeDivergence}. */
   public Optional<String> describeDivergence() {
     return ranker.failureDemonstrates(Harm.DATA) ? listener.describeDivergence() : Optional.empty();
-  }
-
-  public boolean hasMisdirectedResult() {
-    return describeDivergence().isPresent() && listener.hasMisdirectedResult();
   }
 
   /** Says which client has been blocked longest and why; empty if none has waited long. */

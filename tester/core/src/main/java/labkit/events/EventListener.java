@@ -80,9 +80,4 @@ public interface EventListener {
   default Optional<String> describeDivergence() {
     return Optional.empty();
   }
-
-  /** Whether a wrong answer was another call's result. */
-  default boolean hasMisdirectedResult() {
-    return false;
-  }
 }

@@ -28,7 +28,7 @@ public record Violation(
     String headline,
     String evidence,
     List<Integer> servers,
-    Subjects subjects,
+    Subject subjects,
     int shard,
     Harm harm,
     long untilNanos,
@@ -41,16 +41,6 @@ public record Violation(
 
   /** Longer than any of the kit's sentences, so only a solution's huge value is ever cut. */
   private static final int MAX_LINE_LENGTH = 500;
-
-  /** What a violation or a failure is about, most important first. */
-  public record Subjects(List<Integer> servers, List<Integer> indexes, List<String> keys) {
-
-    public static final Subjects NONE = new Subjects(List.of(), List.of());
-
-    public Subjects(List<Integer> servers, List<Integer> indexes) {
-      this(servers, indexes, List.of());
-    }
-  }
 
   public enum Certainty {
     /** No correct run does this. */
@@ -101,7 +91,7 @@ public record Violation(
         headline,
         evidence,
         servers,
-        Subjects.NONE,
+        Subject.NONE,
         NO_SHARD,
         certainty.defaultHarm(),
         ONGOING,
@@ -131,7 +121,7 @@ public record Violation(
   }
 
   /** Whether this concerns the failure's key or log entry or, if it has neither, its server. */
-  boolean isAbout(Subjects failure) {
+  boolean isAbout(Subject failure) {
     if (!failure.keys().isEmpty()) {
       return !Collections.disjoint(subjects.keys(), failure.keys());
     }

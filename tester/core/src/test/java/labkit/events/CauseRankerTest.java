@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import labkit.events.Violation.Certainty;
-import labkit.events.Violation.Subjects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -18,14 +17,14 @@ class CauseRankerTest {
   }
 
   private static List<Violation> rank(@Nullable Harm failureHarm, Violation... all) {
-    CauseRanker ranker = new CauseRanker();
+    CauseRanker ranker = new CauseRanker(new SubjectTracker(() -> 0));
     if (failureHarm != null) {
       ranker.setFailureHarm(failureHarm);
     }
     return ranker.rank(List.of(all));
   }
 
-  private static Violation about(long nanos, ViolationKind kind, Subjects subjects) {
+  private static Violation about(long nanos, ViolationKind kind, Subject subjects) {
     return new Violation(
         nanos,
         nanos,
@@ -42,17 +41,18 @@ class CauseRankerTest {
         Violation.NO_EVENT);
   }
 
-  private static Subjects entry(int server, int index) {
-    return new Subjects(List.of(server), List.of(index));
+  private static Subject entry(int server, int index) {
+    return new Subject(List.of(server), List.of(index));
   }
 
-  private static Subjects key(String key) {
-    return new Subjects(List.of(), List.of(), List.of(key));
+  private static Subject key(String key) {
+    return new Subject(List.of(), List.of(), List.of(key));
   }
 
-  private static Violation blamedFor(Subjects failure, Violation... all) {
-    CauseRanker ranker = new CauseRanker();
-    ranker.setFailureSubjects(failure);
+  private static Violation blamedFor(Subject failure, Violation... all) {
+    SubjectTracker subjects = new SubjectTracker(() -> 0);
+    CauseRanker ranker = new CauseRanker(subjects);
+    subjects.blame(failure);
     return ranker.rank(List.of(all)).getFirst();
   }
 
@@ -61,7 +61,7 @@ class CauseRankerTest {
     Violation first = about(1, ViolationKind.ENTRY_LOST, entry(0, 9));
     Violation second = about(2, ViolationKind.ENTRY_LOST, entry(1, 5));
     assertThat(blamedFor(entry(0, 5), first, second)).isEqualTo(second);
-    assertThat(blamedFor(new Subjects(List.of(1), List.of()), first, second)).isEqualTo(second);
+    assertThat(blamedFor(new Subject(List.of(1), List.of()), first, second)).isEqualTo(second);
     assertThat(blamedFor(entry(2, 7), first, second)).isEqualTo(first);
   }
 
@@ -87,8 +87,8 @@ class CauseRankerTest {
   @Test
   void dropsAViolationThatFollowsFromAnEarlierOneOrIsRefuted() {
     Violation reapplied = about(2, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, entry(0, 1));
-    Violation before = about(1, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, Subjects.NONE);
-    Violation after = about(3, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, Subjects.NONE);
+    Violation before = about(1, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, Subject.NONE);
+    Violation after = about(3, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, Subject.NONE);
     assertThat(rank(null, before, reapplied, after)).containsExactly(before, reapplied);
 
     Violation kept = about(1, ViolationKind.KEPT_CONFLICTING_ENTRY, entry(4, 9));
@@ -127,14 +127,14 @@ class CauseRankerTest {
 
   @Test
   void ignoresSuspicionsIfBlockedThreadsAreKnown() {
-    CauseRanker ranker = new CauseRanker();
+    CauseRanker ranker = new CauseRanker(new SubjectTracker(() -> 0));
     ranker.markBlockedThreadsKnown();
     assertThat(ranker.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE);
   }
 
   @Test
   void ignoresSuspicionsBeforeTheTrigger() {
-    CauseRanker ranker = new CauseRanker();
+    CauseRanker ranker = new CauseRanker(new SubjectTracker(() -> 0));
     ranker.setTriggeringFaultTime(5);
     assertThat(ranker.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE, SILENCE);
     ranker.setTriggeringFaultTime(6);
@@ -144,7 +144,7 @@ class CauseRankerTest {
   @Test
   void doesNotBlameAHangOnSuspectedDamageThatHasHealed() {
     Violation healed = SILENCE.withOutcome(Harm.DATA_OVER_RESTART, 6);
-    CauseRanker ranker = new CauseRanker();
+    CauseRanker ranker = new CauseRanker(new SubjectTracker(() -> 0));
     assertThat(ranker.rankForBlockedClient(List.of(healed, SILENCE))).containsExactly(SILENCE);
     ranker.setFailureHarm(Harm.DATA);
     assertThat(ranker.rankForBlockedClient(List.of(healed, SILENCE))).containsExactly(healed);

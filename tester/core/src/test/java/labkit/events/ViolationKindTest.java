@@ -15,7 +15,7 @@ class ViolationKindTest {
   @EnumSource
   void declaresTheIndexesAndServersThatItsHeadlineNames(ViolationKind kind) {
     String headline = kind.headline(1, 2, 3, 4, 5, 6);
-    Violation.Subjects subjects = kind.subjects(1, 2, 3, 4, 5, 6);
+    Subject subjects = kind.subjects(1, 2, 3, 4, 5, 6);
 
     assertThat(subjects.indexes()).isEqualTo(numbersAfter("(?:entry|[Ii]ndex) ", headline));
     assertThat(subjects.servers()).isEqualTo(numbersAfter("\\bS", headline));

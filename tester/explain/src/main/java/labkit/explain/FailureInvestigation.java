@@ -12,7 +12,6 @@ import labkit.Adaptations;
 import labkit.events.Diagnosis;
 import labkit.events.Event;
 import labkit.events.EventLog;
-import labkit.events.Harm;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.Report;
@@ -23,7 +22,6 @@ import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.execution.Failure;
-import labkit.explain.code.Hints;
 import labkit.explain.code.Investigation;
 import labkit.explain.code.Investigation.Product;
 import labkit.explain.code.Lead;
@@ -41,14 +39,14 @@ import org.apache.commons.lang3.StringUtils;
 /** Adds to a failure's report the lines of the solution that an {@link Investigation} finds. */
 final class FailureInvestigation {
 
-  /** With removing the hooks afterward, an ordinary failure takes at most five more seconds. */
-  private static final Duration MIN_CPU_LIMIT = Duration.ofSeconds(4);
+  /** With removing the hooks afterward, an ordinary failure takes at most nine more seconds. */
+  private static final Duration MIN_CPU_LIMIT = Duration.ofSeconds(8);
 
   /** A long run gets more time, because late lines are better than none. */
-  private static final Duration MAX_CPU_LIMIT = Duration.ofSeconds(12);
+  private static final Duration MAX_CPU_LIMIT = Duration.ofSeconds(24);
 
   /** How many times as long as the original run its rerun may take. */
-  private static final int MAX_SLOWDOWN = 3;
+  private static final int MAX_SLOWDOWN = 6;
 
   /** By a lab's package, those that have probably passed their own labs' tests already. */
   private static final Map<String, Set<String>> EARLIER_LAYERS =
@@ -87,10 +85,11 @@ final class FailureInvestigation {
     }
     if (setup.artifacts().timelinePolicy() != WantedFiles.TimelinePolicy.NONE) {
       wanted.add(Product.CODE_TRACE);
-      cpuLimit = cpuLimit.multipliedBy(2); // values take about as long again
     }
     Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
     log.details().attach(CodeTrace.class, answer.trace());
+    Lead[] leads = answer.leads().toArray(Lead[]::new);
+    log.details().attach(Lead[].class, () -> Optional.of(leads));
     Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
     if (wanted.contains(Product.CODE_TRACE)) {
       answer.problem().ifPresent(it -> report.addNote("note: " + it));
@@ -125,11 +124,15 @@ final class FailureInvestigation {
   static Investigation.Question questionAbout(
       Violation violation, String testClass, String test, EventLog log) {
     return new Investigation.Question(
+        violation.subjects(),
         Optional.of(violation),
         find(log.entries(), entry -> entry.number() == violation.eventNumber()),
         Optional.empty(),
         /* hasThrown= */ false,
-        hints("", Optional.of(violation), testClass, test, log.diagnosis()),
+        violation.harm(),
+        layerOf(Optional.of(violation), testClass),
+        violation.text(),
+        test,
         violation.nanos());
   }
 
@@ -143,59 +146,32 @@ final class FailureInvestigation {
         failure.kind() == Failure.Kind.PANIC
             || (failure.kind() == Failure.Kind.ASSERTION
                 && entries.stream().anyMatch(it -> it.event() instanceof Event.Threw));
+
     return new Investigation.Question(
+        diagnosis.subjects().subject(),
         violation,
         violation
             .flatMap(it -> find(entries, entry -> entry.number() == it.eventNumber()))
             .or(() -> impossibleResult(entries)),
         diagnosis.openQuestion().filter(_ -> !hasThrown),
         hasThrown,
-        hints(failure.reason(), violation, testClass, test, diagnosis),
+        failure.harm(),
+        layerOf(violation, testClass),
+        failure.reason() + " " + violation.map(Violation::text).orElse(""),
+        test,
         diagnosis.failureNanos());
   }
 
-  private static Hints hints(
-      String reason,
-      Optional<Violation> violation,
-      String testClass,
-      String test,
-      Diagnosis diagnosis) {
-    String text = reason + " " + violation.map(Violation::text).orElse("");
+  private static Predicate<String> layerOf(Optional<Violation> violation, String testClass) {
     boolean isInRaft =
         violation.stream()
             .anyMatch(it -> it.kind() != ViolationKind.CUSTOM && !it.kind().isAboveRaft());
     String lab = isInRaft ? "raft" : StringUtils.substringBefore(testClass, ".");
     Set<String> earlier = EARLIER_LAYERS.getOrDefault(lab, Set.of());
-    return new Hints(
-        text,
-        test,
-        name ->
-            isInRaft
-                ? name.startsWith("raft.")
-                : !earlier.contains(StringUtils.substringBefore(name, ".")),
-        diagnosis
-            .failedCall()
-            .map(it -> List.of(it.server()))
-            .orElse(diagnosis.ranker().failureSubjects().servers()),
-        diagnosis.failedCall(),
-        topicOf(violation, diagnosis));
-  }
-
-  private static Hints.Topic topicOf(Optional<Violation> violation, Diagnosis diagnosis) {
-    if (diagnosis.hasMisdirectedResult()
-        && violation.stream().allMatch(it -> it.kind().isAboveRaft())) {
-      return Hints.Topic.HAND_OVER;
-    }
-    if (violation.isEmpty()) {
-      return diagnosis.ranker().failureDemonstrates(Harm.SPACE)
-          ? Hints.Topic.SIZE
-          : Hints.Topic.OTHER;
-    }
-    // This kind names a server only if that one should have campaigned.
-    return violation.get().kind() == ViolationKind.ENDLESS_ELECTIONS
-            && !violation.get().servers().isEmpty()
-        ? Hints.Topic.TIMER
-        : Hints.Topic.OTHER;
+    return name ->
+        isInRaft
+            ? name.startsWith("raft.")
+            : !earlier.contains(StringUtils.substringBefore(name, "."));
   }
 
   /** The result that has made the history illegal, if it is not linearizable. */

@@ -13,12 +13,14 @@ import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.checker.Operation;
 import labkit.cluster.environment.LivelockDetector;
+import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.KvOperation;
 import labkit.events.Response;
 import labkit.events.Response.Code;
-import labkit.events.Violation;
+import labkit.events.Subject;
+import labkit.events.SubjectTracker;
 import org.apiguardian.api.API;
 
 /**
@@ -29,11 +31,13 @@ import org.apiguardian.api.API;
 public final class KvHistoryRecorder {
 
   private final EventLog events;
+  private final SubjectTracker subjects;
   private final LivelockDetector livelocks;
   private final History<KvInput, KvOutput> history;
 
   public KvHistoryRecorder(TestRun run) {
     events = run.events();
+    subjects = events.diagnosis().subjects();
     livelocks = run.parts().livelocks();
     history = new History<>(events::nowNanos, /* startNanos= */ 0);
   }
@@ -43,8 +47,13 @@ public final class KvHistoryRecorder {
     if (events.isOn()) {
       events.add(new Event.Called(client, call.id(), requestOf(input)));
     }
+    Subject.Call subject = subjects.onCalled(Caller.client(client), methodOf(input), call.id());
     livelocks.onCalled(client, requestOf(input));
-    return new Call(client, call);
+    return new Call(subject, call);
+  }
+
+  private static String methodOf(KvInput input) {
+    return input instanceof KvInput.Get ? "get" : "put";
   }
 
   public List<Operation<KvInput, KvOutput>> operations() {
@@ -59,10 +68,19 @@ public final class KvHistoryRecorder {
             .map(it -> it.input().key())
             .distinct()
             .toList();
-    events
-        .diagnosis()
-        .ranker()
-        .setFailureSubjects(new Violation.Subjects(List.of(), List.of(), keys));
+    Subject subject = new Subject(List.of(), List.of(), keys);
+    subjects.blame(
+        operations().stream()
+            .filter(it -> !keys.isEmpty() && it.id() == illegal.operations().getLast())
+            .findFirst()
+            .map(it ->
+                subject.with(
+                    new Subject.Call(
+                        Caller.client(it.client()),
+                        methodOf(it.input()),
+                        it.id(),
+                        Math.round(it.callSeconds() * 1e9))))
+            .orElse(subject));
     events.add(
         new Event.NotLinearizable(
             illegal.form(), illegal.explanation(), illegal.argument(), illegal.operations()));
@@ -72,22 +90,29 @@ public final class KvHistoryRecorder {
 
     private final History<KvInput, KvOutput>.Call call;
 
-    private final int client;
+    private final Subject.Call subject;
 
-    private Call(int client, History<KvInput, KvOutput>.Call call) {
-      this.client = client;
+    private Call(Subject.Call subject, History<KvInput, KvOutput>.Call call) {
+      this.subject = subject;
       this.call = call;
+    }
+
+    @API(status = INTERNAL)
+    public Subject subject() {
+      return Subject.of(subject);
     }
 
     /** The operation stays pending for the checker, but reports show that nobody waits for it. */
     void abandon() {
-      livelocks.onReturned(client);
+      subjects.onReturned(subject);
+      livelocks.onReturned(subject.receiver().number());
       events.add(new Event.Abandoned(call.id()));
     }
 
     public void returned(KvOutput output) {
       call.returned(output);
-      livelocks.onReturned(client);
+      subjects.onReturned(subject);
+      livelocks.onReturned(subject.receiver().number());
       if (events.isOn()) {
         events.add(returnEvent(call.id(), output));
       }

@@ -96,6 +96,7 @@ public final class ModelHistory<I, O> {
     timelineIds.put(recorded.id(), timelineId);
     cluster.countOperation();
     Optional<R> reply = CheckFailedError.answered(call.get(), "the call for %s", label);
+    events.diagnosis().subjects().onReturned(timelineId);
     if (reply.isEmpty()) {
       events.add(new Event.Returned(timelineId, Event.Answer.MAYBE, "no reply"));
       return reply;

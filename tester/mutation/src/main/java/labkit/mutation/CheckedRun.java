@@ -5,12 +5,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import labkit.events.EventLog;
+import labkit.events.Violation;
 import labkit.explain.ObservedRuns;
+import labkit.explain.code.Lead;
 import labkit.explain.fields.FieldRecording;
 import labkit.timeline.CodeTrace;
 
-/** One run's report, and what the two checks make of its statements. */
+/** One run's report, and what the checks make of its statements. */
 public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<Claim> claims) {
 
   /** What to run, and the file that gets each {@link CheckedRun} as a line of JSON. */
@@ -35,8 +41,14 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
           new SecondWitness(run.failure().map(it -> it.report().suspectLines()).orElse(List.of()));
       List<Claim> claims = new ArrayList<>(job.innocent.check(run.report()));
       if (run.failure().isPresent()) {
-        try (LineTrace trace = new LineTrace(witness::needsLinesAt)) {
+        ConnectionWitness connections = connectionsIn(run.log());
+        NavigableSet<Long> times = connections.times();
+        times.addAll(witness.times());
+        long margin = SecondWitness.TOLERANCE_NANOS;
+        try (LineTrace trace =
+            new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty())) {
           claims.addAll(witness.check(runs.history(run, witness.fields()), trace.visits));
+          claims.addAll(connections.check(trace.visits));
         }
       }
       run.log()
@@ -53,6 +65,18 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
     }
     Files.write(Path.of(job.file), results);
     System.exit(0);
+  }
+
+  private static ConnectionWitness connectionsIn(EventLog log) {
+    Set<Integer> servers = new HashSet<>(log.diagnosis().subjects().subject().servers());
+    for (Violation violation : log.diagnosis().explanation()) {
+      servers.addAll(violation.servers());
+      servers.addAll(violation.subjects().servers());
+    }
+    return new ConnectionWitness(
+        log.details().attachment(Lead[].class).map(List::of).orElse(List.of()),
+        servers,
+        log.gaps().isEmpty() ? log.entries() : List.of());
   }
 
   public List<Claim> falseClaims() {

@@ -8,12 +8,14 @@ import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
@@ -25,7 +27,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.fields.RunningThread;
@@ -42,6 +49,7 @@ public final class LineTrace implements AutoCloseable {
    *
    * @param firstLine where the line's statement starts
    * @param callee a method's name, or a constructor's class; empty at the start of a line
+   * @param fields the names of those that its method accesses
    */
   public record Visit(
       long nanos,
@@ -50,7 +58,8 @@ public final class LineTrace implements AutoCloseable {
       String method,
       int firstLine,
       int line,
-      String callee) {
+      String callee,
+      Set<String> fields) {
 
     boolean isOn(int statement) {
       return firstLine <= statement && statement <= line;
@@ -58,6 +67,7 @@ public final class LineTrace implements AutoCloseable {
   }
 
   private static final String WORK = "<work>";
+  private static final Map<String, Set<String>> FIELDS_BY_METHOD = new ConcurrentHashMap<>();
 
   private static volatile @Nullable LineTrace current;
 
@@ -94,7 +104,8 @@ public final class LineTrace implements AutoCloseable {
                   method,
                   firstLine,
                   line,
-                  callee));
+                  callee,
+                  FIELDS_BY_METHOD.getOrDefault(method, Set.of())));
     }
   }
 
@@ -117,6 +128,15 @@ public final class LineTrace implements AutoCloseable {
             if (member instanceof MethodModel method) {
               String name =
                   type.thisClass().name() + "." + method.methodName() + method.methodType();
+              FIELDS_BY_METHOD.put(
+                  name,
+                  method.code().stream()
+                      .flatMap(CodeModel::elementStream)
+                      .flatMap(it ->
+                          it instanceof FieldInstruction field
+                              ? Stream.of(field.name().stringValue())
+                              : Stream.empty())
+                      .collect(Collectors.toSet()));
               builder.transformMethod(
                   method, MethodTransform.transformingCode(new Probes(file, name, source)));
             } else {

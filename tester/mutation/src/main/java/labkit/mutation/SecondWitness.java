@@ -2,7 +2,6 @@ package labkit.mutation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +32,7 @@ public final class SecondWitness {
   // In each of these, group 1 is a field's name, and group 2 an optional index.
   private static final String FIELD = "(\\w+)(?:\\[(\\d+)])?";
   private static final Pattern SET =
-      Pattern.compile("^set " + FIELD + " to (?!an )([-\\w]+)(, which changed nothing)?");
+      Pattern.compile("^set " + FIELD + " to (?!an )([-\\w]+)( again)?");
   private static final Pattern KEPT =
       Pattern.compile(
           "^set " + FIELD + " to (?!an )([-\\w]+).* it still had that value at ([\\d.]+) s");
@@ -43,13 +42,11 @@ public final class SecondWitness {
       Pattern.compile(FIELD + " = ([-\\w]+) from (?:[^=]*? at ([\\d.]+) s)?");
   private static final List<Pattern> CLAIMS = List.of(SET, KEPT, SKIPPED, READ);
 
-  private static final Pattern WENT_ON = Pattern.compile("went on to line (\\d+)");
-  private static final Pattern CALLED =
-      Pattern.compile("^(?:built the|built a new|called(?! from)) (\\w+)");
+  private static final Pattern CALLED = Pattern.compile("^(?:called|took) (\\w+)\\(");
   private static final Pattern CALLER = Pattern.compile("called from line (\\d+)");
 
   /** A report rounds to milliseconds, and a statement takes a moment. */
-  private static final long TOLERANCE_NANOS = 600_000;
+  static final long TOLERANCE_NANOS = 600_000;
 
   private static final int MAX_STATEMENT_LINES = 6;
 
@@ -97,13 +94,8 @@ public final class SecondWitness {
         .collect(Collectors.toSet());
   }
 
-  boolean needsLinesAt(long nanos) {
-    for (Remark remark : remarks) {
-      if (remark.isAt(nanos)) {
-        return true;
-      }
-    }
-    return false;
+  List<Long> times() {
+    return remarks.stream().map(Remark::nanos).toList();
   }
 
   public List<Claim> check(FieldHistory history, List<Visit> visits) {
@@ -137,8 +129,6 @@ public final class SecondWitness {
         own.isEmpty()
             ? Stream.of(Verdict.FALSE)
             : Stream.of(
-                    found(WENT_ON, remark)
-                        .map(line -> checkNextLine(remark, near, Integer.parseInt(line))),
                     found(CALLED, remark).map(name -> checkCall(own, name)),
                     // The call may have begun before the trace did.
                     found(CALLER, remark)
@@ -172,20 +162,6 @@ public final class SecondWitness {
 
   private static Stream<String> found(Pattern claim, Remark remark) {
     return claim.matcher(remark.text).results().map(it -> it.group(1));
-  }
-
-  private static Verdict checkNextLine(Remark remark, List<Visit> near, int next) {
-    Set<List<Object>> onTheLine = new HashSet<>();
-    for (Visit visit : near) {
-      List<Object> call = List.of(visit.thread().number(), visit.method());
-      if (onTheLine.remove(call) && visit.isOn(next)) {
-        return Verdict.UPHELD;
-      }
-      if (remark.isAbout(visit)) {
-        onTheLine.add(call);
-      }
-    }
-    return onTheLine.isEmpty() ? Verdict.FALSE : Verdict.UNCHECKED;
   }
 
   /** The history of the field that one claim is about. */

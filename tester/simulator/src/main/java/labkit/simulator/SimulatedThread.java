@@ -9,6 +9,7 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import labkit.events.Caller;
+import labkit.events.ThreadNames;
 import labkit.events.ThreadPosition;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.simulator.hooks.HeldLocks;
@@ -363,7 +364,7 @@ final class SimulatedThread extends RunQueue.Entry
   }
 
   private String threadName() {
-    return thread.getName().isEmpty() ? "thread-" + number : thread.getName();
+    return thread.getName().isEmpty() ? ThreadNames.unnamed(number) : thread.getName();
   }
 
   @Override

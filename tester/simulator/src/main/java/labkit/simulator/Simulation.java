@@ -14,6 +14,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Event;
+import labkit.events.ThreadNames;
 import labkit.simulator.choices.AllowedInjections;
 import labkit.simulator.choices.ChoiceKind;
 import labkit.simulator.choices.Fault;
@@ -120,6 +121,7 @@ public final class Simulation {
     if (isRunning()) {
       return; // already prepared: the caller is a static initializer, which each run executes again
     }
+    ThreadNames.setNumbers(Simulation::numberOf);
     if (!isAvailable()) {
       throw new IllegalStateException(
           "this JVM is not set up for simulation; start it from the project directory"
@@ -394,6 +396,13 @@ public final class Simulation {
       throw new IllegalStateException("no simulation is running");
     }
     return scheduler;
+  }
+
+  private static long numberOf(Thread thread) {
+    return Optional.ofNullable(current)
+        .flatMap(it -> it.threads.find(thread))
+        .map(it -> (long) it.number())
+        .orElse(thread.threadId());
   }
 
   static @Nullable Scheduler schedulerOrNull() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import labkit.cluster.environment.AllThreads;
+import labkit.events.ThreadNames;
 import labkit.simulator.Simulation;
 import labkit.usercode.CodeOrigin;
 
@@ -73,16 +74,16 @@ public final class ThreadDump {
         .forEach(thread ->
             threadNames
                 .computeIfAbsent(Activity.of(thread), _ -> new ArrayList<>())
-                .add(thread.getName()));
+                .add(ThreadNames.of(thread)));
     List<String> lines = new ArrayList<>();
     threadNames.forEach((activity, group) -> {
       if (activity.frames.stream().anyMatch(Activity::isUserCode)
           && activity.state != Thread.State.TERMINATED) {
-        String name = group.getFirst().isEmpty() ? "(unnamed)" : group.getFirst();
+
         String others = group.size() == 1 ? "" : " and " + (group.size() - 1) + " similar";
         String lock =
             activity.lockHolder.isEmpty() ? "" : " for a lock held by " + activity.lockHolder;
-        lines.add("thread " + name + others + " [" + activity.state + "]" + lock);
+        lines.add("thread " + group.getFirst() + others + " [" + activity.state + "]" + lock);
         activity.frames.forEach(frame -> lines.add("    " + frame));
       }
     });

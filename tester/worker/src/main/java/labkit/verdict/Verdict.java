@@ -6,6 +6,7 @@ import java.util.Optional;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.RunDetails;
+import labkit.events.Subject;
 import labkit.events.WorkDone;
 import labkit.execution.Execution;
 import labkit.execution.Failure;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ground why the run has failed, or {@link Ground#NONE}
  * @param failure without an explanation; null unless the run has failed
+ * @param subject what the failure is about, as far as the harness knows
  * @param evidence of the run that decided the verdict, which may be a rerun with targeted faults
  * @param attackNote what targeted fault injection found; empty if there is nothing to tell
  */
@@ -24,6 +26,7 @@ public record Verdict(
     Execution execution,
     Ground ground,
     @Nullable Failure failure,
+    Subject subject,
     RunEvidence evidence,
     Optional<Notice> attackNote) {
 
@@ -40,15 +43,17 @@ public record Verdict(
 
   /** The verdict on a run against which nothing has been found so far. */
   static Verdict of(Execution execution) {
-    return new Verdict(execution, Ground.NONE, null, execution.evidence(), Optional.empty());
+    return new Verdict(
+        execution, Ground.NONE, null, Subject.NONE, execution.evidence(), Optional.empty());
   }
 
   Verdict failedBy(Ground why, Failure cause, RunEvidence run) {
-    return new Verdict(execution, why, cause, run, attackNote);
+    Subject about = run.log().map(log -> log.diagnosis().subjects().subject()).orElse(Subject.NONE);
+    return new Verdict(execution, why, cause, about, run, attackNote);
   }
 
   Verdict withAttackNote(Notice note) {
-    return new Verdict(execution, ground, failure, evidence, Optional.of(note));
+    return new Verdict(execution, ground, failure, subject, evidence, Optional.of(note));
   }
 
   public TaskResult.Kind kind() {

@@ -1,6 +1,7 @@
 package labkit.explain.code;
 
 import java.util.Objects;
+import java.util.OptionalInt;
 import labkit.explain.code.Heap.Shadow;
 import labkit.explain.code.Step.Input;
 import labkit.explain.code.Step.Link;
@@ -38,6 +39,9 @@ final class Activation implements StepHooks.Frame {
   private @Nullable Shadow receiver;
   private Cell.@Nullable Write receiverBefore;
 
+  /** Records a removal once it has returned, if it has removed anything. */
+  private @Nullable Runnable removal;
+
   Activation(
       Recorder recorder, ThreadSteps thread, int server, Method method, @Nullable Step creator) {
     this.recorder = recorder;
@@ -46,6 +50,12 @@ final class Activation implements StepHooks.Frame {
     this.creator = creator;
     parent = thread.top;
     caller = parent != null ? parent.current : creator != null ? creator : thread.request;
+    if (parent != null
+        && caller != null
+        && !caller.site.reached.contains(method)
+        && caller.site.callees.contains(method)) {
+      caller.site.reached.add(method);
+    }
     locals = new Step[method.localCount];
     branches = new Step[method.sites.size()];
     values =
@@ -59,8 +69,18 @@ final class Activation implements StepHooks.Frame {
     return current;
   }
 
+  /**
+   * Whether it is the kit that calls this method now, for instance to compare or encode a value.
+   */
+  boolean isInKitCall(Method callee) {
+    return call != null
+        && !call.owner().startsWith("java/")
+        && (callee.isObjectMethod() || call.owner().startsWith("labrpc/"));
+  }
+
   @Override
   public void step(int number) {
+    call = null;
     thread.top = this; // an exception may have ended the activations above it
     Site site = recorder.program.sites.get(number);
     Step previous = current;
@@ -167,17 +187,9 @@ final class Activation implements StepHooks.Frame {
     if (cell != null) {
       read(cell);
     }
-    if (owner != null && (cell == null || cell.latest == null)) {
-      linkCreation(owner, shadow);
+    if (shadow != null && (cell == null || cell.latest == null)) {
+      link(Link.CREATION, shadow.creation);
     }
-  }
-
-  private void linkCreation(Object object, @Nullable Shadow shadow) {
-    link(
-        Link.CREATION,
-        shadow == null || shadow.creation == null
-            ? recorder.originOfCopy(object.getClass())
-            : shadow.creation);
   }
 
   @Override
@@ -217,6 +229,7 @@ final class Activation implements StepHooks.Frame {
     ForeignCall foreign = recorder.program.calls.get(number);
     call = foreign;
     receiver = null;
+    removal = null;
     for (int i = 0; i < operands.length; i++) {
       Object operand = operands[i];
       if (operand != null && Heap.hasIdentity(operand)) {
@@ -230,7 +243,18 @@ final class Activation implements StepHooks.Frame {
           if (isChannel && shadow.contents.variable == null) {
             shadow.contents.variable = foreign.channel();
           }
-          use(operand, shadow, foreign, isChanged, isChannel);
+          Object key = i == 0 ? foreign.keyAmong(operands) : null;
+          Cell cell = key == null ? shadow.contents : shadow.entry(key);
+          // What is sent does not depend on what was sent before.
+          if (!(isChanged && isChannel)) {
+            if (cell.latest != null || cell.variable != null) {
+              read(cell);
+            }
+            link(Link.CREATION, shadow.creation);
+          }
+          if (isChanged) {
+            beforeChange(operand, shadow, cell, foreign.name());
+          }
           receiver = i == 0 ? shadow : receiver;
         }
       }
@@ -241,22 +265,32 @@ final class Activation implements StepHooks.Frame {
     }
   }
 
-  private void use(
-      Object operand, Shadow shadow, ForeignCall foreign, boolean isChanged, boolean isChannel) {
-    // What is sent does not depend on what was sent before.
-    if (!(isChanged && isChannel)) {
-      if (shadow.contents.latest != null || shadow.contents.variable != null) {
-        read(shadow.contents);
-      }
-      link(Link.CREATION, shadow.creation);
+  private void beforeChange(Object operand, Shadow shadow, Cell cell, String method) {
+    OptionalInt size = Cell.sizeOf(operand);
+    if (size.isPresent() && method.startsWith("remove")) {
+      removal =
+          () -> {
+            if (!Cell.sizeOf(operand).equals(size)) {
+              change(operand, shadow, cell, method);
+            }
+          };
+    } else if (!OutgoingCall.isCompleted(operand)) {
+      change(operand, shadow, cell, method);
     }
+  }
+
+  private void change(Object operand, Shadow shadow, Cell cell, String method) {
     Step step = current;
-    if (isChanged && step != null) {
-      step.write = shadow.contents.call(step, foreign.name(), operand);
-      step.size = Cell.sizeOf(operand).orElse(0);
-      if (operand.getClass().isArray()) {
-        shadow.changeAllElements(step.write);
-      }
+    if (step == null) {
+      return;
+    }
+    Cell.Write write = shadow.contents.call(step, method, operand);
+    step.write = cell.isEntry ? cell.change(step, method) : write;
+    step.size = Cell.sizeOf(operand).orElse(0);
+    if (operand.getClass().isArray()) {
+      shadow.changeAllElements(write);
+    } else if (!cell.isEntry) {
+      shadow.changeAllEntries(write);
     }
   }
 
@@ -268,6 +302,10 @@ final class Activation implements StepHooks.Frame {
       return;
     }
     thread.latest = current;
+    if (removal != null) {
+      removal.run();
+      removal = null;
+    }
     link(Link.RESULT, thread.reply);
     if (values != null) {
       values.outgoing.onReply(thread.reply);
@@ -294,8 +332,6 @@ final class Activation implements StepHooks.Frame {
     Step step = current;
     if (step != null && Heap.hasIdentity(object)) {
       recorder.heap.of(object, server).creation = step;
-      step.created = object.getClass();
-      recorder.onCreated(object.getClass(), step);
     }
   }
 

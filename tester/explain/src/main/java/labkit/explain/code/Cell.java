@@ -9,9 +9,11 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One object's field, one element of an array, or the contents of any other object. */
@@ -53,11 +55,20 @@ final class Cell {
       return effect != Effect.NONE;
     }
 
-    private @Nullable Write without(Site site, int room) {
-      if (step.site.equals(site)) {
-        return earlier;
+    boolean isCancellation() {
+      return method.equals("cancel");
+    }
+
+    boolean isLoss() {
+      return effect == Effect.DISCARDS || replaced != null;
+    }
+
+    /** A write that changes nothing replaces only another of its kind. */
+    private @Nullable Write without(Site site, Effect newEffect, int room) {
+      if (step.site.equals(site) && (newEffect != Effect.NONE || !isChange())) {
+        return earlier == null ? null : earlier.without(site, newEffect, room);
       }
-      Write rest = earlier == null || room == 1 ? null : earlier.without(site, room - 1);
+      Write rest = earlier == null || room == 1 ? null : earlier.without(site, newEffect, room - 1);
       return new Write(step, cell, value, method, effect, replaced, rest);
     }
   }
@@ -74,6 +85,9 @@ final class Cell {
 
   final int index;
 
+  /** Whether it is what a map holds for one key. */
+  boolean isEntry;
+
   @Nullable Write latest;
 
   /** The latest write that made a difference. */
@@ -87,6 +101,26 @@ final class Cell {
   Cell(@Nullable Variable variable, int index) {
     this.variable = variable;
     this.index = index;
+  }
+
+  /** Such as {@code nextIndex[2]}. */
+  String name() {
+    if (variable == null) {
+      return index == WHOLE ? "an object" : "an array's element " + index;
+    }
+    String name = variable.isField() ? variable.name() : "the " + variable.name().replace('$', '.');
+    return index == WHOLE ? name : name + "[" + index + "]";
+  }
+
+  /** Of each line's last change, the earliest one that follows the step. */
+  Optional<Write> firstChangeAfter(Step step) {
+    return Stream.iterate(
+            latest,
+            it -> it != null && it.step.number > step.number,
+            it -> Objects.requireNonNull(it).earlier)
+        .flatMap(Stream::ofNullable)
+        .filter(it -> it.isChange() && !it.step.isAfterRun)
+        .reduce((_, earlier) -> earlier);
   }
 
   /** Numbers and strings are compared by value, because that runs none of the solution's code. */
@@ -149,7 +183,7 @@ final class Cell {
   }
 
   private Write add(Step step, @Nullable Object shown, String method, Effect effect) {
-    Write earlier = latest == null ? null : latest.without(step.site, MAX_EARLIER_WRITES);
+    Write earlier = latest == null ? null : latest.without(step.site, effect, MAX_EARLIER_WRITES);
     Assignment replaced = shown == null ? null : replacedBy(step.site, effect);
     Write write = new Write(step, this, shown, method, effect, replaced, earlier);
     isRead = false;

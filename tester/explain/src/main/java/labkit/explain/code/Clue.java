@@ -1,23 +1,15 @@
 package labkit.explain.code;
 
 /**
- * A reason to suspect a line, with a strength between 0 and about 1. A line's odds grow
- * exponentially with the weighted sum of its clues. docs/contributors/mutants.md says how the
- * weights were fitted, and how to judge a change.
+ * A reason to prefer one of the lines that are connected to the subject. Most have a strength
+ * between 0 and 1. A line's odds grow exponentially with the weighted sum of its clues.
+ * docs/contributors/mutants.md says how the weights were fitted, and how to judge a change.
  */
 public enum Clue {
-  // ---- From the slice of the wrong event, the exception or the lost wakeup
+  // ---- From the dependencies that connect it to the subject
 
-  /**
-   * The failure points to it, as to the line that threw or to either end of a lost wakeup. It is
-   * always shown.
-   */
-  ORIGIN(1.3),
-
-  /** Some line of its method is in the slice, as one nearly always is in the faulty method. */
-  METHOD_IN_SLICE(1.9),
-
-  IN_SLICE(0.5),
+  /** The logarithm of its closeness, which is at most 0. */
+  CLOSE_TO_SUBJECT(1.0),
 
   /** It is close to the symptom and has rarely run, so it has had few chances to fail sooner. */
   RARE_IN_SLICE(1.1),
@@ -30,20 +22,9 @@ public enum Clue {
   /** It wrote into the slice over a value that another method had set, and nothing had read. */
   OVERWROTE_UNREAD_VALUE(7.3),
 
-  /** It replaced an object that it could have passed on with a new one of the same type. */
-  REBUILT_VALUE(5.2),
-
-  // ---- From the waiting threads, and the messages that are sent during a hang
-
-  IN_SLICE_OF_HANG(0.8),
-
-  /** A thread has been waiting in its method for a long time. */
-  IN_WAITING_METHOD(1.1),
-
   // ---- From comparing parts of the run
 
   RAN_NEAR_THE_SYMPTOM(1.2),
-  RAN_DURING_HANG(0.6),
 
   /** It has mostly gone one way since the hang began, and rarely did before. */
   NEW_HABIT(1.1),

@@ -27,11 +27,11 @@ final class CodeClues {
           Opcode.IF_ICMPGT,
           Opcode.IF_ICMPGE);
 
-  private final Hints hints;
+  private final Investigation.Question question;
   private final Set<String> withUnusedParameter;
 
-  CodeClues(Program program, Hints hints) {
-    this.hints = hints;
+  CodeClues(Program program, Investigation.Question question) {
+    this.question = question;
     withUnusedParameter =
         program.methods.stream()
             .filter(CodeClues::hasUnusedParameter)
@@ -58,7 +58,7 @@ final class CodeClues {
   Map<Clue, Double> of(Site site) {
     Map<Clue, Double> clues = new EnumMap<>(Clue.class);
     Stream.of(
-            Map.entry(Clue.IN_SUSPECTED_LAYER, hints.layer().test(site.place().getClassName())),
+            Map.entry(Clue.IN_SUSPECTED_LAYER, question.isInLayer(site)),
             Map.entry(
                 Clue.TESTS, site.isBranch() && site.code.stream().noneMatch(CodeClues::iterates)),
             Map.entry(Clue.COMPARES_ORDER, comparesOrder(site)),
@@ -77,7 +77,7 @@ final class CodeClues {
     return instruction instanceof InvokeInstruction call && call.name().equalsString("hasNext");
   }
 
-  static boolean comparesOrder(Site site) {
+  private static boolean comparesOrder(Site site) {
     return site.code.stream().anyMatch(it -> ORDERINGS.contains(it.opcode()));
   }
 

@@ -41,15 +41,14 @@ public final class CodeTraces {
   }
 
   /** Empty if none of the solution's code has run. Call this once for a recording. */
-  public static Optional<CodeTrace> of(
-      Recording recording, Symptom symptom, Hints hints, List<Lead> suspects, boolean isSameRun) {
+  static Optional<CodeTrace> of(
+      Recording recording, Symptom symptom, List<Lead> suspects, boolean isSameRun) {
     if (recording.steps.isEmpty()) {
       return Optional.empty();
     }
     List<Step> waiting =
         Stream.concat(symptom.stuckThreads.stream(), symptom.otherThreads.stream()).toList();
-    return of(
-        recording, StartingPlaces.of(recording, symptom, hints, suspects), waiting, isSameRun);
+    return of(recording, StartingPlaces.of(recording, symptom, suspects), waiting, isSameRun);
   }
 
   static Optional<CodeTrace> of(

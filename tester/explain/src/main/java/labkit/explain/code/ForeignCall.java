@@ -4,6 +4,8 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ConstantDescs;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import labkit.simulator.rewriting.MutatingCalls;
@@ -17,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param returnsView whether changing its result changes the receiver
  */
 record ForeignCall(
-    String name, List<Integer> changed, @Nullable Variable channel, boolean returnsView) {
+    String owner,
+    String name,
+    List<Integer> changed,
+    @Nullable Variable channel,
+    boolean returnsView) {
 
   /** Their objects are immutable, or hold nothing that a result could depend on. */
   private static final Pattern STATELESS =
@@ -39,6 +45,11 @@ record ForeignCall(
       Pattern.compile(
           "(sub|head|tail|descending)[A-Z].*|.*[iI]terator|keySet|values|entrySet|reversed");
 
+  private static final Set<String> KEYED =
+      Set.of(
+          "get getOrDefault containsKey put putIfAbsent remove replace merge compute computeIfAbsent computeIfPresent"
+              .split(" ", -1));
+
   ForeignCall {
     changed = List.copyOf(changed);
   }
@@ -59,7 +70,8 @@ record ForeignCall(
         && !owner.startsWith("java/")
         && !owner.startsWith("raft/ApplyMsg")
         && SENDS.matcher(name).matches()) {
-      return new ForeignCall(name, List.of(0), types.apply(owner, Variable.Kind.INTERFACE), false);
+      return new ForeignCall(
+          owner, name, List.of(0), types.apply(owner, Variable.Kind.INTERFACE), false);
     }
     List<Integer> changed =
         MutatingCalls.changedOperands(loader, call.owner().asSymbol(), name).stream()
@@ -68,12 +80,27 @@ record ForeignCall(
     if (hasReceiver
         && (SYNCHRONIZER.matcher(owner).matches() || MONITOR_METHOD.matcher(name).matches())) {
       return new ForeignCall(
+          owner,
           name,
           WAKES.matcher(name).matches() ? List.of(0) : List.of(),
           types.apply(owner, Variable.Kind.SYNCHRONIZER),
           false);
     }
-    return new ForeignCall(name, changed, null, hasReceiver && VIEW.matcher(name).matches());
+    return new ForeignCall(owner, name, changed, null, hasReceiver && isView(name));
+  }
+
+  static boolean isView(String method) {
+    return VIEW.matcher(method).matches();
+  }
+
+  /** The key of a call that reads or changes only one of a map's entries, if it is a scalar. */
+  @Nullable Object keyAmong(@Nullable Object[] operands) {
+    return operands.length > 1
+            && operands[0] instanceof Map
+            && KEYED.contains(name)
+            && Previews.isScalar(operands[1])
+        ? operands[1]
+        : null;
   }
 
   boolean isOutput() {

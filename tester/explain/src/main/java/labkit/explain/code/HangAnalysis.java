@@ -49,7 +49,7 @@ final class HangAnalysis {
   }
 
   /** A thread that the experiment has woken, and where it was waiting. */
-  private record Trial(Waiter waiter, Optional<Anchor> position, boolean wasOverdue) {
+  private record Trial(Waiter waiter, Optional<Step> position, boolean wasOverdue) {
 
     LostWakeup proves(String effect) {
       String proof = "lost wakeup: a rerun woke a waiting thread, and " + effect;
@@ -74,8 +74,9 @@ final class HangAnalysis {
     return question
         .account()
         .map(it -> hasLasted(it) && isStillStuck())
-        .orElseGet(
-            () -> suspicion.filter(this::hasLasted).isPresent() || !heldLocks(LONG_LOCK).isEmpty());
+        .orElseGet(() ->
+            suspicion.filter(this::hasLasted).isPresent()
+                || locks.isAnyWanted(log.nowNanos(), LONG_LOCK));
   }
 
   private boolean hasLasted(Violation hang) {
@@ -95,15 +96,8 @@ final class HangAnalysis {
   }
 
   /** The lines behind the lock that other threads have wanted longest, if there is one. */
-  List<Lead> overdueLocks() {
-    return heldLocks(OVERDUE);
-  }
-
-  private List<Lead> heldLocks(Duration atLeast) {
-    return locks
-        .describeWanted(Inspection.liveThreads(), log.nowNanos(), atLeast)
-        .limit(MAX_LEADS)
-        .toList();
+  List<Lead> overdueLocks(Recording recording) {
+    return locks.describeWanted(recording, OVERDUE).limit(MAX_LEADS).toList();
   }
 
   private static Optional<Waiter> asWaiter(InspectedThread thread) {
@@ -143,7 +137,8 @@ final class HangAnalysis {
       }
       if (suspect.isStillWaiting()) {
         trial =
-            new Trial(suspect, ThreadSteps.of(suspect.thread).anchor(), hasOverdueChange(suspect));
+            new Trial(
+                suspect, ThreadSteps.of(suspect.thread).position(), hasOverdueChange(suspect));
         suspect.change.ifPresent(ThreadSteps.of(suspect.thread)::watch);
         suspect.thread.wake();
         Thread.sleep(TRIAL);

@@ -24,6 +24,8 @@ final class Heap {
 
     final Cell contents = new Cell(null, Cell.WHOLE);
     private final List<Cell> parts = new ArrayList<>(0);
+    private @Nullable Map<Object, Cell> entries;
+    private Cell.@Nullable Write latestOfAllElements;
 
     @Nullable Cell findField(Variable field) {
       for (int i = 0; i < parts.size(); i++) {
@@ -56,7 +58,30 @@ final class Heap {
       return parts.get(index);
     }
 
-    private Cell.@Nullable Write latestOfAllElements;
+    /** What a map holds for a number, a string or another scalar. */
+    Cell entry(Object key) {
+      if (entries == null) {
+        entries = new HashMap<>();
+      }
+      Cell cell = entries.get(key);
+      if (cell == null) {
+        cell = new Cell(null, Cell.WHOLE);
+        cell.isEntry = true;
+        cell.latest = latestOfAllElements;
+        entries.put(key, cell);
+      }
+      cell.variable = contents.variable;
+      return cell;
+    }
+
+    /** For a change to a map whose keys are unknown, such as {@code clear}. */
+    void changeAllEntries(Cell.Write write) {
+      latestOfAllElements = write;
+      if (entries != null) {
+        entries.values().forEach(cell -> cell.change(write.step(), write.method()));
+        entries = null;
+      }
+    }
 
     /** For a call such as {@code Arrays.fill}. */
     void changeAllElements(Cell.Write write) {

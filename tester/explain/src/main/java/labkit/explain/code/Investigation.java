@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -12,8 +13,10 @@ import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
+import labkit.events.Subject;
 import labkit.events.ThreadPosition;
 import labkit.events.Violation;
 import labkit.simulator.InspectedThread;
@@ -35,18 +38,31 @@ public final class Investigation {
   /**
    * What the original run has shown.
    *
+   * @param subject what its failure is about
    * @param violation the best explanation of its failure
    * @param blamed the event that was wrong first
    * @param holdup what kept it from making progress, if anything did
    * @param hasThrown whether it ended with an exception, whose line the rerun must reach
+   * @param harm the kind of damage that its failure shows, if that is known
+   * @param message with the first violation; its words are only compared with identifiers
+   * @param layer accepts the names of the classes in the layer that is probably at fault
    */
   public record Question(
+      Subject subject,
       Optional<Violation> violation,
       Optional<RecordedEvent> blamed,
       Optional<OpenQuestion> holdup,
       boolean hasThrown,
-      Hints hints,
-      long failureNanos) {}
+      @Nullable Harm harm,
+      Predicate<String> layer,
+      String message,
+      String test,
+      long failureNanos) {
+
+    boolean isInLayer(Site site) {
+      return layer.test(site.place().getClassName());
+    }
+  }
 
   /**
    * What the rerun has found.
@@ -85,7 +101,8 @@ public final class Investigation {
   private final Question question;
   private final Recorder recorder;
   private final LockOrigins locks = new LockOrigins();
-  private final Symptom symptom = new Symptom();
+  private final Symptom symptom;
+  private final Optional<CallFinder> callFinder;
   private final List<Lead> heldLocks = new ArrayList<>();
 
   private @Nullable Recording recording;
@@ -104,6 +121,14 @@ public final class Investigation {
 
   private Investigation(Question question, Program program) {
     this.question = question;
+    symptom = new Symptom(question);
+    // A call that fails after a wrong event or an exception is only a consequence.
+    callFinder =
+        question
+            .subject
+            .call()
+            .filter(_ -> question.holdup.isPresent() || question.blamed.isEmpty())
+            .map(CallFinder::new);
 
     Optional<Violation> account =
         question.holdup.flatMap(OpenQuestion::account).or(() -> question.violation);
@@ -118,9 +143,9 @@ public final class Investigation {
             .flatMap(it -> Stream.concat(it.servers().stream(), it.subjects().servers().stream()))
             .distinct()
             .toList();
-    symptom.involve(servers.isEmpty() ? question.hints.servers() : servers);
+    symptom.servers = servers.isEmpty() ? question.subject.servers() : servers;
     if (question.holdup.isPresent()) {
-      account.ifPresent(it -> symptom.setStuckSince(it.sinceNanos()));
+      account.ifPresent(it -> symptom.stuckSinceNanos = OptionalLong.of(it.sinceNanos()));
     }
   }
 
@@ -140,16 +165,17 @@ public final class Investigation {
     Inspection.setCpuLimit(cpuLimit);
     try {
       Program program = new Program(classes, ClassLoader.getSystemClassLoader());
-      if (wanted.contains(Product.CODE_TRACE)) {
-        program.includeValues();
-      }
+      program.includeValues();
       Investigation investigation = new Investigation(question, program);
-      if (!StepRecording.withHooks(program, () -> investigation.follow(replay))
-          && wanted.size() > 1) {
-        // A huge method may have room for the hooks for steps, but not for those for values.
-        return answer(question, classes, Set.of(Product.SUSPECT_LINES), cpuLimit, replay);
+      if (StepRecording.withHooks(program, () -> investigation.follow(replay))) {
+        return investigation.conclusion(wanted);
       }
-      return investigation.conclusion(wanted);
+      // A huge method may have room for the hooks for steps, but not for those for values.
+      Program plain = new Program(classes, ClassLoader.getSystemClassLoader());
+      Investigation second = new Investigation(question, plain);
+      StepRecording.withHooks(plain, () -> second.follow(replay));
+      return second.conclusion(
+          wanted.contains(Product.SUSPECT_LINES) ? Set.of(Product.SUSPECT_LINES) : Set.of());
     } finally {
       Inspection.setCpuLimit(null);
     }
@@ -161,7 +187,7 @@ public final class Investigation {
     StepHooks.setStepListener(recorder);
     try {
       Optional<Throwable> failure = replay.get();
-      failure.ifPresent(thrown -> symptom.setThrownFrom(solutionFramesOf(thrown)));
+      symptom.thrown = failure.flatMap(Investigation::innermostInSolution).orElse(null);
       // A test may stop recording before it fails, and a hang may outlast the CPU limit.
       if (recording == null && (failure.isPresent() || hasFoundBlamed || isHangUnderWay())) {
         recording = recorder.snapshot(lastEventNanos);
@@ -181,31 +207,30 @@ public final class Investigation {
         .isPresent();
   }
 
-  private static List<StackTraceElement> solutionFramesOf(Throwable thrown) {
+  private static Optional<Throwable> innermostInSolution(Throwable thrown) {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
-        .toList()
-        .reversed()
-        .stream()
-        .map(it -> UserCode.solutionFrames(it.getStackTrace()))
-        .filter(frames -> !frames.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+        .filter(it -> !UserCode.solutionFrames(it.getStackTrace()).isEmpty())
+        .reduce((_, cause) -> cause);
   }
 
   private Answer conclusion(Set<Product> wanted) {
     if (recording == null) {
       return new Answer(Optional.empty(), List.of(), Optional::empty, Optional.of(NOT_REACHED));
     }
-    lostWakeup.ifPresent(it -> symptom.setLostWakeup(it.position(), it.change()));
+    symptom.unwoken = lostWakeup.flatMap(LostWakeup::position).orElse(null);
+    symptom.missedChange = lostWakeup.flatMap(LostWakeup::change).orElse(null);
+    Recording steps = recording;
+    symptom.callEnd =
+        callFinder
+            .filter(_ -> symptom.thrown == null)
+            .flatMap(it -> it.lastStep(steps))
+            .orElse(null);
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
     List<Lead> leads = List.of();
     if (wanted.contains(Product.SUSPECT_LINES)) {
-      leads =
-          heldLocks.isEmpty()
-              ? Suspects.leads(recording, symptom, question.hints, showsTimes)
-              : heldLocks;
+      leads = heldLocks.isEmpty() ? Suspects.leads(recording, symptom, showsTimes) : heldLocks;
     }
     return new Answer(
         lostWakeup.map(LostWakeup::proof),
@@ -220,7 +245,7 @@ public final class Investigation {
 
   private Supplier<Optional<CodeTrace>> traceOf(
       Recording steps, List<Lead> leads, boolean isSameRun) {
-    return () -> CodeTraces.of(steps, symptom, question.hints, leads, isSameRun);
+    return () -> CodeTraces.of(steps, symptom, leads, isSameRun);
   }
 
   private void beforeFailure(EventLog log) {
@@ -238,7 +263,7 @@ public final class Investigation {
     hang = analysis;
     return () -> {
       takeSnapshot();
-      heldLocks.addAll(analysis.overdueLocks());
+      heldLocks.addAll(analysis.overdueLocks(Objects.requireNonNull(recording)));
       return analysis.proveLostWakeup();
     };
   }
@@ -255,10 +280,14 @@ public final class Investigation {
       return;
     }
     lastEventNanos = entry.nanos();
-    Optional<Anchor> cause = recorder.onEvent(entry.event());
+    Optional<Step> cause = recorder.onEvent(entry.event());
+    InspectedThread thread = Inspection.runningThreadOrNull();
+    if (thread != null && callFinder.isPresent()) {
+      callFinder.get().onEvent(entry.event(), thread.number(), recorder.stepCount());
+    }
     if (!hasFoundBlamed && question.blamed.filter(it -> isSameEvent(it, entry)).isPresent()) {
       hasFoundBlamed = true;
-      cause.ifPresent(symptom::blame);
+      symptom.blamed = cause.orElse(null);
     }
     if (hasSeenEnough(entry.nanos())) {
       takeSnapshot();
@@ -317,15 +346,20 @@ public final class Investigation {
     }
     recording = recorder.snapshot(Simulation.nanosSinceStart());
     InspectedThread failing = Inspection.runningThreadOrNull();
-    if (failing != null && !hasFoundBlamed && question.violation.isEmpty()) {
+    if (failing != null
+        && !hasFoundBlamed
+        && question.violation.isEmpty()
+        && callFinder.isEmpty()) {
       // A check that fails right after a call is probably about that call's result.
-      ThreadSteps.of(failing).recentReturn(Simulation.nanosSinceStart()).ifPresent(symptom::blame);
+      symptom.blamed =
+          ThreadSteps.of(failing).recentReturn(Simulation.nanosSinceStart()).orElse(null);
     }
     Predicate<ThreadPosition> stage = question.holdup.map(OpenQuestion::threads).orElse(_ -> false);
     for (InspectedThread thread : Inspection.liveThreads()) {
       thread
           .waitingPosition()
-          .ifPresent(position -> symptom.addThread(ThreadSteps.of(thread), stage.test(position)));
+          .map(position -> stage.test(position) ? symptom.stuckThreads : symptom.otherThreads)
+          .ifPresent(threads -> ThreadSteps.of(thread).position().ifPresent(threads::add));
     }
   }
 

@@ -1,10 +1,13 @@
 package labkit.explain.code;
 
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.simulator.InspectedThread;
@@ -42,44 +45,106 @@ final class LockOrigins implements Inspection.LockListener {
     }
   }
 
-  /** Describes the locks that have been held for some time, and that a thread is waiting for. */
-  Stream<Lead> describeWanted(List<InspectedThread> threads, long nowNanos, Duration atLeast) {
+  /** Whether a thread is waiting for a lock that has been held for some time. */
+  boolean isAnyWanted(long nowNanos, Duration atLeast) {
+    return !wanted(nowNanos, atLeast).isEmpty();
+  }
+
+  /** The lines behind those locks. */
+  Stream<Lead> describeWanted(Recording recording, Duration atLeast) {
+    List<Origin> wanted = wanted(recording.endNanos, atLeast);
+    // Both sides of a deadlock must fit.
+    int maxFrames = wanted.size() == 1 ? MAX_FRAMES_OF_HOLDER : 1;
+    return wanted.stream().flatMap(it -> describe(it, recording, maxFrames));
+  }
+
+  private List<Origin> wanted(long nowNanos, Duration atLeast) {
+    List<InspectedThread> threads = Inspection.liveThreads();
     Set<List<StackTraceElement>> places = new HashSet<>();
-    List<Origin> wanted =
-        held.stream()
-            .filter(it -> nowNanos - it.nanos >= atLeast.toNanos())
-            .filter(it -> threads.stream().anyMatch(waiter -> waiter.blocker() == it.lock))
-            .filter(it -> places.add(UserCode.solutionFrames(it.stack.getStackTrace())))
-            .toList();
-    int maxFrames =
-        wanted.size() == 1 ? MAX_FRAMES_OF_HOLDER : 1; // both sides of a deadlock must fit
-    return wanted.stream().flatMap(it -> describe(it, nowNanos, maxFrames));
+    return held.stream()
+        .filter(it -> nowNanos - it.nanos >= atLeast.toNanos())
+        .filter(it -> threads.stream().anyMatch(waiter -> waiter.blocker() == it.lock))
+        .filter(it -> places.add(UserCode.solutionFrames(it.stack.getStackTrace())))
+        .toList();
   }
 
   /** Where it was taken and, if the holder is still in the solution, where that is now. */
-  private static Stream<Lead> describe(Origin origin, long nowNanos, int maxFrames) {
-    String taken =
-        String.format(
-            Locale.ROOT,
-            "%s at %.3f s, which %s has held for %.1f s",
-            isAfterWait(origin) ? "took a lock back" : "took a lock",
-            origin.nanos / 1e9,
-            origin.thread,
-            (nowNanos - origin.nanos) / 1e9);
+  private static Stream<Lead> describe(Origin origin, Recording recording, int maxFrames) {
+    List<StackTraceElement> taken = editableFrames(origin.stack.getStackTrace());
+    if (taken.isEmpty()) {
+      return Stream.empty();
+    }
+    List<Lead> leads = new ArrayList<>();
+    // The rerun may have stopped long before the failure, so it cannot say for how long.
+    leads.add(
+        new Lead(
+            taken.getFirst(),
+            String.format(
+                Locale.ROOT,
+                "%s at %.3f s, and %s has not released it",
+                isAfterWait(origin) ? "took a lock back" : "took a lock",
+                origin.nanos / 1e9,
+                origin.thread)));
+    recording
+        .last(it ->
+            it.thread == origin.thread.number()
+                && it.nanos <= origin.nanos
+                && Starts.isAt(it.site, taken.getFirst()))
+        .flatMap(first -> secondAcquisition(first, recording))
+        .ifPresent(it ->
+            leads.add(
+                new Lead(
+                    it.site.place(),
+                    String.format(
+                        Locale.ROOT,
+                        "took the same lock again at %.3f s, so that thread has taken it twice",
+                        it.nanos / 1e9))));
     List<StackTraceElement> now = editableFrames(origin.thread.stackTrace());
-    return editableFrames(origin.stack.getStackTrace()).stream()
-        .limit(1)
-        .flatMap(place ->
-            Stream.concat(
-                Stream.of(new Lead(place, taken)),
-                now.stream()
-                    .limit(maxFrames)
-                    .map(it ->
-                        new Lead(
-                            it,
-                            it.equals(now.getFirst())
-                                ? "is where that thread is now"
-                                : "called that"))));
+    now.stream()
+        .limit(maxFrames)
+        .forEach(it ->
+            leads.add(
+                new Lead(
+                    it,
+                    it.equals(now.getFirst()) ? "is where that thread is now" : "called that")));
+    return leads.stream();
+  }
+
+  /** The simulator does not report reentrant acquisitions, so this pairs the calls in the steps. */
+  private static Optional<Step> secondAcquisition(Step first, Recording recording) {
+    Optional<String> lock = lockField(first.site, "lock");
+    List<Step> unmatched = new ArrayList<>();
+    for (Step step : recording.steps) {
+      boolean isContinued =
+          step.previous != null
+              && step.previous.site.equals(step.site)
+              && step.previous.exit == null;
+      if (lock.isEmpty()
+          || step.thread != first.thread
+          || step.number < first.number
+          || isContinued) {
+        continue;
+      }
+      if (lockField(step.site, "lock").equals(lock)) {
+        unmatched.add(step);
+      }
+      if (lockField(step.site, "unlock").equals(lock) && !unmatched.isEmpty()) {
+        unmatched.removeLast();
+      }
+    }
+    return unmatched.stream().skip(1).findFirst();
+  }
+
+  /** The field on which a site calls the method, if it does. */
+  private static Optional<String> lockField(Site site, String method) {
+    for (int i = 1; i < site.code.size(); i++) {
+      if (site.code.get(i) instanceof InvokeInstruction call
+          && call.name().stringValue().startsWith(method)
+          && site.code.get(i - 1) instanceof FieldInstruction field) {
+        return Optional.of(field.owner().asInternalName() + "." + field.name());
+      }
+    }
+    return Optional.empty();
   }
 
   private static List<StackTraceElement> editableFrames(StackTraceElement[] stack) {

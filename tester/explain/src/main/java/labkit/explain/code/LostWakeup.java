@@ -10,4 +10,4 @@ import labkit.explain.code.ThreadSteps.MissedChange;
  * @param position where it was waiting
  * @param change what it should have been told of, if that is known
  */
-record LostWakeup(String proof, Optional<Anchor> position, Optional<MissedChange> change) {}
+record LostWakeup(String proof, Optional<Step> position, Optional<MissedChange> change) {}

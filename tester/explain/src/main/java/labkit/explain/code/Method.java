@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import labkit.usercode.UserCode;
+import org.jspecify.annotations.Nullable;
 
 /** One of the solution's methods, or the body of one of its lambdas. */
 final class Method {
@@ -100,11 +101,35 @@ final class Method {
 
   /** Such as {@code raft/Raft.java}. */
   String path() {
-    return owner.substring(0, owner.lastIndexOf('/') + 1) + file;
+    return packageName() + file;
+  }
+
+  String packageName() {
+    return owner.substring(0, owner.lastIndexOf('/') + 1);
+  }
+
+  boolean hasLoop() {
+    return sites.stream()
+        .anyMatch(site -> site.exits.stream().anyMatch(it -> it.to.index <= site.index));
+  }
+
+  boolean isObjectMethod() {
+    return name.equals("equals") || name.equals("hashCode") || name.equals("toString");
   }
 
   boolean isConstructor() {
     return name.equals(ConstantDescs.INIT_NAME);
+  }
+
+  /** Overridden because all identity hashes are 1 in this JVM. */
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Method method && method.number == number;
   }
 
   /** Whether a compiler or the kit wrote it, so that it has no lines to show. */

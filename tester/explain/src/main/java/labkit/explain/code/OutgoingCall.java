@@ -84,7 +84,7 @@ final class OutgoingCall {
   }
 
   /** Only a future's first completion counts. */
-  private static boolean isCompleted(Object container) {
+  static boolean isCompleted(Object container) {
     return container.getClass().equals(CompletableFuture.class) && ((Future<?>) container).isDone();
   }
 

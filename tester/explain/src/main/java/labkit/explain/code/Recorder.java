@@ -76,14 +76,11 @@ public final class Recorder implements StepHooks.Listener {
   /** By server, its last step that handed something to the service. */
   private final Map<Integer, Step> lastHandOvers = new HashMap<>();
 
-  /** By class name, the last step that created one; absent if several sites do. */
-  private final Map<String, Optional<Step>> creations = new HashMap<>();
-
   /** By server, the number of the first step after its last crash that a restart has followed. */
   private final Map<Integer, Integer> restarts = new HashMap<>();
 
   private final Map<Integer, Integer> crashes = new HashMap<>();
-  private final Map<Integer, Integer> crashCounts = new HashMap<>();
+  private final Map<Integer, Integer> incarnations = new HashMap<>();
 
   /** The snapshot will be taken no earlier than this. */
   private final long symptomNanos;
@@ -100,11 +97,13 @@ public final class Recorder implements StepHooks.Listener {
   @Override
   public StepHooks.Frame enter(int number, @Nullable Object @Nullable [] captured) {
     ThreadSteps thread = threads.running();
-    if (thread == null) {
+    Method method = program.methods.get(number);
+    if (thread == null
+        || (thread.top == null ? method.isObjectMethod() : thread.top.isInKitCall(method))) {
       return StepHooks.Frame.UNRECORDED;
     }
     Step creator = captured == null ? null : lambdas.creatorOf(number, captured);
-    return new Activation(this, thread, threads.server(), program.methods.get(number), creator);
+    return new Activation(this, thread, threads.server(), method, creator);
   }
 
   @Override
@@ -125,6 +124,7 @@ public final class Recorder implements StepHooks.Listener {
   Step newStep(Site site, int thread, int server) {
     values.state.now = stepCount;
     Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
+    step.isAfterRun = isOver;
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
     } else {
@@ -142,19 +142,7 @@ public final class Recorder implements StepHooks.Listener {
   }
 
   int incarnationOf(int server) {
-    return crashCounts.getOrDefault(server, 0);
-  }
-
-  void onCreated(Class<?> type, Step step) {
-    Optional<Step> earlier = creations.get(type.getName());
-    boolean isOnlySite =
-        earlier == null || (earlier.isPresent() && earlier.get().site.equals(step.site));
-    creations.put(type.getName(), isOnlySite ? Optional.of(step) : Optional.empty());
-  }
-
-  /** For an object that was decoded: a step at the only site that creates its kind, if any. */
-  @Nullable Step originOfCopy(Class<?> type) {
-    return creations.getOrDefault(type.getName(), Optional.empty()).orElse(null);
+    return incarnations.getOrDefault(server, 0);
   }
 
   void onForeignCall(Step step, ForeignCall call) {
@@ -169,7 +157,7 @@ public final class Recorder implements StepHooks.Listener {
    *
    * @return the step that caused the event, if the solution did
    */
-  public Optional<Anchor> onEvent(Event event) {
+  Optional<Step> onEvent(Event event) {
     ThreadSteps thread = threads.running();
     if (thread == null) {
       return Optional.empty();
@@ -199,11 +187,11 @@ public final class Recorder implements StepHooks.Listener {
           rpc.caller.reply = rpc.reply;
         }
       }
-      case Event.Crashed(int server) -> {
-        crashes.put(server, stepCount);
-        crashCounts.put(server, incarnationOf(server) + 1);
+      case Event.Crashed(int server) -> crashes.put(server, stepCount);
+      case Event.Started(int server) -> {
+        restarts.put(server, crashes.getOrDefault(server, 0));
+        incarnations.merge(server, 0, (count, _) -> count + 1);
       }
-      case Event.Started(int server) -> restarts.put(server, crashes.getOrDefault(server, 0));
       case Event.Lost lost -> inFlight.remove(lost.rpc());
       default -> {}
     }
@@ -213,7 +201,7 @@ public final class Recorder implements StepHooks.Listener {
           case Event.Applied _, Event.SnapshotApplied _ -> lastHandOvers.get(event.bufferId());
           default -> step;
         };
-    return Optional.ofNullable(cause).map(Anchor::new);
+    return Optional.ofNullable(cause);
   }
 
   private void onMessage(Step step, int to) {

@@ -2,6 +2,8 @@ package labkit.explain.code;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,14 @@ public final class Recording {
     long first = steps.isEmpty() ? 0 : steps.getFirst().number;
     return steps.subList(
         Math.clamp(from - first, 0, steps.size()), Math.clamp(until - first, 0, steps.size()));
+  }
+
+  Optional<Step> last(Predicate<Step> isWanted) {
+    return steps.reversed().stream().filter(isWanted).findFirst();
+  }
+
+  List<Integer> servers() {
+    return steps.stream().map(it -> it.server).filter(it -> it >= 0).distinct().toList();
   }
 
   /** An experiment may have run others since. */

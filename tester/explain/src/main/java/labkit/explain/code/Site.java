@@ -6,6 +6,7 @@ import java.lang.classfile.instruction.LoadInstruction;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.timeline.CodeTrace;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /** A straight run of instructions from one line. Each execution of it is a {@link Step}. */
@@ -36,6 +37,9 @@ final class Site {
 
   /** The solution's methods that it may call, or hand to other code as a lambda. */
   final List<Method> callees = new ArrayList<>();
+
+  /** Those callees that it has called, or that no other implementation can take the place of. */
+  final List<Method> reached = new ArrayList<>();
 
   /** What it may change by itself. */
   final List<Variable> effects = new ArrayList<>();
@@ -105,6 +109,20 @@ final class Site {
 
   boolean isOnLineOf(Site other) {
     return line == other.line && method.sourceName.equals(other.method.sourceName);
+  }
+
+  /** Such as {@code line 49 in load}, with no more than it takes to find it from the other site. */
+  String describeFrom(Site from) {
+    if (method.sourceName.equals(from.method.sourceName)) {
+      return "line " + line;
+    }
+    String name = UserCode.methodName(place());
+    return "line %d in %s"
+        .formatted(
+            line,
+            method.owner.equals(from.method.owner)
+                ? name.substring(name.lastIndexOf('.') + 1)
+                : name);
   }
 
   StackTraceElement place() {

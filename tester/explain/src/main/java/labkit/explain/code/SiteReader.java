@@ -193,7 +193,11 @@ final class SiteReader {
           subject = program.variableOf(field).orElse(null);
       case ArrayStoreInstruction _ when subject != null -> site.effects.add(subject);
       case InvokeInstruction call -> {
-        site.callees.addAll(program.targetsOf(call));
+        List<Method> targets = program.targetsOf(call);
+        site.callees.addAll(targets);
+        if (targets.size() == 1 && !call.isInterface()) {
+          site.reached.addAll(targets);
+        }
         program.foreignCallNumber(call).ifPresent(it -> noteCall(site, program.calls.get(it)));
       }
       case InvokeDynamicInstruction lambda ->
@@ -224,6 +228,7 @@ final class SiteReader {
 
   private static void noteLambda(Site site, InvokeDynamicInstruction lambda, Method body) {
     site.callees.add(body);
+    site.reached.add(body);
     if (body.name.startsWith("lambda$")) {
       body.capturedCount = lambda.typeSymbol().parameterCount();
     }

@@ -81,7 +81,7 @@ final class Skips {
             .filter(it -> !Collections.disjoint(it.guards, site.exits))
             .forEach(next::add);
       }
-      site.callees.stream()
+      site.reached.stream()
           .flatMap(callee -> callee.sites.stream())
           .filter(it -> it.guards.stream().allMatch(guard -> guard.from.index >= it.index))
           .forEach(next::add);

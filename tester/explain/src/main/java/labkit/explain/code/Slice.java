@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Stream;
 import labkit.explain.code.Step.Input;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +44,8 @@ final class Slice {
 
   private static final double SAME_VALUE = 0.7;
 
-  /** A value that a later one has replaced. In a collection, earlier changes still show. */
-  private static final double EARLIER_WRITE = 0.5;
-
-  private static final double EACH_STILL_EARLIER_WRITE = 0.9;
+  /** In a collection, earlier changes still show. */
+  private static final double EARLIER_CHANGE = 0.9;
 
   /**
    * A step in the slice.
@@ -53,9 +53,46 @@ final class Slice {
    * @param closeness 1 at the symptom itself, and less with each link
    * @param write set if it is in the slice because of this write
    * @param skip set if it is in the slice because it has skipped this change
+   * @param dependent the visit that depends on it; null at the symptom itself
    */
   record Visit(
-      Step step, double closeness, Cell.@Nullable Write write, Skips.@Nullable Skip skip) {}
+      Step step,
+      double closeness,
+      Cell.@Nullable Write write,
+      Skips.@Nullable Skip skip,
+      @Nullable Visit dependent) {
+
+    Visit(Step start) {
+      this(start, 1, null, null, null);
+    }
+
+    static Visit ofSkip(Skips.Skipped it, double closeness, @Nullable Visit dependent) {
+      return new Visit(
+          it.step(), closeness * SKIP * it.skip().weight(), null, it.skip(), dependent);
+    }
+
+    /** For a step of the same thread. */
+    Visit then(Step source) {
+      return new Visit(source, closeness * GUARD, null, null, this);
+    }
+
+    Visit then(Cell.Write source, double factor) {
+      return new Visit(source.step(), closeness * factor, source, null, this);
+    }
+
+    List<Lead.Hop> path() {
+      return Stream.iterate(this, Objects::nonNull, it -> it.dependent)
+          .map(it ->
+              new Lead.Hop(
+                  it.step.site.place(),
+                  it.step.number,
+                  it.step.server,
+                  it.step.thread,
+                  it.step.nanos,
+                  it.write != null || it.skip != null))
+          .toList();
+    }
+  }
 
   private final Skips skips;
   private final History history;
@@ -69,9 +106,9 @@ final class Slice {
     this.isHang = isHang;
   }
 
-  void add(@Nullable Step step, double closeness) {
+  private void add(Visit dependent, @Nullable Step step, double factor) {
     if (step != null) {
-      add(new Visit(step, closeness, null, null));
+      add(new Visit(step, dependent.closeness * factor, null, null, dependent));
     }
   }
 
@@ -82,9 +119,20 @@ final class Slice {
   }
 
   /** Adds the branches that have skipped a change on a server, between two steps' numbers. */
-  void addSkips(Variable variable, int server, int after, int before, double closeness) {
-    for (Skips.Skipped it : skips.between(variable, server, after, before)) {
-      add(new Visit(it.step(), closeness * SKIP * it.skip().weight(), null, it.skip()));
+  void addSkips(Visit dependent, Variable variable, int server, int after, int before) {
+    skips
+        .between(variable, server, after, before)
+        .forEach(it -> add(Visit.ofSkip(it, dependent.closeness, dependent)));
+  }
+
+  /** For a thread that is still waiting, adds what has happened since to the cells that it read. */
+  void addLaterChanges(Visit reader, int server) {
+    Step step = reader.step;
+    for (Cell cell : step.cellsRead().toList()) {
+      cell.firstChangeAfter(step).ifPresent(it -> add(reader.then(it, STATE)));
+      if (cell.variable != null) {
+        addSkips(reader, cell.variable, server, step.number, Integer.MAX_VALUE);
+      }
     }
   }
 
@@ -101,23 +149,23 @@ final class Slice {
         }
       } else if (counts.merge(visit.step.site, 1, Integer::sum) <= MAX_VISITS_PER_SITE) {
         visits.add(visit);
-        follow(visit.step, visit.closeness);
+        follow(visit);
       }
     }
     return visits;
   }
 
-  private void follow(Step step, double closeness) {
-    add(step.guard, closeness * GUARD);
-    add(step.caller, closeness * CALL);
-    for (Input input : step.allInputs()) {
+  private void follow(Visit visit) {
+    add(visit, visit.step.guard, GUARD);
+    add(visit, visit.step.caller, CALL);
+    for (Input input : visit.step.allInputs()) {
       Step source = input.source();
       switch (input.link()) {
-        case LOCAL -> add(source, closeness * LOCAL);
-        case ARGUMENT -> add(source, closeness * ARGUMENT);
-        case RESULT -> add(source, closeness * RESULT);
-        case CREATION -> add(source, closeness * (isInConstructor(source) ? WIRING : CREATION));
-        case STATE -> followState(step, input, closeness);
+        case LOCAL -> add(visit, source, LOCAL);
+        case ARGUMENT -> add(visit, source, ARGUMENT);
+        case RESULT -> add(visit, source, RESULT);
+        case CREATION -> add(visit, source, isInConstructor(source) ? WIRING : CREATION);
+        case STATE -> followState(visit, input);
       }
     }
   }
@@ -126,30 +174,30 @@ final class Slice {
     return step != null && step.site.method.isConstructor();
   }
 
-  private void followState(Step reader, Input input, double closeness) {
+  private void followState(Visit visit, Input input) {
+    Step reader = visit.step;
     Variable variable = input.cell() == null ? null : input.cell().variable;
     boolean isWiring =
         variable != null
             && variable.kind() != Variable.Kind.FIELD
             && isInConstructor(input.source());
-    double next = closeness * (isWiring ? WIRING : STATE);
+    double factor = isWiring ? WIRING : STATE;
     if (!isHang && !hasChangedSinceLastRead(reader, input)) {
-      next *= OLD_NEWS;
+      factor *= OLD_NEWS;
     }
-    boolean isLatest = true;
-    boolean isCollection = input.write() != null && input.write().value() == null;
     for (Cell.Write write = input.write(); write != null; write = write.earlier()) {
-      add(new Visit(write.step(), next * (write.isChange() ? 1 : SAME_VALUE), write, null));
-      next *=
-          isCollection || !isLatest
-              ? EACH_STILL_EARLIER_WRITE
-              : write.isChange() ? EARLIER_WRITE : 1;
-      isLatest = false;
+      // Storing the same value again matters only if it keeps a hang going.
+      if (write.isChange() || isHang) {
+        add(visit.then(write, factor * (write.isChange() ? 1 : SAME_VALUE)));
+      }
+      if (write.isChange() && (write.value() != null || write.cell().isEntry)) {
+        break; // it has replaced the earlier values
+      }
+      factor *= EARLIER_CHANGE;
     }
     if (variable != null) {
       Step source = input.source();
-      addSkips(
-          variable, reader.server, source == null ? -1 : source.number, reader.number, closeness);
+      addSkips(visit, variable, reader.server, source == null ? -1 : source.number, reader.number);
     }
   }
 

@@ -51,7 +51,7 @@ final class SlownessExperiment {
           continue;
         }
         Tally tally = talliesByOrigin.computeIfAbsent(change.get().origin(), _ -> new Tally());
-        Optional<Anchor> wait = ThreadSteps.of(thread).anchor();
+        Optional<Step> wait = ThreadSteps.of(thread).position();
         ThreadSteps.of(thread).watch(change.get());
         thread.wake();
         Thread.sleep(STEP);

@@ -31,20 +31,24 @@ final class StartingPlaces {
   }
 
   /** Best first, and never empty. */
-  static List<Start> of(Recording recording, Symptom symptom, Hints hints, List<Lead> suspects) {
-    Starts origins = new Starts(recording, symptom, hints);
+  static List<Start> of(Recording recording, Symptom symptom, List<Lead> suspects) {
+    Starts origins = new Starts(recording, symptom);
     StartingPlaces places = new StartingPlaces(recording);
     boolean isHang = !symptom.stuckThreads.isEmpty() || symptom.stuckSinceNanos.isPresent();
     origins.thrower().ifPresent(it -> places.add(Reason.EXCEPTION, it));
     origins
         .decisionOfFailedCall()
         .ifPresent(it -> places.addCulprit(Reason.FAILED_CALL, it, isHang));
+
     Optional.ofNullable(symptom.blamed)
         .ifPresent(it -> places.addCulprit(Reason.WRONG_EVENT, it, isHang));
     Optional.ofNullable(symptom.unwoken).ifPresent(it -> places.add(Reason.UNWOKEN, it));
+    origins.waitOfFailedCall().ifPresent(it -> places.add(Reason.FAILED_CALL, it));
     for (Lead lead : suspects) {
-      lead.anchor()
-          .map(it -> it.step)
+      lead.path().stream()
+          .limit(1)
+          .flatMap(it -> recording.between(it.step(), it.step() + 1).stream())
+          .findFirst()
           .ifPresent(it -> places.add(new Start(Reason.SUSPECT, it, lead.fact())));
     }
     if (places.starts.isEmpty()) {

@@ -2,7 +2,6 @@ package labkit.explain.code;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ final class Step {
     Step last;
     boolean hasReturned;
 
-    /** How often its server had crashed. */
+    /** How often its server had been restarted. */
     int incarnation;
 
     /** The ID of the request, if the method is its handler. */
@@ -64,7 +63,7 @@ final class Step {
 
   static final long NO_RPC = -1;
 
-  private static final int MAX_PARTS = 16;
+  private static final int MAX_SOURCE_DISTANCE = 6;
 
   /** Its position in the run. */
   final int number;
@@ -94,9 +93,6 @@ final class Step {
   /** A lower bound on the size of the collection that it changed, before it did. */
   int size;
 
-  /** The type of the last object that it created. */
-  @Nullable Class<?> created;
-
   // Its place in its call, and its values. Only the Code view needs these.
   Call call;
   int position;
@@ -105,6 +101,9 @@ final class Step {
   @Nullable Value lastValue;
   long sentRpc = NO_RPC;
   boolean isForgotten;
+
+  /** Whether it belongs to an experiment, rather than to the run. */
+  boolean isAfterRun;
 
   /** Whether it records only its writes, because it will probably be forgotten. */
   boolean isSkimmed;
@@ -149,21 +148,30 @@ final class Step {
     return all.reversed();
   }
 
-  /** This step and the earlier ones of the same statement, newest first. */
-  List<Step> statement() {
-    List<Step> parts = new ArrayList<>(List.of(this));
-    for (int i = 0; i < parts.size() && i < MAX_PARTS; i++) {
-      for (Input input : parts.get(i).allInputs()) {
-        Step source = input.source;
-        if (input.link == Link.LOCAL
-            && source != null
-            && source.site.line == site.line
-            && !parts.contains(source)) {
-          parts.add(source);
-        }
-      }
+  Stream<Cell> cellsRead() {
+    return allInputs().stream().flatMap(it -> Stream.ofNullable(it.cell));
+  }
+
+  /** The steps whose values have reached it through a few locals and results. */
+  Stream<Step> sources() {
+    return sources(MAX_SOURCE_DISTANCE);
+  }
+
+  private Stream<Step> sources(int distance) {
+    return allInputs().stream()
+        .filter(it -> distance > 0 && (it.link == Link.LOCAL || it.link == Link.RESULT))
+        .flatMap(it -> Stream.ofNullable(it.source))
+        .flatMap(
+            it -> Stream.concat(Stream.of(it), it.sources(it.thread == thread ? distance - 1 : 0)));
+  }
+
+  /** The call with which its thread entered the solution. */
+  Call outermostCall() {
+    Step outer = this;
+    while (outer.caller != null && outer.caller.thread == thread) {
+      outer = outer.caller;
     }
-    return parts;
+    return outer.call;
   }
 
   /** The call in the solution that this step's method is running for, on the same thread. */
@@ -175,22 +183,6 @@ final class Step {
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * If it has built an object out of another method's object of that type, the step behind that.
-   */
-  Optional<Step> rebuilt() {
-    if (created == null || created.getClassLoader() == null) {
-      return Optional.empty();
-    }
-    return statement().stream()
-        .flatMap(part -> part.allInputs().stream())
-        .filter(input -> input.link == Link.CREATION)
-        .flatMap(input -> Stream.ofNullable(input.source))
-        .filter(source -> Objects.equals(source.created, created))
-        .filter(source -> !source.site.method.sourceName.equals(site.method.sourceName))
-        .findFirst();
   }
 
   /** Lets the steps before it be garbage collected. It can still be a cell's latest write. */

@@ -7,20 +7,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.explain.code.Slice.Visit;
-import labkit.usercode.SolutionSource;
 import org.jspecify.annotations.Nullable;
 
-/** Weighs the {@link Clue}s to every line that has run, and chooses the few to show. */
+/**
+ * Weighs the {@link Clue}s to the lines that are connected to the subject, and chooses the few to
+ * show.
+ */
 public final class Suspects {
 
   /**
@@ -30,22 +33,8 @@ public final class Suspects {
 
   private static final int MAX_LINES = 3;
 
-  /** At this closeness, the start of the slice has itself read what a step wrote. */
-  private static final double DIRECT_WRITE = 0.75;
-
-  /** About as far as the fields from which a sender has built its message. */
-  private static final double NEARBY = 0.4;
-
-  /** Without one of these, only its looks and its timing speak for a method. */
-  private static final Set<Clue> LINKS =
-      EnumSet.of(
-          Clue.METHOD_IN_SLICE,
-          Clue.IN_SLICE_OF_HANG,
-          Clue.IN_WAITING_METHOD,
-          Clue.RAN_DURING_HANG,
-          Clue.METHOD_MATCHES_FAILURE,
-          Clue.BODY_MATCHES_FAILURE,
-          Clue.MATCHES_TEST_NAME);
+  /** A thread's main loop is one call. */
+  private static final int MAX_STEPS_OF_CALL = 500;
 
   /** One statement, with the strongest of each clue to any of its sites. */
   private static final class Line {
@@ -70,42 +59,13 @@ public final class Suspects {
       if (visit == null || merit > visitMerit) {
         visit = candidate;
         visitMerit = merit;
+        clues.put(Clue.CLOSE_TO_SUBJECT, Math.log(candidate.closeness()));
       }
     }
 
     double odds() {
       return Math.exp(
           clues.entrySet().stream().mapToDouble(it -> it.getKey().weight * it.getValue()).sum());
-    }
-
-    Optional<Lead> toLead(Facts facts) {
-      // A closing brace has code if it closes a resource.
-      boolean isBrace = SolutionSource.statementAt(site.place()).equals(Optional.of("}"));
-      return Optional.ofNullable(visit)
-          .filter(_ -> !isBrace)
-          .flatMap(it -> facts.describe(it).map(fact -> new Lead(it.step(), fact)));
-    }
-
-    boolean isLinked() {
-      return LINKS.stream().anyMatch(it -> clues.getOrDefault(it, 0.0) > 0);
-    }
-
-    /** If the failure names a call, any other line would only lead away from it. */
-    boolean isBehind(Step call) {
-      return visit != null
-          && (visit.step().thread == call.thread
-              ? Math.abs(visit.step().nanos - call.nanos) < Recording.MOMENT_NANOS
-              : visit.step().server == call.server
-                  && visit.write() != null
-                  && visit.closeness() >= DIRECT_WRITE);
-    }
-
-    /** Another server or incarnation can cause an exception only through a message or the disk. */
-    boolean mayLeadTo(Step thrower, Recording recording) {
-      return visit != null
-          && (thrower.server < 0
-              || (visit.step().server == thrower.server && !recording.isBeforeRestart(visit.step()))
-              || visit.closeness() >= NEARBY);
     }
 
     String method() {
@@ -119,45 +79,38 @@ public final class Suspects {
   private final Skips skips;
   private final Starts starts;
   private final Map<String, Line> lines = new LinkedHashMap<>();
-  private final List<Line> origins = new ArrayList<>();
-  private final Set<String> slicedMethods = new HashSet<>();
+  private final Map<Method, Step.Call> closestCalls = new HashMap<>();
+  private final List<Starts.Origin> origins;
 
-  private Suspects(Recording recording, Symptom symptom, Hints hints) {
+  private final Facts facts;
+
+  private Suspects(Recording recording, Symptom symptom, Facts facts) {
     this.recording = recording;
     this.symptom = symptom;
+    this.facts = facts;
     history = new History(recording, symptom);
     skips = recording.skips();
-    starts = new Starts(recording, symptom, hints);
+    starts = new Starts(recording, symptom);
+    origins = new ArrayList<>(starts.origins());
     addSlices();
-    CodeClues code = new CodeClues(recording.program, hints);
-    WordClues words = new WordClues(recording.program, hints);
-    TimingClues timing = new TimingClues(recording, symptom, history, hints);
+    CodeClues code = new CodeClues(recording.program, symptom.question);
+    WordClues words = new WordClues(recording.program, symptom.question);
+    TimingClues timing = new TimingClues(recording, symptom, history);
     for (Site site : recording.sitesRun()) {
       code.of(site).forEach(lineOf(site)::add);
       words.of(site).forEach(lineOf(site)::add);
       timing.of(site).forEach(lineOf(site)::add);
-      lineOf(site)
-          .add(Clue.METHOD_IN_SLICE, slicedMethods.contains(site.method.sourceName) ? 1 : 0);
-      offerLatest(site);
     }
   }
 
   /** The likeliest first. */
-  public static List<Lead> leads(
-      Recording recording, Symptom symptom, Hints hints, boolean showsTimes) {
-    Suspects suspects = new Suspects(recording, symptom, hints);
-    Facts facts =
-        new Facts(
-            recording,
-            symptom,
-            suspects.starts.thrower(),
-            suspects.starts.decisionOfFailedCall(),
-            suspects.starts.largestGrowth(),
-            showsTimes);
+  static List<Lead> leads(Recording recording, Symptom symptom, boolean showsTimes) {
+    Facts facts = new Facts(recording, symptom, showsTimes);
+    Suspects suspects = new Suspects(recording, symptom, facts);
     Optional.ofNullable(System.getProperty(CLUES_FILE))
         .map(Path::of)
         .ifPresent(suspects::writeClues);
-    return suspects.choose(facts);
+    return suspects.choose();
   }
 
   private void writeClues(Path file) {
@@ -188,37 +141,20 @@ public final class Suspects {
     boolean isHang = symptom.stuckSinceNanos.isPresent();
     Slice exact = new Slice(skips, history, isHang);
     starts.addExact(exact);
-    for (Visit visit : exact.search()) {
+    List<Visit> visits = exact.search();
+    origins.addAll(starts.staleView(visits));
+    for (Visit visit : visits) {
       Line line = offer(visit, 2);
-      slicedMethods.add(line.method());
-      line.add(Clue.IN_SLICE, 1);
+
       line.add(Clue.RARE_IN_SLICE, visit.closeness() / (1 + Math.log(visit.step().site.count)));
       if (visit.write() != null) {
         line.add(Clue.WROTE_INTO_SLICE, visit.closeness());
         addLosses(line, visit.write(), Math.sqrt(visit.closeness())); // they matter even far back
       }
-      line.add(Clue.REBUILT_VALUE, visit.step().rebuilt().isEmpty() ? 0 : visit.closeness());
     }
     Slice stalled = new Slice(skips, history, isHang);
     starts.addStalled(stalled);
-    stalled
-        .search()
-        .forEach(visit -> offer(visit, 1).add(Clue.IN_SLICE_OF_HANG, visit.closeness()));
-    Stream.of(
-            starts.thrower(),
-            starts.decisionOfFailedCall(),
-            starts.largestGrowth(),
-            starts.postponement(),
-            starts.handOver())
-        .flatMap(Optional::stream)
-        .forEach(step -> addOrigin(new Visit(step, 1, null, null)));
-    if (symptom.missedChange != null) {
-      Cell.Write write = symptom.missedChange.write;
-      addOrigin(new Visit(write.step(), 1, write, null));
-    }
-    if (symptom.unwoken != null) {
-      addOrigin(new Visit(symptom.unwoken, 1, null, null));
-    }
+    stalled.search().forEach(visit -> offer(visit, 1));
   }
 
   private static void addLosses(Line line, Cell.Write write, double strength) {
@@ -238,14 +174,43 @@ public final class Suspects {
    */
   private Line offer(Visit visit, double merit) {
     Line line = lineOf(visit.step().site);
-    boolean hasReason = visit.write() != null || visit.skip() != null;
-    if (!visit.step().site.isEmpty()) {
-      double strength = merit * visit.closeness() * (hasReason ? 2 : 1);
+    Step step = visit.step();
+    if (!isOfAnotherCall(visit)
+        && !isOfAnotherClerk(step)
+        && (!starts.isDirectCall() || symptom.involves(step))
+        && facts.hasValue(visit)) {
+      double strength =
+          merit * visit.closeness() * (visit.write() != null || visit.skip() != null ? 2 : 1);
       // A wrong value can come from anywhere, but what is stuck is stuck here and now.
-      boolean isAstray = symptom.stuckSinceNanos.isPresent() && !isInFocus(visit.step());
+      boolean isAstray = symptom.stuckSinceNanos.isPresent() && !isInFocus(step);
       line.offer(visit, isAstray ? -1 / (1 + strength) : strength);
     }
     return line;
+  }
+
+  /**
+   * If a closer call of the method has run the same line, that is the one which the subject stands
+   * for. Another is of interest only if it has lost data. Call this for the closest visits first.
+   */
+  private boolean isOfAnotherCall(Visit visit) {
+    Step step = visit.step();
+    Step.Call closest = closestCalls.computeIfAbsent(step.site.method, _ -> step.call);
+    return symptom.question.subject().call().isPresent()
+        && !closest.equals(step.call)
+        && (visit.write() == null || !visit.write().isLoss())
+        && Stream.iterate(closest.last, Objects::nonNull, it -> it.previous)
+            .limit(MAX_STEPS_OF_CALL)
+            .anyMatch(it -> it.site.isOnLineOf(step.site));
+  }
+
+  private boolean isOfAnotherClerk(Step step) {
+    Step own = symptom.blamed == null ? symptom.callEnd : symptom.blamed;
+    return own != null
+        && own.server < 0
+        && step.server < 0
+        && step.site.method.owner.equals(own.site.method.owner)
+        && Stream.iterate(step, Objects::nonNull, it -> it.caller)
+            .noneMatch(it -> it.thread == own.thread);
   }
 
   /** On a server that the failure names, and since its last restart. */
@@ -253,76 +218,32 @@ public final class Suspects {
     return symptom.involves(step) && !recording.isBeforeRestart(step);
   }
 
-  private void addOrigin(Visit visit) {
-    Line line = lineOf(visit.step().site);
-    line.add(Clue.ORIGIN, 1);
-    line.offer(visit, Double.MAX_VALUE);
-    origins.add(line);
-  }
-
-  /** For a line that is in neither slice. */
-  private void offerLatest(Site site) {
-    Line line = lineOf(site);
-    if (site.isEmpty()) {
-      return;
-    }
-    if (site.latest != null && site.latest.nanos <= recording.endNanos) {
-      line.offer(new Visit(site.latest, 0, null, null), -1);
-    }
-    history
-        .latestOnInvolvedServer(site)
-        .ifPresent(it -> line.offer(new Visit(it, 0, null, null), 0));
-  }
-
-  /** A thread that has ended too early is in no slice of the hang that follows. */
-  private boolean hasMissedAChange(Line line) {
-    Visit visit = line.visit;
-    return symptom.stuckSinceNanos.isPresent()
-        && visit != null
-        && visit.step().site.isBranch()
-        && visit.step().allInputs().stream()
-            .flatMap(it -> Stream.ofNullable(it.cell()))
-            .flatMap(it -> Stream.ofNullable(it.latestChange))
-            .anyMatch(it -> it.step().number > visit.step().number);
-  }
-
   /** Likeliest first. */
   private List<Line> candidates() {
     return lines.values().stream()
-        .filter(line -> line.visit != null && !line.site.method.isGenerated())
+        .filter(it -> it.visit != null)
         .sorted(Comparator.comparingDouble(Line::odds).reversed())
         .toList();
   }
 
-  /**
-   * The origins, and then for each of the likeliest methods its best line that has something to
-   * say.
-   */
-  private List<Lead> choose(Facts facts) {
-    Optional<Step> thrower = starts.thrower();
-    Optional<Step> call = starts.decisionOfFailedCall();
+  /** The origins, and then the best line of each of the likeliest methods. */
+  private List<Lead> choose() {
+    List<Starts.Origin> conclusive = starts.conclusive();
+    List<Starts.Origin> shown = conclusive.isEmpty() ? origins : conclusive;
     List<Line> all = candidates();
     Map<String, Double> odds =
         all.stream().collect(Collectors.toMap(Line::method, Line::odds, Double::sum));
+    Set<String> methods =
+        shown.stream()
+            .map(it -> it.visit().step().site.method.sourceName)
+            .collect(Collectors.toCollection(HashSet::new));
     Stream<Lead> guesses =
         all.stream()
-            .filter(
-                line -> call.map(line::isBehind).orElse(line.isLinked() || hasMissedAChange(line)))
-            .map(Line::method)
-            .distinct()
-            .filter(method -> origins.stream().noneMatch(it -> it.method().equals(method)))
-            .sorted(Comparator.comparingDouble(method -> -odds.getOrDefault(method, 0.0)))
-            .limit(MAX_LINES)
-            .flatMap(method ->
-                all.stream()
-                    .filter(it -> it.method().equals(method))
-                    .filter(it ->
-                        call.stream().allMatch(it::isBehind)
-                            && thrower.stream().allMatch(step -> it.mayLeadTo(step, recording)))
-                    .flatMap(it -> it.toLead(facts).stream())
-                    .limit(1));
+            .filter(it -> conclusive.isEmpty() && methods.add(it.method()))
+            .sorted(Comparator.comparingDouble(it -> -odds.getOrDefault(it.method(), 0.0)))
+            .flatMap(it -> facts.describe(Objects.requireNonNull(it.visit), "").stream());
     return Stream.concat(
-            origins.stream().distinct().flatMap(it -> it.toLead(facts).stream()), guesses)
+            shown.stream().flatMap(it -> facts.describe(it.visit(), it.remark()).stream()), guesses)
         .limit(MAX_LINES)
         .toList();
   }

@@ -83,15 +83,10 @@ public final class ThreadSteps {
     return Optional.ofNullable(top).map(Activation::current);
   }
 
-  public Optional<Anchor> anchor() {
-    return position().map(Anchor::new);
-  }
-
   /** Its last step, if it has only just returned from the solution. */
-  public Optional<Anchor> recentReturn(long nowNanos) {
+  Optional<Step> recentReturn(long nowNanos) {
     return Optional.ofNullable(latest)
-        .filter(it -> top == null && nowNanos - it.nanos <= Recording.MOMENT_NANOS)
-        .map(Anchor::new);
+        .filter(it -> top == null && nowNanos - it.nanos <= Recording.MOMENT_NANOS);
   }
 
   /** What another thread has changed, of the cells that this one has tested last. */

@@ -75,11 +75,11 @@ public final class Walkthrough {
       return;
     }
     lastEventNanos = entry.nanos();
-    Optional<Anchor> cause = recorder.onEvent(entry.event());
+    Optional<Step> cause = recorder.onEvent(entry.event());
     if (entry.event() instanceof Event.ScriptLine line) {
       stages.add(new Stage(line.text(), recorder.stepCount(), new ArrayList<>()));
     } else if (entry.event() instanceof Event.Returned && stages.size() > 1) {
-      cause.ifPresent(it -> stages.getLast().returns.add(it.step));
+      cause.ifPresent(it -> stages.getLast().returns.add(it));
     }
   }
 

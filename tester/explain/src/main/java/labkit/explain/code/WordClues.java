@@ -39,9 +39,9 @@ final class WordClues {
 
   private final Map<String, Integer> methodCountsByWord = new HashMap<>();
 
-  WordClues(Program program, Hints hints) {
-    failureWords = stemsOf(hints.failure());
-    testWords = stemsOf(hints.test());
+  WordClues(Program program, Investigation.Question question) {
+    failureWords = stemsOf(question.message());
+    testWords = stemsOf(question.test());
     for (Method method : program.methods) {
       if (!method.sites.isEmpty()) {
         wordsByMethod

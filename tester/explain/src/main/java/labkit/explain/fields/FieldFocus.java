@@ -46,9 +46,7 @@ record FieldFocus(long nanos, long event, List<Integer> servers) {
       case Cause.Deadlock it -> new FieldFocus(END, END, it.warning().servers());
       default ->
           new FieldFocus(
-              END,
-              END,
-              timeline.recording().log().diagnosis().ranker().failureSubjects().servers());
+              END, END, timeline.recording().log().diagnosis().subjects().subject().servers());
     };
   }
 

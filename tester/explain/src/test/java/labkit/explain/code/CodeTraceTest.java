@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.Subject;
 import labkit.events.TraceLevel;
 import labkit.explain.code.Investigation.Product;
 import labkit.simulator.Simulation;
@@ -23,7 +24,16 @@ import simulated.Journeys;
 class CodeTraceTest {
   private static final Investigation.Question QUESTION =
       new Investigation.Question(
-          Optional.empty(), Optional.empty(), Optional.empty(), false, Hints.NONE, Long.MAX_VALUE);
+          Subject.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          null,
+          _ -> true,
+          "",
+          "",
+          Long.MAX_VALUE);
 
   static {
     Simulation.prepare("simulated.Journeys");

@@ -15,6 +15,7 @@ import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
+import labkit.events.Subject;
 import labkit.events.ThreadPosition;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
@@ -100,11 +101,15 @@ class InvestigationTest {
       Investigation.Answer answer =
           Investigation.answer(
               new Investigation.Question(
+                  Subject.NONE,
                   Optional.empty(),
                   Optional.empty(),
                   Optional.of(question),
                   /* hasThrown= */ false,
-                  Hints.NONE,
+                  null,
+                  _ -> true,
+                  "",
+                  "",
                   failureNanos),
               classesIn(HangSamples.class),
               EnumSet.allOf(Investigation.Product.class),
@@ -149,7 +154,7 @@ class InvestigationTest {
                     + ": "
                     + it.fact().replaceFirst("^(on|at) [^:]*: ", ""));
     return Stream.concat(answer.proof().stream(), leads)
-        .map(it -> it.replaceAll("(HangSamples|WrongResults)\\.", ""))
+        .map(it -> it.replaceAll("(HangSamples|WrongResults|FailedCalls)\\.", ""))
         .map(it -> it.replaceAll("\\d\\.\\d+ s", "T").replaceAll("line \\d+", "line N"))
         .toList();
   }
@@ -204,7 +209,7 @@ class InvestigationTest {
   @Test
   void namesTheBranchThatSkippedTheReleaseOfAPermit() {
     assertThat(answer(STUCK, HangSamples.LeakedPermit::new))
-        .anyMatch(it -> it.matches("LeakedPermit.send: skipped .*isLost = true from line N.*"));
+        .anyMatch(it -> it.matches("LeakedPermit.send: skipped .*isLost = true.*"));
   }
 
   @Test
@@ -245,10 +250,9 @@ class InvestigationTest {
   }
 
   @Test
-  void findsTheAssignmentThatKeepsChangingNothing() {
+  void findsTheAssignmentThatARetryNeverGetsPast() {
     assertThat(answer(STUCK, HangSamples.FutileRetry::new))
-        .startsWith(
-            "FutileRetry.backOff: set next to 2, which changed nothing; called from line N in work");
+        .startsWith("FutileRetry.backOff: set next to 2; it still had that value at T");
   }
 
   @Test
@@ -256,7 +260,7 @@ class InvestigationTest {
     assertThat(answer(STUCK, HangSamples.EarlyReturn::new))
         .anyMatch(it -> it.matches("EarlyReturn.work: .*hasWork = true from line N in offer at T"));
     assertThat(answer(STUCK, HangSamples.ImmediateReturn::new))
-        .anyMatch(it -> it.startsWith("ImmediateReturn.work: went on to line N"));
+        .anyMatch(it -> it.startsWith("ImmediateReturn.work: hasWork = false"));
   }
 
   @Test
@@ -265,6 +269,16 @@ class InvestigationTest {
         .singleElement()
         .asString()
         .startsWith("LeakedLock.offer: took a lock at T");
+  }
+
+  @Test
+  void namesBothLinesThatTookALockAndClaimsNoDuration() {
+    List<String> lines = answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.LockedTwice::new);
+
+    assertThat(lines).hasSize(2);
+    assertThat(lines.getFirst())
+        .matches("LockedTwice.offer: took a lock at T, and thread-.* has not released it");
+    assertThat(lines.getLast()).startsWith("LockedTwice.finish: took the same lock again at T");
   }
 
   @Test

@@ -14,6 +14,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
+import labkit.events.Subject;
 import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.WrongResults;
 
-/** The lines behind a wrong result. No name helps here, because the hints are empty. */
+/** The lines behind a wrong result. No name helps here, because there is no message. */
 @Tag("simulated")
 class SuspectLinesTest {
 
@@ -73,11 +74,15 @@ class SuspectLinesTest {
     Simulation.Outcome original = run.simulate();
     Investigation.Question question =
         new Investigation.Question(
+            Subject.NONE,
             Optional.empty(),
             run.result,
             Optional.empty(),
             original.failure() != null,
-            Hints.NONE,
+            null,
+            _ -> true,
+            "",
+            "",
             0);
     Investigation.Answer answer =
         Investigation.answer(
@@ -93,7 +98,7 @@ class SuspectLinesTest {
   @Test
   void findsTheAssignmentThatReplacedLoadedData() {
     assertThat(leads(WrongResults.Overwritten::new))
-        .startsWith(
+        .contains(
             "Overwritten.reset: replaced data, which Overwritten.load had set at T, and so dropped elements");
   }
 
@@ -107,32 +112,31 @@ class SuspectLinesTest {
   @Test
   void findsTheAssignmentThatReplacedAValueBeforeItWasRead() {
     assertThat(leads(WrongResults.Forgetful::new))
-        .startsWith("Forgetful.reset: set vote to -1, replacing what Forgetful.load had set at T");
+        .contains("Forgetful.reset: set vote to -1, replacing what Forgetful.load had set at T");
   }
 
   @Test
   void findsARemovalThroughAViewAfterManyOtherChanges() {
     assertThat(leads(WrongResults.Truncated::new))
-        .contains("Truncated.stepDown: called clear() on entries; called from line N in answer");
+        .contains("Truncated.stepDown: called clear() on entries; entries.size() = 3");
   }
 
   @Test
   void namesTheLayerThatDidNotPassAValueOn() {
     assertThat(leads(WrongResults.Rewrapped::new))
-        .contains(
-            "Rewrapped.handle: built a new Reply instead of passing on the one from Rewrapped.execute");
+        .anyMatch(it -> it.startsWith("Rewrapped.handle: returned Reply[value=0, isFound=true]"));
   }
 
   @Test
   void followsAReplyBackToTheStateBehindIt() {
-    assertThat(leads(WrongResults.Remote::new))
-        .contains("Remote.bump: set version to 2; called from line N in answer");
+    assertThat(leads(WrongResults.Remote::new)).contains("Remote.bump: set version to 2");
   }
 
   @Test
   void findsTheBranchThatSkippedAnUpdate() {
     assertThat(leads(WrongResults.NeverUpdated::new))
-        .contains("NeverUpdated.observe: skipped a change to term on line N; term = 1 from line N");
+        .contains(
+            "NeverUpdated.observe: skipped a change to term on line N; newTerm = 2, term = 1");
   }
 
   @Test
@@ -140,7 +144,7 @@ class SuspectLinesTest {
     assertThat(leads(WrongResults.Throws::new))
         .startsWith(
             "Throws.answer: the exception came from here; next = 2 from line N in advance at T")
-        .contains("Throws.advance: set next to 2; called from line N in answer");
+        .contains("Throws.advance: set next to 2");
   }
 
   @Test
@@ -161,7 +165,8 @@ class SuspectLinesTest {
   @Test
   void namesTheLineThatFirstCompletedTheFutureBehindAResult() {
     assertThat(leads(WrongResults.HandedOver::new))
-        .contains("HandedOver.answer: used a result handed over by line N in deliver");
+        .anyMatch(it -> it.startsWith("HandedOver.deliver: "))
+        .noneMatch(it -> it.contains("giveUp"));
   }
 
   @Test
@@ -173,6 +178,42 @@ class SuspectLinesTest {
   @Test
   void showsTheFieldBehindAConditionThatIsStoredInAVariable() {
     assertThat(leads(WrongResults.HalfChecked::new))
-        .anyMatch(it -> it.startsWith("HalfChecked.answer: vote = -1 from line N"));
+        .anyMatch(it -> it.matches("HalfChecked.answer: .*(isGranted = true|vote = -1).*"));
+  }
+
+  @Test
+  void followsOnlyTheKeyThatWasRead() {
+    assertThat(leads(WrongResults.TwoKeys::new))
+        .anyMatch(it -> it.startsWith("TwoKeys.putMine: "))
+        .noneMatch(it -> it.contains("putTheirs"));
+  }
+
+  @Test
+  void printsNoLineThatTheResultDoesNotDependOn() {
+    assertThat(leads(WrongResults.NeverUpdated::new))
+        .isNotEmpty()
+        .noneMatch(it -> it.contains("Chores"));
+    assertThat(leads(WrongResults.Overwritten::new)).hasSize(2);
+  }
+
+  @Test
+  void namesTheViewBehindAConcurrentModificationAndTheChangeThatInvalidatedIt() {
+    assertThat(leads(WrongResults.StaleView::new))
+        .anyMatch(it -> it.startsWith("StaleView.build: took subList() of log"))
+        .anyMatch(it -> it.startsWith("StaleView.append: called add() on log, which invalidated"));
+  }
+
+  @Test
+  void doesNotRecordACallThatOnlyTheKitMakes() {
+    assertThat(leads(WrongResults.Compared::new))
+        .isNotEmpty()
+        .noneMatch(it -> it.contains("equals"));
+  }
+
+  @Test
+  void claimsNoSkipInAnImplementationThatTheCallHasNeverReached() {
+    assertThat(leads(WrongResults.TwoStores::new))
+        .isNotEmpty()
+        .noneMatch(it -> it.contains("skipped"));
   }
 }

@@ -1,6 +1,5 @@
 package labkit.cluster.clients;
 
-import static labkit.cluster.Expect.expect;
 import static labkit.cluster.clients.PlannedLosses.Loss.REPLY;
 import static labkit.cluster.clients.PlannedLosses.Loss.REQUEST;
 import static org.apiguardian.api.API.Status.MAINTAINED;
@@ -133,8 +132,9 @@ public final class ClerkTrials {
       return false;
     }
     String shown = RecordedStore.shown(put);
-    expect(gotReply, "%s returned %s before the clerk had received a reply", shown, err);
-    expect(
+    clerk.expectOfLastCall(
+        gotReply, "%s returned %s before the clerk had received a reply", shown, err);
+    clerk.expectOfLastCall(
         allowedResults.contains(err),
         "%s %s; %s; the clerk returned %s, expected %s",
         shown,
@@ -206,12 +206,12 @@ public final class ClerkTrials {
     relay.begin(lost, () -> {});
     GetReply reply = clerk.get(key);
     relay.end();
-    expect(
+    clerk.expectOfLastCall(
         relay.repliesReceived() > 0,
         "Get(\"%s\"): the clerk returned %s before any server had replied",
         key,
         RecordedStore.shown(reply));
-    expect(
+    clerk.expectOfLastCall(
         reply.err() == expected.err() && (reply.err() != Err.OK || reply.equals(expected)),
         "Get(\"%s\"): %s; the clerk returned %s, expected %s",
         key,

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.events.ThreadNames;
 import labkit.simulator.Simulation;
 import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
@@ -68,11 +69,7 @@ public final class AllThreads {
   }
 
   private static String names(List<Thread> threads) {
-    String first =
-        threads.stream()
-            .map(thread -> thread.getName().isEmpty() ? "an unnamed thread" : thread.getName())
-            .min(String::compareTo)
-            .orElse("");
+    String first = threads.stream().map(ThreadNames::of).min(String::compareTo).orElse("");
     return threads.size() == 1 ? first : first + " and " + (threads.size() - 1) + " more";
   }
 

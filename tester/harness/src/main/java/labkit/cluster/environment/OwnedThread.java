@@ -1,6 +1,7 @@
 package labkit.cluster.environment;
 
 import labkit.events.Caller;
+import labkit.events.ThreadNames;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.simulator.WaitGraph;
 
@@ -20,13 +21,13 @@ public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node 
 
   /** The thread's name, followed by its owner's unless the name already includes that. */
   public String fullName() {
-    String name = thread.getName().isEmpty() ? "(unnamed)" : thread.getName();
+    String name = ThreadNames.of(thread);
     return name.contains(owner.toString()) ? name : name + " of " + owner;
   }
 
   @Override
   public ServerThread asServerThread() {
-    return new ServerThread(owner.server(), thread.getName(), fullName());
+    return new ServerThread(owner.server(), ThreadNames.of(thread), fullName());
   }
 
   @Override

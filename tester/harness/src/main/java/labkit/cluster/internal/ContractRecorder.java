@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.NumberedRequest;
+import labkit.events.RecordValue;
 import labkit.messages.CommandReader;
 import labkit.simulator.hooks.ContractHooks;
 import labkit.simulator.hooks.ContractMethod;
@@ -129,7 +131,12 @@ final class ContractRecorder {
         if (isDelegatedSubmit()) {
           return; // its return ends the call that it belongs to
         }
-        number = ++submitCount;
+        submitCount++;
+        // Reads the field, because calling the test's accessor could take virtual time.
+        number =
+            argument instanceof NumberedRequest
+                ? Integer.parseInt(RecordValue.of(argument).fields().getOrDefault("number", "0"))
+                : submitCount;
         events.add(new ContractEvent.SubmitCalled(server, number, argument));
       }
       case RAFT_SNAPSHOT -> {

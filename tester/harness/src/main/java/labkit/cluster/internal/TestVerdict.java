@@ -208,6 +208,12 @@ public final class TestVerdict {
     if (failure instanceof DeadlockError) {
       events.diagnosis().ranker().markBlockedThreadsKnown();
     }
+    events
+        .diagnosis()
+        .onFailure(
+            Ownership.currentOwner() instanceof ServerInstance instance
+                ? Optional.of(instance.server())
+                : Optional.empty());
     if (events.diagnosis().hasListener() && mayBeHang) {
       events.diagnosis().setThreadsAtFailure(ServerThreads.positions(test));
       EventHooks.beforeFailure(events);

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import labkit.events.Event;
-import labkit.events.Violation.Subjects;
+import labkit.events.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +75,7 @@ final class AppliedLog {
     }
     int expected = lastApplied[server] + 1;
     if (index != expected) {
-      blameEntry(owner, server, expected);
+      blame(owner, List.of(server), expected);
       throw CheckFailedError.unsafe(
           "server %d apply out of order, expected index %d, got %d", server, expected, index);
     }
@@ -104,7 +104,7 @@ final class AppliedLog {
       ThreadOwner owner, int server, int index, @Nullable Object command) {
     if (index == sequence.size() + 1) {
       if (command == null || !wasSubmitted(command)) {
-        blameEntry(owner, server, index);
+        blame(owner, List.of(server), index);
         throw CheckFailedError.unsafe(
             "server %d applied %s at index %d, but the test never submitted that command",
             server, describe(command), index);
@@ -113,6 +113,7 @@ final class AppliedLog {
     }
     Applied first = sequence.get(index - 1);
     if (!first.command.equals(command)) { // calls the equals() of one of the test's classes
+      blame(owner, List.of(server, first.firstServer), index);
       owner.testRun().events().add(new Event.Conflict(index, first.firstServer, server));
       throw CheckFailedError.unsafe(
           "server %d applied %s at index %d, but %s",
@@ -120,13 +121,8 @@ final class AppliedLog {
     }
   }
 
-  private static void blameEntry(ThreadOwner owner, int server, int index) {
-    owner
-        .testRun()
-        .events()
-        .diagnosis()
-        .ranker()
-        .setFailureSubjects(new Subjects(List.of(server), List.of(index)));
+  private static void blame(ThreadOwner owner, List<Integer> servers, int index) {
+    owner.testRun().events().diagnosis().subjects().blame(new Subject(servers, List.of(index)));
   }
 
   private boolean wasSubmitted(Object command) {

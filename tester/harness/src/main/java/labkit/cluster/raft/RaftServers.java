@@ -23,9 +23,11 @@ import labkit.cluster.TestRun;
 import labkit.cluster.guarantees.SafetyRules;
 import labkit.cluster.raft.RaftCluster.Started;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
+import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.FailedCall;
 import labkit.events.Plurals;
+import labkit.events.Subject;
+import labkit.events.SubjectTracker;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Network;
@@ -164,9 +166,14 @@ abstract class RaftServers {
 
   /** Calls a server's Raft in such a way that a report can start from this call. */
   private <T> Optional<T> call(int server, String method, Supplier<T> body) {
-    FailedCall call = new FailedCall(server, method, run().events().nowNanos());
-    Optional<T> result = servers().ask(server, body);
-    result.ifPresent(_ -> run().events().diagnosis().onReturned(call));
+    return asSubject(server, method, () -> servers().ask(server, body));
+  }
+
+  private <T> Optional<T> asSubject(int server, String method, Supplier<Optional<T>> body) {
+    SubjectTracker subjects = run().events().diagnosis().subjects();
+    Subject.Call call = subjects.onCalled(Caller.server(server), method, Subject.Call.NO_OPERATION);
+    Optional<T> result = body.get();
+    result.ifPresent(_ -> subjects.onReturned(call));
     return result;
   }
 
@@ -285,7 +292,8 @@ abstract class RaftServers {
   }
 
   private boolean acceptsAfterKill(int server) {
-    return ServerGroup.askTheDead(() -> raft(server).start("too late"))
+    return asSubject(
+            server, "start", () -> ServerGroup.askTheDead(() -> raft(server).start("too late")))
         .filter(StartResult::isLeader)
         .isPresent();
   }

@@ -13,6 +13,7 @@ import labkit.cluster.requirements.Deadlines.Complaint;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Request;
+import labkit.events.Subject;
 
 /** The deadlines for the test's calls to submit(), to clerks and to controllers. */
 final class CallChecks {
@@ -49,7 +50,13 @@ final class CallChecks {
       String caller = event.target().isPresent() ? "" : Caller.client(event.client()) + "'s ";
       String shown =
           text.length() > MAX_TEXT_LENGTH ? text.substring(0, MAX_TEXT_LENGTH) + "..." : text;
-      return new Complaint(caller + shown + " has not returned", condition);
+      Caller receiver = event.target().map(Caller::server).orElse(Caller.client(event.client()));
+      return new Complaint(
+          caller + shown + " has not returned",
+          condition,
+          Subject.of(
+              new Subject.Call(
+                  receiver, Subject.Call.methodIn(text), event.operation(), sinceNanos)));
     }
   }
 

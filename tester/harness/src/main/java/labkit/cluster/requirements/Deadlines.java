@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import labkit.Requirement;
+import labkit.events.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,11 @@ final class Deadlines {
    *
    * @param condition in the present perfect, such as "S0 has been the leader"
    */
-  record Complaint(String problem, String condition) {}
+  record Complaint(String problem, String condition, Subject subject) {
+    Complaint(String problem, String condition) {
+      this(problem, condition, Subject.NONE);
+    }
+  }
 
   private record Debt(Requirement requirement, List<?> identity) {}
 
@@ -88,6 +93,7 @@ final class Deadlines {
       Complaint words = complaint.get();
       findings.fail(
           requirement,
+          words.subject,
           "at %s, %s, although %s since %s; the deadline is %s"
               .formatted(
                   seconds(nowNanos),

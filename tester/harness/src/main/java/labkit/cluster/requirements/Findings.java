@@ -2,7 +2,7 @@ package labkit.cluster.requirements;
 
 import java.util.Set;
 import labkit.Requirement;
-import labkit.events.FailedCall;
+import labkit.events.Subject;
 
 /** Receives what the checks find. */
 public interface Findings {
@@ -10,8 +10,8 @@ public interface Findings {
   /** Fails the test. */
   void fail(Requirement requirement, String message);
 
-  /** Fails the test for what one call did. */
-  default void fail(Requirement requirement, FailedCall call, String message) {
+  /** Fails the test, and says what the failure is about. */
+  default void fail(Requirement requirement, Subject subject, String message) {
     fail(requirement, message);
   }
 

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import labkit.Requirement;
 import labkit.cluster.requirements.Deadlines.Complaint;
-import labkit.events.FailedCall;
+import labkit.events.Caller;
+import labkit.events.Subject;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that servers elect a leader, and accept, apply and compact commands in time. */
@@ -68,7 +69,9 @@ final class LogChecks {
     } else if (nanos - Math.max(takenNanos, group.lastDisturbedNanos(server)) > SNAPSHOT_NANOS) {
       findings.fail(
           Requirement.SNAPSHOT_TRIMS,
-          new FailedCall(server.id, "snapshot", takenNanos),
+          Subject.of(
+              new Subject.Call(
+                  Caller.server(server.id), "snapshot", Subject.Call.NO_OPERATION, takenNanos)),
           "%s's service called snapshot(%d) at %s, but by %s its Raft had persisted no new snapshot"
               .formatted(server, server.snapshotIndex, seconds(takenNanos), seconds(nanos)));
     }

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 /** Checks Rsm against its contracts with Raft and the service, where a simulation observes them. */
 public final class ContractRules extends Monitor {
 
-  /** A WrongLeader for an executed operation, and the last submit() call that preceded it. */
-  private record Refusal(int term, int lastCall, Evidence evidence) {}
+  /** A WrongLeader for an executed operation, and how many submit() calls had preceded it. */
+  private record Refusal(int term, int callsBefore, Evidence evidence) {}
 
   /** What one incarnation of a server has done. */
   private static final class Calls {
     final Map<Integer, StartReturned> startsByCall = new HashMap<>();
     final Map<Integer, Long> executionNanosByIndex = new HashMap<>();
-    int lastCall;
+    final Map<Integer, Integer> positionsByCall = new HashMap<>();
     int loadedIndex; // of the last snapshot from its disk or its leader
     @Nullable Evidence wrongLoadedSnapshot;
     int unrestoredIndex; // of a snapshot that Raft has delivered
@@ -92,12 +92,15 @@ public final class ContractRules extends Monitor {
   private void check(ContractEvent event, Calls calls) {
     ServerFacts server = facts.server(event.server());
     switch (event) {
-      case SubmitCalled submit -> calls.lastCall = submit.call();
+      case SubmitCalled submit ->
+          calls.positionsByCall.put(submit.call(), calls.positionsByCall.size());
       case StartReturned start when start.index() > 0 -> {
         calls.startsByCall.put(start.call(), start);
         // Only a later start() proves that the server had not stepped down or been killed.
         Refusal refusal = calls.refusal;
-        if (refusal != null && refusal.term == start.term() && refusal.lastCall < start.call()) {
+        if (refusal != null
+            && refusal.term == start.term()
+            && refusal.callsBefore <= calls.positionsByCall.getOrDefault(start.call(), -1)) {
           // Only suspicious, because submit() may have given up just before the execution.
           reportSuspicion(refusal.evidence).lastsWhile(() -> true);
           calls.refusal = null;
@@ -164,7 +167,7 @@ public final class ContractRules extends Monitor {
                   "start() returned index %d, and doOp() executed that entry at %s",
                   start.index(), LogLine.seconds(nanos))
               .blaming(facts.event());
-      calls.refusal = new Refusal(start.term(), calls.lastCall, evidence);
+      calls.refusal = new Refusal(start.term(), calls.positionsByCall.size(), evidence);
     }
   }
 }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import labkit.events.Harm;
 import labkit.events.RecordedEvent;
 import labkit.events.RuleId;
+import labkit.events.Subject;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
@@ -22,7 +23,7 @@ public final class Evidence {
   public final String headline;
 
   /** The servers and log entries to highlight; at first, those that the headline names. */
-  Violation.Subjects subjects;
+  Subject subjects;
 
   String details = "";
   List<Integer> servers = List.of();
@@ -45,7 +46,7 @@ public final class Evidence {
   /** Whether it made a difference that a restart lost the state at risk. */
   BooleanSupplier hasLossMattered = () -> true;
 
-  private Evidence(ViolationKind kind, String headline, Violation.Subjects subjects) {
+  private Evidence(ViolationKind kind, String headline, Subject subjects) {
     this.subjects = subjects;
     this.kind = kind;
     this.headline = headline;
@@ -112,12 +113,12 @@ public final class Evidence {
   /** Adds log entries for the failure report to show, ahead of those that the headline names. */
   public Evidence involvingEntries(Integer... indexes) {
     List<Integer> all = Stream.concat(Stream.of(indexes), subjects.indexes().stream()).toList();
-    subjects = new Violation.Subjects(subjects.servers(), all, subjects.keys());
+    subjects = new Subject(subjects.servers(), all, subjects.keys());
     return this;
   }
 
   public Evidence involvingKey(String key) {
-    subjects = new Violation.Subjects(subjects.servers(), subjects.indexes(), List.of(key));
+    subjects = new Subject(subjects.servers(), subjects.indexes(), List.of(key));
     return this;
   }
 

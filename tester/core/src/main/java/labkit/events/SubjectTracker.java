@@ -1,0 +1,116 @@
+package labkit.events;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import labkit.events.Subject.Call;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out the {@link Subject} of a run's failure. It needs no events, so a sweep and a replay
+ * agree. Thread-safe.
+ */
+public final class SubjectTracker {
+
+  /** How long a test may take to check a result. */
+  private static final long MAX_CHECK_NANOS = 1_000_000;
+
+  /** A younger call is not what a test has given up waiting for. */
+  private static final long MIN_HANG_NANOS = 1_000_000_000;
+
+  private record Return(Call call, Thread thread, long nanos) {}
+
+  private final LongSupplier clock;
+  private final Map<Integer, Call> pending = new ConcurrentHashMap<>();
+  private final Map<Integer, Integer> restarts = new ConcurrentHashMap<>();
+  private final AtomicReference<Subject> blamed = new AtomicReference<>(Subject.NONE);
+  private volatile @Nullable Return lastReturn;
+  private volatile Subject subject = Subject.NONE;
+
+  SubjectTracker(LongSupplier clock) {
+    this.clock = clock;
+  }
+
+  public void onStarted(int server) {
+    restarts.merge(server, 0, (count, _) -> count + 1);
+  }
+
+  public Call onCalled(Caller receiver, String method, int operation) {
+    Call call = new Call(receiver, method, operation, clock.getAsLong());
+    if (operation != Call.NO_OPERATION) {
+      pending.put(operation, call);
+    }
+    return call;
+  }
+
+  /** The call that a client's clerk or controller is working on. */
+  public Optional<Call> pendingCallOf(int client) {
+    return pending.values().stream()
+        .filter(it -> it.receiver().equals(Caller.client(client)))
+        .max(Comparator.comparingLong(Call::nanos));
+  }
+
+  /** A check that fails right afterward, on this thread, is taken to be about the call's result. */
+  public void onReturned(Call call) {
+    pending.remove(call.operation());
+    lastReturn = new Return(call, Thread.currentThread(), clock.getAsLong());
+  }
+
+  public void onReturned(int operation) {
+    Optional.ofNullable(pending.get(operation)).ifPresent(this::onReturned);
+  }
+
+  /** Says what a check that is about to fail is about. Only the first call counts. */
+  public void blame(Subject what) {
+    blamed.compareAndSet(Subject.NONE, what);
+  }
+
+  /** What a check has named, without anything that is only inferred. */
+  Subject blamed() {
+    return blamed.get();
+  }
+
+  /** Call this on the thread that fails the test, which belongs to the server if there is one. */
+  void onFailure(Optional<Integer> failingServer, @Nullable Harm harm) {
+    Subject known = blamed();
+    if (known.equals(Subject.NONE) && failingServer.isEmpty()) {
+      known = justReturned().or(() -> hanging(harm)).map(Subject::of).orElse(known);
+    }
+    Optional<Integer> server = known.call().flatMap(it -> it.receiver().server());
+    List<Integer> servers =
+        known.servers().isEmpty()
+            ? server.or(() -> failingServer).stream().toList()
+            : known.servers();
+    subject =
+        new Subject(
+            known.call(),
+            known.party().or(() -> server.or(() -> failingServer).map(Caller::server)),
+            servers,
+            servers.isEmpty() ? 0 : restarts.getOrDefault(servers.getFirst(), 0),
+            known.indexes(),
+            known.keys());
+  }
+
+  private Optional<Call> justReturned() {
+    return Optional.ofNullable(lastReturn)
+        .filter(it -> it.thread.equals(Thread.currentThread()))
+        .filter(it -> clock.getAsLong() - it.nanos < MAX_CHECK_NANOS)
+        .map(Return::call);
+  }
+
+  private Optional<Call> hanging(@Nullable Harm harm) {
+    return pending.values().stream()
+        .filter(_ -> harm == null || harm == Harm.PROGRESS)
+        .filter(it -> clock.getAsLong() - it.nanos() >= MIN_HANG_NANOS)
+        .min(Comparator.comparingLong(Call::nanos).thenComparingInt(Call::operation));
+  }
+
+  /** {@link Subject#NONE} unless the run has failed. */
+  public Subject subject() {
+    return subject;
+  }
+}

@@ -1,0 +1,168 @@
+package labkit.explain.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.MessageJson;
+import labkit.events.Subject;
+import labkit.events.TraceLevel;
+import labkit.simulator.SimulatedHost;
+import labkit.simulator.Simulation;
+import labkit.simulator.SimulationOptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import simulated.FailedCalls;
+
+/** The lines behind a failure whose subject is one call. */
+@Tag("simulated")
+class FailedCallLinesTest {
+
+  private static final Subject SERVER = new Subject(List.of(0), List.of());
+
+  static {
+    Simulation.prepare("simulated.FailedCalls");
+  }
+
+  private interface Scenario {
+    void play(EventLog log) throws InterruptedException;
+  }
+
+  private interface Work {
+    void run() throws InterruptedException;
+  }
+
+  private static List<String> leads(Subject subject, Scenario scenario) {
+    Investigation.Question question =
+        new Investigation.Question(
+            subject,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            /* hasThrown= */ false,
+            null,
+            _ -> true,
+            "",
+            "",
+            0);
+    return InvestigationTest.describe(
+        Investigation.answer(
+            question,
+            InvestigationTest.classesIn(FailedCalls.class),
+            Set.of(Investigation.Product.SUSPECT_LINES),
+            Duration.ofMinutes(1),
+            () -> {
+              Simulation.run(
+                  1,
+                  SimulationOptions.DEFAULT,
+                  () -> {
+                    EventLog log =
+                        new EventLog(Simulation::nanosSinceStart, TraceLevel.EVENTS_ONLY);
+                    scenario.play(log);
+                    log.end(new Event.Failed("wrong"));
+                  });
+              return Optional.empty();
+            }));
+  }
+
+  private static Subject directCall(String method) {
+    return SERVER.with(new Subject.Call(Caller.server(0), method, Subject.Call.NO_OPERATION, 0));
+  }
+
+  /** Starts the work on a server's thread, and gives it time to finish or to block. */
+  private static void runOn(int server, Work work) throws InterruptedException {
+    SimulatedHost host = Simulation.newHost("S" + server, server);
+    Thread.startVirtualThread(() -> {
+      host.adoptCurrentThread();
+      try {
+        work.run();
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    });
+    Thread.sleep(250);
+  }
+
+  @Test
+  void namesTheGuardThatIgnoresWhatTheFirstKillChanged() {
+    List<String> leads =
+        leads(
+            directCall("start"),
+            _ -> {
+              FailedCalls.Undead raft = new FailedCalls.Undead();
+              runOn(0, raft::kill);
+              raft.kill();
+              raft.start();
+            });
+
+    assertThat(leads)
+        .singleElement()
+        .asString()
+        .startsWith(
+            "Undead.start: let the call through without reading isDead, which line N in kill had set");
+  }
+
+  @Test
+  void namesTheLineThatFirstRemovedAWaitingCallsEntry() {
+    List<String> leads =
+        leads(
+            directCall("submit"),
+            _ -> {
+              FailedCalls.Waiters rsm = new FailedCalls.Waiters();
+              runOn(0, () -> rsm.submit(3));
+              runOn(0, () -> rsm.submit(4));
+              runOn(0, () -> rsm.apply(4));
+              runOn(0, () -> rsm.giveUp(3));
+              runOn(0, () -> rsm.apply(3));
+            });
+
+    assertThat(leads).hasSize(2);
+    assertThat(leads.getFirst())
+        .startsWith("Waiters.giveUp: called remove() on waiters")
+        .endsWith("index = 3");
+    assertThat(leads.getLast()).startsWith("Waiters.submit: the waiting call stored that entry");
+  }
+
+  @Test
+  void namesTheClerksTestOfTheReplyThatShouldHaveEndedItsCall() {
+    Caller client = Caller.client(0);
+    List<String> leads =
+        leads(
+            SERVER.with(new Subject.Call(client, "get", 7, 0)).blaming(client),
+            log -> {
+              log.add(new Event.Called(0, 7, "", "get"));
+              AtomicInteger rpcs = new AtomicInteger();
+              new FailedCalls.Stubborn().get(handler -> call(log, rpcs.incrementAndGet(), handler));
+            });
+
+    assertThat(leads)
+        .containsExactly("Stubborn.get: tested the reply, and sent the request again; code = 404");
+  }
+
+  /** Fails the test at the fifth request, which follows a reply from the other server. */
+  private static int call(EventLog log, int rpc, IntSupplier handler) throws InterruptedException {
+    int server = (rpc - 1) % 2;
+    log.add(new Event.Sent(rpc, Caller.client(0), server, "get", MessageJson.NONE));
+    if (rpc == 5) {
+      log.end(new Event.Failed("livelock"));
+      return 200;
+    }
+    AtomicInteger reply = new AtomicInteger();
+    runOn(
+        server,
+        () -> {
+          log.add(new Event.Delivered(rpc, server));
+          reply.set(handler.getAsInt());
+          log.add(new Event.Answered(rpc, server, MessageJson.NONE));
+          log.add(new Event.Arrived(rpc, Caller.client(0)));
+        });
+    return reply.get();
+  }
+}

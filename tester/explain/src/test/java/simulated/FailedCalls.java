@@ -1,0 +1,72 @@
+package simulated;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Solutions in which one particular call fails. In each, the line with the bug is marked. */
+public final class FailedCalls {
+
+  private FailedCalls() {}
+
+  public static final class Undead {
+    public volatile boolean isDead;
+    private boolean isLeader = true;
+
+    public void kill() {
+      isDead = true;
+    }
+
+    public void stepDown() {
+      isLeader = false;
+    }
+
+    public int start() {
+      if (!isLeader) { // the bug
+        return -1;
+      }
+      return 1;
+    }
+  }
+
+  public static final class Waiters {
+    private final Map<Integer, boolean[]> waiters = new HashMap<>();
+
+    public synchronized void submit(int index) throws InterruptedException {
+      boolean[] isDone = {false};
+      waiters.put(index, isDone);
+      while (!isDone[0]) {
+        wait(100);
+      }
+    }
+
+    public synchronized void giveUp(int index) {
+      waiters.remove(index); // the bug: the entry may be a newer call's
+    }
+
+    public synchronized void apply(int index) {
+      boolean[] isDone = waiters.remove(index);
+      if (isDone != null) {
+        isDone[0] = true;
+      }
+    }
+  }
+
+  public static final class Stubborn {
+    public int get(Wire wire) throws InterruptedException {
+      for (int server = 0; ; server = 1 - server) {
+        int code = wire.call(server == 0 ? this::noKey : this::wrongLeader);
+        if (code == 200) { // the bug: 404 is final too
+          return code;
+        }
+      }
+    }
+
+    private int noKey() {
+      return 404;
+    }
+
+    private int wrongLeader() {
+      return 421;
+    }
+  }
+}
