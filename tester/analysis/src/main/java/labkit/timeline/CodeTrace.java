@@ -187,9 +187,11 @@ public record CodeTrace(
     FAILED_CALL,
     /** Where the failed call is blocked. */
     WAITING_CALL,
-    /** The failed call's last decision to try again. */
+    /** The failed call's last decision to try again, or to keep waiting. */
     RETRY,
     WRONG_EVENT,
+    /** The report describes its event, but does not call it wrong. */
+    NAMED_EVENT,
     /** The test failed just after this step returned to it. */
     LAST_CALL,
     /** A rerun has shown that waking this thread ends the hang. */

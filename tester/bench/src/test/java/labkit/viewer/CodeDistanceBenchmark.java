@@ -43,6 +43,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
         const followed = new Map();
         const result = { clicks: -1, methodsRun: new Set(trace.steps.map((_, i) => methodAt(i).name)).size };
         const choices = [];
+        result.isAtSubject = !['SUSPECT', 'LONG_WAIT', 'LAST_CALL', 'LAST_STEP'].includes(trace.starts[0].reason);
+        result.openingLinks = linksAt(opening, true).length;
         let places = [opening];
         for (let clicks = 0; clicks <= maxClicks; clicks++) {
           for (const { step } of places) methods.add(methodAt(step).name);
@@ -63,7 +65,7 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
 
   /** {@code clicks} is negative if the method is out of reach. The counts of methods include it. */
   private record Distance(
-      int clicks, int methodsAsNear, int methodsInReach, int methodsRun, int choices) {}
+      int clicks, int methodsAsNear, int methodsInReach, int methodsRun, int choices, boolean isAtSubject, int openingLinks) {}
 
   @Option(names = "-mutants")
   private int count = 60;
@@ -101,6 +103,11 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
             sample.page().toFile().length() / 1e6);
       }
     }
+    System.out.printf(
+        "%d of %d open at the failure's subject, with a median of %d links%n",
+        withStarts.stream().filter(Distance::isAtSubject).count(),
+        withStarts.size(),
+        median(withStarts, Distance::openingLinks));
     summarize("with all links", withStarts);
     summarize("without the suspect lines and the other places to start", withoutStarts);
     return 0;
@@ -108,7 +115,7 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
 
   private static Distance measure(Chromium browser, TimelineSample sample, boolean usesStarts) {
     if (!Files.exists(sample.page())) {
-      return new Distance(-1, 0, 0, 0, 0);
+      return new Distance(-1, 0, 0, 0, 0, false, 0);
     }
     Gson gson = new Gson();
     browser.open(sample.page(), BrowserTest.WIDTH, BrowserTest.HEIGHT);

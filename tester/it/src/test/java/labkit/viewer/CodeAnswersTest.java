@@ -187,7 +187,7 @@ class CodeAnswersTest extends BrowserTest {
     assertThat(text(row("else if (ticks > 9)") + ".className")).contains("skipped");
     assertThat(besides("for (String each")).contains("iteration 1 of 1");
     assertThat(besides("for (int i")).contains("i = 8", "iteration 9 of 9").doesNotContain("limit");
-    assertThat(besides("numbers.add(10")).contains("i = 8");
+    assertThat(besides("numbers.add(10")).contains("[size 9]");
     assertThat(besides("isOpen.getAndSet")).contains("getAndSet(true)");
     assertThat(count("#code .loop")).isEqualTo(2);
   }
@@ -215,6 +215,9 @@ class CodeAnswersTest extends BrowserTest {
     click("show-timeline");
     browser().evaluate("history.back()");
     browser().await("document.body.dataset.view === 'code'");
+
+    browser().frame();
+    assertThat(currentLine()).isEqualTo("table.put(key, 1L);");
 
     browser().reload();
     assertThat(view()).isEqualTo("code");

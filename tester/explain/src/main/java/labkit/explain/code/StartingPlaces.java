@@ -1,9 +1,11 @@
 package labkit.explain.code;
 
+import labkit.events.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.timeline.CodeTrace.Reason;
@@ -34,21 +36,26 @@ final class StartingPlaces {
   static List<Start> of(Recording recording, Symptom symptom, List<Lead> suspects) {
     Starts origins = new Starts(recording, symptom);
     StartingPlaces places = new StartingPlaces(recording);
-    boolean isHang = !symptom.stuckThreads.isEmpty() || symptom.stuckSinceNanos.isPresent();
+    Investigation.Question question = symptom.question;
+    boolean isHang = question.holdup().isPresent();
+    Optional<Step> blamed = Optional.ofNullable(symptom.blamed);
+    boolean isWrong =
+        question.blamed().isPresent() && question.violation().stream().allMatch(Violation::isSure);
     origins.thrower().ifPresent(it -> places.add(Reason.EXCEPTION, it));
     origins
         .decisionOfFailedCall()
         .ifPresent(it -> places.addCulprit(Reason.FAILED_CALL, it, isHang));
-
-    Optional.ofNullable(symptom.blamed)
-        .ifPresent(it -> places.addCulprit(Reason.WRONG_EVENT, it, isHang));
+    blamed.filter(_ -> isWrong).ifPresent(it -> places.addCulprit(Reason.WRONG_EVENT, it, isHang));
+    origins.waitOfFailedCall().ifPresent(it -> places.addPendingCall(it, origins));
     Optional.ofNullable(symptom.unwoken).ifPresent(it -> places.add(Reason.UNWOKEN, it));
-    origins.waitOfFailedCall().ifPresent(it -> places.add(Reason.FAILED_CALL, it));
+    blamed.ifPresent(
+        it -> places.add(question.blamed().isPresent() ? Reason.NAMED_EVENT : Reason.LAST_CALL, it));
     for (Lead lead : suspects) {
-      lead.path().stream()
-          .limit(1)
-          .flatMap(it -> recording.between(it.step(), it.step() + 1).stream())
-          .findFirst()
+      recording
+          .last(it ->
+              lead.path().isEmpty()
+                  ? Starts.isAt(it.site, lead.place()) && symptom.involves(it)
+                  : it.number == lead.path().getFirst().step())
           .ifPresent(it -> places.add(new Start(Reason.SUSPECT, it, lead.fact())));
     }
     if (places.starts.isEmpty()) {
@@ -60,9 +67,31 @@ final class StartingPlaces {
     return places.starts;
   }
 
+  /** A call that is still moving is held up by its last decision, rather than by a wait. */
+  private void addPendingCall(Step position, Starts origins) {
+    if (!hasWaitedLong(position)) {
+      origins
+          .retryOfFailedCall()
+          .or(() -> lastTestOfLoop(position))
+          .ifPresent(it -> add(Reason.RETRY, it));
+    }
+    add(Reason.WAITING_CALL, position);
+  }
+
+  private static Optional<Step> lastTestOfLoop(Step position) {
+    return Stream.iterate(position.previous, Objects::nonNull, it -> it.previous)
+        .dropWhile(it -> it.next == null || !it.next.startsIteration())
+        .filter(it -> it.site.isBranch())
+        .findFirst();
+  }
+
+  private boolean hasWaitedLong(Step step) {
+    return recording.endNanos - step.nanos > LONG_WAIT.toNanos();
+  }
+
   private void addLongWaits(Symptom symptom) {
     symptom.stuckThreads.stream()
-        .filter(it -> symptom.involves(it) && recording.endNanos - it.nanos > LONG_WAIT.toNanos())
+        .filter(it -> symptom.involves(it) && hasWaitedLong(it))
         .sorted(Comparator.comparingInt(it -> -it.thread)) // an old thread may only be idle
         .limit(MAX_WAITING_THREADS)
         .forEach(it -> add(Reason.LONG_WAIT, it));
