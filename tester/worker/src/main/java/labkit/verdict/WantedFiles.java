@@ -34,6 +34,10 @@ public record WantedFiles(
         TimelinePolicy.FAILED_PAGE_ONLY, file.toAbsolutePath().toString(), MessageDetail.SHORT);
   }
 
+  public static WantedFiles evenIfPassed(Path file) {
+    return new WantedFiles(TimelinePolicy.ALL, file.toString(), MessageDetail.SHORT);
+  }
+
   public boolean includesPassingRuns() {
     return timelinePolicy == TimelinePolicy.ALL || timelinePolicy == TimelinePolicy.PLAYGROUND_JSON;
   }
