@@ -229,7 +229,7 @@ class CodeViewTest extends BrowserTest {
         "index-stored-as-text",
         INDEX_STORED_AS_TEXT,
         "RUN='-run TestContractSnapshotIndex4C' rsm1");
-    assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ");
+    assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ").contains(" on S");
     browser()
         .evaluate(
             "[...document.querySelectorAll('#code-source .line')].find((it) => it.textContent.includes('index <= lastApplied')).click()");

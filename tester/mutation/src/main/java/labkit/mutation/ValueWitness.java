@@ -141,7 +141,7 @@ public record ValueWitness(CodeTrace trace) {
                 .anyMatch(it ->
                     file.endsWith(it.file())
                         && it.isOn(site.line())
-                        && it.thread().server().orElse(-1) == server);
+                        && it.thread().server().orElse(server) == server);
         claims.add(
             new Claim(
                 Check.CODE_VIEW_MARKS,

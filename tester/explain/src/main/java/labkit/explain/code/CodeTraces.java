@@ -68,8 +68,8 @@ public final class CodeTraces {
         int caller = step.isForgotten ? OMITTED : indexOf(step.caller);
         calls.add(
             new CodeTrace.Call(
-                step.server,
-                step.call.incarnation,
+                step.home().server,
+                step.home().call.incarnation,
                 step.thread,
                 caller,
                 step.call.last.position + 1,
@@ -145,7 +145,7 @@ public final class CodeTraces {
         site.callees.stream().map(it -> it.number).distinct().toList(),
         waits.endersOf(site).map(all -> all.stream().map(it -> it.number).toList()).orElse(null),
         excerpt.lastRunsOf(site).stream()
-            .map(it -> new CodeTrace.LastRun(it.server, indexOf(it), it.nanos / 1000))
+            .map(it -> new CodeTrace.LastRun(it.home().server, indexOf(it), it.nanos / 1000))
             .toList());
   }
 

@@ -59,7 +59,7 @@ final class Excerpt {
               : step.exit == null && !step.next.site.equals(step.site);
       lastRuns
           .computeIfAbsent(step.site, _ -> new TreeMap<>())
-          .put(2 * step.server + (isCutShort ? 1 : 0), step);
+          .put(2 * step.home().server + (isCutShort ? 1 : 0), step);
       if (step.position == 0 && step.caller != null) {
         callees.computeIfAbsent(step.caller, _ -> new ArrayList<>(1)).add(step);
       }
@@ -70,14 +70,14 @@ final class Excerpt {
     for (Step start : starts) {
       waits.endersOf(start.site).orElse(List.of()).stream()
           .flatMap(it -> lastRunsOf(it).stream())
-          .filter(it -> it.server == start.server)
+          .filter(it -> it.home().server == start.home().server)
           .forEach(it -> offer(it, 1));
     }
-    Set<Integer> servers = starts.stream().map(it -> it.server).collect(Collectors.toSet());
+    Set<Integer> servers = starts.stream().map(it -> it.home().server).collect(Collectors.toSet());
     Stream.concat(
             waiting.stream(),
             recording.program.sites.stream().flatMap(it -> lastRunsOf(it).stream()))
-        .forEach(it -> offer(it, CLICKS_TO_RARE_STEP - (servers.contains(it.server) ? 1 : 0)));
+        .forEach(it -> offer(it, CLICKS_TO_RARE_STEP - (servers.contains(it.home().server) ? 1 : 0)));
     keepNearest();
     recording.steps.reversed().stream().takeWhile(_ -> kept.size() < MAX_STEPS).forEach(kept::add);
   }

@@ -58,6 +58,9 @@ final class ObjectHistory {
   /** Ordered by when they were replaced. */
   final List<Part> past = new ArrayList<>(0);
 
+  /** For a server's object, a step of that server; null for a client's. */
+  @Nullable Step ownersStep;
+
   /** Its index in the {@link CodeTrace}. */
   int index = CodeTrace.OMITTED;
 

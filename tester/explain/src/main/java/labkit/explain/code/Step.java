@@ -126,6 +126,13 @@ final class Step {
     before.next = before.isForgotten ? null : this;
   }
 
+  /** A step of the server whose code this is, even if the test's own thread has called it. */
+  Step home() {
+    return server < 0 && call.self != null && call.self.ownersStep != null
+        ? call.self.ownersStep
+        : this;
+  }
+
   /** Whether its call has just jumped backward. */
   boolean startsIteration() {
     return previous != null && previous.exit != null && site.index <= previous.site.index;

@@ -77,6 +77,9 @@ final class ValueFrame {
   private void adoptIfServer(@Nullable Object object, Step step) {
     if (object != null && store.previews.implementsContract(object)) {
       self = store.state.follow(object, server);
+      if (self != null && self.ownersStep == null && server >= 0) {
+        self.ownersStep = step;
+      }
     }
     step.call.self = self;
   }

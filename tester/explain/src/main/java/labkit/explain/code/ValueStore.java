@@ -74,7 +74,7 @@ final class ValueStore {
   /** Gives a read or a write its place among the variable's changes on its server. */
   void addToHistory(Value value, @Nullable Variable variable) {
     if (variable != null) {
-      long key = ((long) value.step.server << Short.SIZE) + variable.number();
+      long key = ((long) value.step.home().server << Short.SIZE) + variable.number();
       Value previous = value.isChange ? lastChanges.put(key, value) : lastChanges.get(key);
       value.variable = variable;
       value.previousChange = previous;

@@ -48,7 +48,8 @@ export function absenceSection({ step, absent }) {
 export function waitSection({ step }) {
   const own = stepsBeside(step).filter((it) => isSameExecution(it, step));
   const wait = own.findLast((it) => siteOfStep(it).enders);
-  if (wait === undefined) return false;
+  const isCulprit = trace.starts.some((it) => it.wrong >= 0 && own.includes(it.step));
+  if (wait === undefined || isCulprit) return false;
   const isBlocked = own.some((it) => trace.waiting.includes(it));
   const enders = siteOfStep(wait).enders.filter(isOwnCode);
   const lines = Map.groupBy(enders, (it) => `${trace.sites[it].method}:${trace.sites[it].line}`);
