@@ -65,7 +65,13 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
 
   /** {@code clicks} is negative if the method is out of reach. The counts of methods include it. */
   private record Distance(
-      int clicks, int methodsAsNear, int methodsInReach, int methodsRun, int choices, boolean isAtSubject, int openingLinks) {}
+      int clicks,
+      int methodsAsNear,
+      int methodsInReach,
+      int methodsRun,
+      int choices,
+      boolean isAtSubject,
+      int openingLinks) {}
 
   @Option(names = "-mutants")
   private int count = 60;

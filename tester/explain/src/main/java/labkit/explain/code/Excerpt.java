@@ -77,7 +77,8 @@ final class Excerpt {
     Stream.concat(
             waiting.stream(),
             recording.program.sites.stream().flatMap(it -> lastRunsOf(it).stream()))
-        .forEach(it -> offer(it, CLICKS_TO_RARE_STEP - (servers.contains(it.home().server) ? 1 : 0)));
+        .forEach(
+            it -> offer(it, CLICKS_TO_RARE_STEP - (servers.contains(it.home().server) ? 1 : 0)));
     keepNearest();
     recording.steps.reversed().stream().takeWhile(_ -> kept.size() < MAX_STEPS).forEach(kept::add);
   }

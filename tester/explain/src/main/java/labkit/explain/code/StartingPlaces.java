@@ -1,6 +1,5 @@
 package labkit.explain.code;
 
-import labkit.events.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.events.Violation;
 import labkit.timeline.CodeTrace.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +48,8 @@ final class StartingPlaces {
     blamed.filter(_ -> isWrong).ifPresent(it -> places.addCulprit(Reason.WRONG_EVENT, it, isHang));
     origins.waitOfFailedCall().ifPresent(it -> places.addPendingCall(it, origins));
     Optional.ofNullable(symptom.unwoken).ifPresent(it -> places.add(Reason.UNWOKEN, it));
-    blamed.ifPresent(
-        it -> places.add(question.blamed().isPresent() ? Reason.NAMED_EVENT : Reason.LAST_CALL, it));
+    blamed.ifPresent(it ->
+        places.add(question.blamed().isPresent() ? Reason.NAMED_EVENT : Reason.LAST_CALL, it));
     for (Lead lead : suspects) {
       recording
           .last(it ->

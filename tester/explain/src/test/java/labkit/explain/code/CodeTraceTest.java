@@ -2,8 +2,8 @@ package labkit.explain.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Event;
@@ -140,7 +140,8 @@ class CodeTraceTest {
                   log.add(new Event.ScriptLine(3, "end"));
                 });
     List<String> classes = InvestigationTest.classesIn(Journeys.class);
-    CodeTrace trace = Walkthrough.record(classes, 0, Duration.ofMinutes(1), run).get().orElseThrow();
+    CodeTrace trace =
+        Walkthrough.record(classes, 0, Duration.ofMinutes(1), run).get().orElseThrow();
 
     assertThat(trace.starts()).map(CodeTrace.Start::remark).containsSubsequence("map", "queue");
     assertThat(trace.starts()).allMatch(it -> it.reason() == CodeTrace.Reason.STAGE);

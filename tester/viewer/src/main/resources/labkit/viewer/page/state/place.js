@@ -46,7 +46,8 @@ export function placeOfStart(position) {
 /** A run that has passed has no failure to open at, so the Code view follows the other views. */
 export function placeAtCursor() {
   const microsOf = ({ step }) => trace.steps[step].micros;
-  if (trace?.starts[0].reason !== 'STAGE' || microsOf(codePlace) === cursor.micros) return codePlace;
+  if (trace?.starts[0].reason !== 'STAGE' || microsOf(codePlace) === cursor.micros)
+    return codePlace;
   const next = trace.starts.findIndex((it) => microsOf(it) >= cursor.micros);
   return placeOfStart(next < 0 ? trace.starts.length - 1 : next);
 }

@@ -137,7 +137,8 @@ export function drawCode() {
   const isSameQuestion =
     value === drawnPlace?.value && field === drawnPlace?.field && absent === drawnPlace?.absent;
   if (!isSameQuestion) evidence.scrollTop = 0;
-  const stage = trace.starts[0].reason === 'STAGE' && evidence.querySelector('#code-starts [aria-current]');
+  const stage =
+    trace.starts[0].reason === 'STAGE' && evidence.querySelector('#code-starts [aria-current]');
   if (stage && evidence.firstElementChild.id === 'code-starts') reveal(stage, evidence);
   const change = element('code-state').querySelector('.changed');
   if (codePlace.expanded !== undefined) element('code-state').scrollTop = 0;
