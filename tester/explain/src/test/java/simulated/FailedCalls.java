@@ -43,6 +43,10 @@ public final class FailedCalls {
       waiters.remove(index); // the bug: the entry may be a newer call's
     }
 
+    public synchronized void dropUpTo(int last) {
+      waiters.keySet().removeIf(index -> index <= last);
+    }
+
     public synchronized void apply(int index) {
       boolean[] isDone = waiters.remove(index);
       if (isDone != null) {

@@ -228,6 +228,26 @@ public final class HangSamples {
     }
   }
 
+  public static final class EarlyExit implements Server {
+    private final LeakedLock worker = new LeakedLock();
+    public boolean isClosed = true;
+
+    @Override
+    public void work(Runnable done) throws InterruptedException {
+      worker.work(done);
+    }
+
+    @Override
+    @SuppressWarnings("LockNotBeforeTry") // the bug
+    public void offer() {
+      worker.lock.lock();
+      if (isClosed) {
+        return;
+      }
+      worker.lock.unlock();
+    }
+  }
+
   public static final class SkippedNotify implements Server {
     private int offered;
 

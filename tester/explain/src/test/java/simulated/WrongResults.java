@@ -361,6 +361,28 @@ public final class WrongResults {
     }
   }
 
+  public static final class LeftBehind implements Server {
+    private final Map<String, Integer> versions = new HashMap<>();
+
+    private int put(int version) {
+      Integer found = versions.get("k");
+      if (found == null) {
+        versions.put("k", version - 1); // the bug
+        return 404;
+      }
+      if (found != version) {
+        return 409;
+      }
+      return 200;
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      put(1);
+      return put(1);
+    }
+  }
+
   public static final class HalfChecked implements Server {
     private int vote = -1;
 

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import labkit.explain.code.Heap.Shadow;
@@ -244,7 +245,10 @@ final class Activation implements StepHooks.Frame {
             shadow.contents.variable = foreign.channel();
           }
           Object key = i == 0 ? foreign.keyAmong(operands) : null;
-          Cell cell = key == null ? shadow.contents : shadow.entry(key);
+          Cell cell =
+              key != null && operand instanceof Map<?, ?> map
+                  ? shadow.entry(map, key)
+                  : shadow.contents;
           // What is sent does not depend on what was sent before.
           if (!(isChanged && isChannel)) {
             if (cell.latest != null || cell.variable != null) {
@@ -266,11 +270,12 @@ final class Activation implements StepHooks.Frame {
   }
 
   private void beforeChange(Object operand, Shadow shadow, Cell cell, String method) {
-    OptionalInt size = Cell.sizeOf(operand);
+    Object whole = shadow.map == null ? operand : shadow.map;
+    OptionalInt size = Cell.sizeOf(whole);
     if (size.isPresent() && method.startsWith("remove")) {
       removal =
           () -> {
-            if (!Cell.sizeOf(operand).equals(size)) {
+            if (!Cell.sizeOf(whole).equals(size)) {
               change(operand, shadow, cell, method);
             }
           };

@@ -183,17 +183,21 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
   /** The statement's values, starting with those in the part of a condition that decided it. */
   private static List<Value> values(Step step) {
     Set<String> seen = new HashSet<>();
-    // A throw statement has no values of its own.
-    Stream<Step> guard =
-        Stream.ofNullable(step.guard)
-            .filter(_ -> step.site.code.getLast().opcode() == Opcode.ATHROW);
+    // What decides that a constant is returned, or an exception thrown, is the test before it.
+    Stream<Step> guard = Stream.ofNullable(step.guard).filter(_ -> step.isConstantOutcome());
     return Stream.concat(restOfLine(step).reversed().stream(), guard)
         .flatMap(Facts::withConditions)
         .distinct()
         .flatMap(Facts::outermostFirst)
+        .sorted(Comparator.comparingInt(Facts::rank))
         .filter(it -> seen.add(it.expression.text))
         .limit(MAX_VALUES)
         .toList();
+  }
+
+  /** A statement's result comes first, and then the tests that chose it. */
+  private static int rank(Value value) {
+    return !value.expression.hasResult() ? 0 : value.step.site.isBranch() ? 1 : 2;
   }
 
   /** A comparison's operands say more than the arguments of a call among them. */

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
 import labkit.simulator.hooks.StepHooks;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,10 @@ final class Heap {
     final Cell contents = new Cell(null, Cell.WHOLE);
     private final List<Cell> parts = new ArrayList<>(0);
     private @Nullable Map<Object, Cell> entries;
+
+    /** The map that has those entries. Its views share this shadow. */
+    @Nullable Map<?, ?> map;
+
     private Cell.@Nullable Write latestOfAllElements;
 
     @Nullable Cell findField(Variable field) {
@@ -59,7 +65,8 @@ final class Heap {
     }
 
     /** What a map holds for a number, a string or another scalar. */
-    Cell entry(Object key) {
+    Cell entry(Map<?, ?> owner, Object key) {
+      map = owner;
       if (entries == null) {
         entries = new HashMap<>();
       }
@@ -77,9 +84,19 @@ final class Heap {
     /** For a change to a map whose keys are unknown, such as {@code clear}. */
     void changeAllEntries(Cell.Write write) {
       latestOfAllElements = write;
-      if (entries != null) {
-        entries.values().forEach(cell -> cell.change(write.step(), write.method()));
-        entries = null;
+      Map<?, ?> owner = map;
+      if (entries == null || owner == null) {
+        return;
+      }
+      // A comparator may be the solution's code.
+      boolean canLookUp =
+          write.method().startsWith("remove")
+              && Cell.sizeOf(owner).isPresent()
+              && !(owner instanceof SortedMap<?, ?> sorted && sorted.comparator() != null);
+      for (Object key : List.copyOf(entries.keySet())) {
+        if (!canLookUp || !owner.containsKey(key)) {
+          Objects.requireNonNull(entries.remove(key)).change(write.step(), write.method());
+        }
       }
     }
 

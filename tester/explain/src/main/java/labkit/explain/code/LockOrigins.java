@@ -85,12 +85,16 @@ final class LockOrigins implements Inspection.LockListener {
                 isAfterWait(origin) ? "took a lock back" : "took a lock",
                 origin.nanos / 1e9,
                 origin.thread)));
-    recording
-        .last(it ->
+    Optional<Step> first =
+        recording.last(it ->
             it.thread == origin.thread.number()
                 && it.nanos <= origin.nanos
-                && Starts.isAt(it.site, taken.getFirst()))
-        .flatMap(first -> secondAcquisition(first, recording))
+                && Starts.isAt(it.site, taken.getFirst()));
+    Optional<Step> exit =
+        first.map(Step::outermostCall).filter(it -> it.hasReturned).map(it -> it.last);
+    first
+        .flatMap(it -> secondAcquisition(it, recording))
+        .filter(it -> exit.stream().allMatch(end -> it.number < end.number))
         .ifPresent(it ->
             leads.add(
                 new Lead(
@@ -99,6 +103,13 @@ final class LockOrigins implements Inspection.LockListener {
                         Locale.ROOT,
                         "took the same lock again at %.3f s, so that thread has taken it twice",
                         it.nanos / 1e9))));
+    if (exit.isPresent()) { // wherever the thread is now, that is another call
+      Site site = exit.get().site;
+      if (!site.isEmpty() || !site.equals(site.method.sites.getLast())) {
+        leads.add(new Lead(site.place(), "returned here without releasing it"));
+      }
+      return leads.stream();
+    }
     List<StackTraceElement> now = editableFrames(origin.thread.stackTrace());
     now.stream()
         .limit(maxFrames)

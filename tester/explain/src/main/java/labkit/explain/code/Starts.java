@@ -285,6 +285,22 @@ record Starts(Recording recording, Symptom symptom) {
     return value.origin == CodeTrace.Origin.FORGOTTEN ? Optional.empty() : Optional.of(visit);
   }
 
+  /** The latest change to what a line has read, or to what chose it if it has read nothing. */
+  static Optional<Visit> lastWriter(Visit reader) {
+    Step step = reader.step();
+    Step decider = step.isConstantOutcome() && step.guard != null ? step.guard : step;
+    return Stream.concat(
+            Stream.of(decider), decider.sources().filter(it -> it.call.equals(step.call)))
+        .flatMap(it -> it.allInputs().stream())
+        .flatMap(it -> Stream.ofNullable(it.write()))
+        .filter(it ->
+            it.isChange()
+                && !it.step().site.method.isConstructor()
+                && !it.step().site.isOnLineOf(step.site))
+        .max(Comparator.comparingInt(it -> it.step().number))
+        .map(it -> reader.then(it, 1));
+  }
+
   /** Whether the failed call involves no other server. */
   boolean isDirectCall() {
     return symptom.callEnd != null

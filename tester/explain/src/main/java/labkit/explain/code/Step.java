@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.lang.classfile.Opcode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,6 +154,11 @@ final class Step {
       all.add(input);
     }
     return all.reversed();
+  }
+
+  /** Whether it throws, or returns something that depends on no variable. */
+  boolean isConstantOutcome() {
+    return site.code.getLast().opcode() == Opcode.ATHROW || (site.returnsValue && inputs == null);
   }
 
   Stream<Cell> cellsRead() {

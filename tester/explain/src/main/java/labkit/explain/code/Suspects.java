@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.explain.code.Slice.Visit;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -203,14 +205,16 @@ public final class Suspects {
             .anyMatch(it -> it.site.isOnLineOf(step.site));
   }
 
+  /** Whether it belongs to another client's call, or to an earlier call of the same clerk. */
   private boolean isOfAnotherClerk(Step step) {
     Step own = symptom.blamed == null ? symptom.callEnd : symptom.blamed;
     return own != null
         && own.server < 0
         && step.server < 0
         && step.site.method.owner.equals(own.site.method.owner)
+        && !step.site.method.isConstructor()
         && Stream.iterate(step, Objects::nonNull, it -> it.caller)
-            .noneMatch(it -> it.thread == own.thread);
+            .noneMatch(it -> it.call.equals(own.outermostCall()));
   }
 
   /** On a server that the failure names, and since its last restart. */
@@ -237,14 +241,34 @@ public final class Suspects {
         shown.stream()
             .map(it -> it.visit().step().site.method.sourceName)
             .collect(Collectors.toCollection(HashSet::new));
-    Stream<Lead> guesses =
+    List<Visit> guesses =
         all.stream()
             .filter(it -> conclusive.isEmpty() && methods.add(it.method()))
             .sorted(Comparator.comparingDouble(it -> -odds.getOrDefault(it.method(), 0.0)))
-            .flatMap(it -> facts.describe(Objects.requireNonNull(it.visit), "").stream());
-    return Stream.concat(
-            shown.stream().flatMap(it -> facts.describe(it.visit(), it.remark()).stream()), guesses)
-        .limit(MAX_LINES)
-        .toList();
+            .map(it -> Objects.requireNonNull(it.visit))
+            .toList();
+    List<Lead> leads = new ArrayList<>();
+    shown.forEach(it -> facts.describe(it.visit(), it.remark()).ifPresent(leads::add));
+    int originCount = leads.size();
+    guesses.stream()
+        .limit(Math.max(0, MAX_LINES - originCount))
+        .forEach(it -> facts.describe(it, "").ifPresent(leads::add));
+    if (conclusive.isEmpty() && originCount == 1) {
+      Starts.lastWriter(shown.getFirst().visit()).ifPresent(it -> preferWriter(it, leads));
+    }
+    return leads;
+  }
+
+  /** In a method that is listed, the line that matters is the one which fed the first line. */
+  private void preferWriter(Visit writer, List<Lead> leads) {
+    String method = UserCode.methodName(writer.step().site.place());
+    Predicate<Lead> isSameMethod = it -> UserCode.methodName(it.place()).equals(method);
+    facts
+        .describe(writer, "")
+        .filter(_ -> leads.stream().anyMatch(isSameMethod))
+        .ifPresent(lead -> {
+          leads.subList(1, leads.size()).removeIf(isSameMethod);
+          leads.add(1, lead);
+        });
   }
 }

@@ -119,6 +119,8 @@ class FailedCallLinesTest {
               runOn(0, () -> rsm.submit(3));
               runOn(0, () -> rsm.submit(4));
               runOn(0, () -> rsm.apply(4));
+              runOn(0, () -> rsm.submit(1));
+              runOn(0, () -> rsm.dropUpTo(2));
               runOn(0, () -> rsm.giveUp(3));
               runOn(0, () -> rsm.apply(3));
             });

@@ -282,6 +282,13 @@ class InvestigationTest {
   }
 
   @Test
+  void namesTheReturnThatLeftALockHeld() {
+    assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.EarlyExit::new))
+        .hasSize(2)
+        .endsWith("EarlyExit.offer: returned here without releasing it");
+  }
+
+  @Test
   void givesUpAtItsCpuLimit() {
     assertThat(new Run(HangSamples.NoNotify::new, 1).answer(STUCK, Duration.ZERO)).isEmpty();
   }

@@ -182,6 +182,14 @@ class SuspectLinesTest {
   }
 
   @Test
+  void startsWithTheTestThatChoseAResultAndTheLineThatFedIt() {
+    List<String> leads = leads(WrongResults.LeftBehind::new);
+
+    assertThat(leads.getFirst()).startsWith("LeftBehind.put: returned 409, ");
+    assertThat(leads.get(1)).startsWith("LeftBehind.put: called put() on versions");
+  }
+
+  @Test
   void followsOnlyTheKeyThatWasRead() {
     assertThat(leads(WrongResults.TwoKeys::new))
         .anyMatch(it -> it.startsWith("TwoKeys.putMine: "))
