@@ -54,6 +54,10 @@ final class LikeliestFirst implements RunOrder {
 
   private static final int RANKS = 2 * Step.values().length;
 
+  private static final long MAX_FAILED_CPU_MS = 10_000;
+  private static final long MAX_FAILED_RPCS = 60_000; // they take about as long
+  private static final long WARM_UP_MS = 3_000;
+
   private final PartSelection selection;
   private final GradingHistory history;
   private final List<Failed> suspects;
@@ -241,7 +245,27 @@ final class LikeliestFirst implements RunOrder {
   private boolean isWorthFinishing(PartProgress part) {
     return !stopsEarly
         || part.failures().isEmpty()
-        || (!part.failsFromTheStart() && !part.hasSlowFailures());
+        || (!part.failsFromTheStart() && !hasCostlyFailures(part));
+  }
+
+  /**
+   * Counts RPCs, which are the same with any number of threads. CPU time reveals a busy loop, but
+   * only beyond what a worker's warm-up or an exploration's length can explain.
+   */
+  private static boolean hasCostlyFailures(PartProgress part) {
+    List<StoredRun> failed =
+        part.tests().stream()
+            .flatMap(it -> it.runs().stream())
+            .filter(StoredRun::hasFailed)
+            .toList();
+    long excessMs =
+        failed.stream()
+            .filter(run -> !TestName.of(run.key().test()).isExploration())
+            .mapToLong(run -> Math.max(0, run.cpuMs() - WARM_UP_MS))
+            .sum();
+    return failed.stream().anyMatch(run -> run.outcome() == StoredRun.Outcome.CRASHED)
+        || failed.stream().mapToLong(StoredRun::rpcs).sum() >= MAX_FAILED_RPCS
+        || excessMs >= MAX_FAILED_CPU_MS;
   }
 
   // ---- What to show

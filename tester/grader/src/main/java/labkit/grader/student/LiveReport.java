@@ -1,5 +1,6 @@
 package labkit.grader.student;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,9 +9,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.TestName;
 import labkit.events.Plurals;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
+import labkit.grader.grades.RunNote;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.student.GradingHistory.Failed;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * follow that one. Thread-safe.
  */
 final class LiveReport {
+
+  /** Few runs of a correct solution take this long. */
+  private static final Duration COSTLY_RUN = Duration.ofSeconds(3);
 
   private final LikeliestFirst order;
   private final FailureLines failureLines;
@@ -37,6 +43,7 @@ final class LiveReport {
   private final Map<String, StoredRun> shownByPart = new HashMap<>();
   private @Nullable StoredRun unexplained;
   private boolean hasReportedSuspect;
+  private boolean hasReportedCostlyRun;
   private boolean hasReportedIgnoredFiles;
 
   /** The test whose last failure this report has called fixed; empty if there is none. */
@@ -100,6 +107,18 @@ final class LiveReport {
           .findFirst()
           .filter(order::isRetried)
           .ifPresent(this::reportIfCleared);
+    }
+  }
+
+  /** Notes otherwise wait for the end, but this one may say why the end is so far off. */
+  synchronized void reportIfCostly(StoredRun run) {
+    List<RunNote> notes =
+        run.allNotes().stream().filter(it -> it.severity() != RunNote.Severity.GAP).toList();
+    boolean isCostly =
+        run.cpuMs() >= COSTLY_RUN.toMillis() && !TestName.of(run.key().test()).isExploration();
+    if (isCostly && !notes.isEmpty() && !hasReportedCostlyRun) {
+      hasReportedCostlyRun = true;
+      notes.forEach(it -> remark("note in %s: %s".formatted(run.key().test(), it.text())));
     }
   }
 

@@ -13,7 +13,8 @@ import labkit.grader.sandbox.MachineException;
 import labkit.verdict.Search;
 
 /** Makes a student's runs. An exploration first gets a preview: only its likeliest scenarios. */
-record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, WorkShare work)
+record PreviewingStore(
+    RunCache cache, LikeliestFirst order, StatusLine status, WorkShare work, LiveReport live)
     implements RunStore {
 
   @Override
@@ -41,6 +42,7 @@ record PreviewingStore(RunCache cache, LikeliestFirst order, StatusLine status, 
       return Optional.empty();
     }
     cache.add(run, runner, request.task().search().scope());
+    live.reportIfCostly(run);
     return Optional.of(run);
   }
 }

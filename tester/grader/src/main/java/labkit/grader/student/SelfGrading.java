@@ -286,7 +286,7 @@ final class SelfGrading {
     }
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
-      runs.queueMissingFrom(new PreviewingStore(cache, order, status, work));
+      runs.queueMissingFrom(new PreviewingStore(cache, order, status, work, live));
       runs.divideWork();
     } else {
       runs.reorder();

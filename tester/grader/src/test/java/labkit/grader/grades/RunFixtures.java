@@ -54,6 +54,24 @@ public final class RunFixtures {
     return run(identity, run.key(), run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
+  public static StoredRun costing(long cpuMs, long rpcs, StoredRun run) {
+    return new StoredRun(
+        run.identity(),
+        run.key(),
+        run.isolation(),
+        run.outcome(),
+        run.kind(),
+        run.reason(),
+        run.firstWrong(),
+        run.violationKind(),
+        run.hash(),
+        run.virtualMs(),
+        rpcs,
+        run.operations(),
+        cpuMs,
+        run.notes());
+  }
+
   public static StoredRun onRaft(RaftImplementation raft, StoredRun run) {
     RunKey key = new RunKey(run.key().test(), raft, run.key().seedNumber());
     return run(run.identity(), key, run.outcome(), run.kind(), run.reason(), run.hash());

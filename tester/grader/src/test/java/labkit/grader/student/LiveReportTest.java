@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
+import labkit.events.Notice;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
@@ -111,6 +112,19 @@ class LiveReportTest {
         .filteredOn(line -> line.contains("Fatal"))
         .containsExactly("    Fatal: late", "    Fatal: explored");
     assertThat(live.failuresOf(parts().getFirst())).containsExactly(explored, FAILS_4A);
+  }
+
+  @Test
+  void printsTheNotesOfTheFirstCostlyRunAtOnce() throws IOException {
+    LiveReport live = report(orderAfter());
+
+    for (int seconds : List.of(1, 4, 5)) {
+      StoredRun run =
+          RunFixtures.noted("TestBasic4A", 1, Notice.note("spun for " + seconds + " s"));
+      live.reportIfCostly(RunFixtures.costing(1000L * seconds, 10, run));
+    }
+
+    assertThat(printed).containsExactly("note in TestBasic4A: spun for 4 s");
   }
 
   @Test

@@ -41,6 +41,8 @@ import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.student.GradingHistory.Failed;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunOrderTest {
 
@@ -134,6 +136,21 @@ class RunOrderTest {
                 (test, seed) ->
                     test.equals("TestBasic4A") ? passed(test, seed) : crashed(test, seed, "hung")))
         .isEqualTo("Basic4A Concurrent4A");
+  }
+
+  /** With more threads, more runs are slow merely because their worker has not warmed up. */
+  @ParameterizedTest
+  @CsvSource({"6000, 10, true", "100, 70000, false", "14000, 10, false"})
+  void aPartStopsEarlyForItsFailuresWorkButNotForTheWarmUp(
+      long cpuMs, long rpcs, boolean isFinished) throws IOException {
+    BiFunction<String, Integer, StoredRun> solution =
+        (test, seed) ->
+            test.equals("TestBasic4A")
+                ? passed(test, seed)
+                : RunFixtures.costing(cpuMs, rpcs, failed(test, seed, "no"));
+
+    assertThat(runs(student(GradingHistory.EMPTY), solution).split(" ", -1))
+        .hasSize(isFinished ? 6 : 2);
   }
 
   @Test

@@ -205,7 +205,8 @@ class AnyNumberOfThreadsTest {
                 threads);
         self.set(runs);
         IntakeFile intake = compile(ada);
-        runs.queueMissingFrom(new PreviewingStore(cache, order, status, new WorkShare(_ -> 1)));
+        runs.queueMissingFrom(
+            new PreviewingStore(cache, order, status, new WorkShare(_ -> 1), live));
         runs.divideWork();
         queue.add(runs, _ -> {});
         queue.run(List.of(), threads);
