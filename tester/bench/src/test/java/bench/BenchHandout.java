@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
+import labkit.TestName;
 import labkit.solution.KitFiles;
 
 /** A handout for Labs 3 to 5, in which a benchmark edits the code and times commands. */
@@ -19,7 +20,11 @@ record BenchHandout(Path folder) {
 
   private static final List<String> PACKAGES = List.of("raft", "rsm", "kvraft", "shardkv");
 
-  record Run(String test, double cpuMs) {}
+  record Run(String test, double cpuMs) {
+    boolean isExploration() {
+      return TestName.of(test).isExploration();
+    }
+  }
 
   static BenchHandout build(Path checkout, Path out, Optional<Path> plan)
       throws IOException, InterruptedException {
@@ -103,6 +108,12 @@ record BenchHandout(Path folder) {
   /** Runs a command that must succeed. */
   ProcessCost run(String command) throws IOException, InterruptedException {
     return run(command, folder, log());
+  }
+
+  /** Runs a command that may fail. */
+  List<String> outputOf(String command) throws IOException, InterruptedException {
+    start(command, folder, log()).waitFor();
+    return Files.readAllLines(log());
   }
 
   private static ProcessCost run(String command, Path in, Path log)

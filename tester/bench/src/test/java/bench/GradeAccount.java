@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.simulator.Simulation;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.SystemUtils;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -145,17 +144,12 @@ final class GradeAccount {
   }
 
   private void add(ProcessCost.Meter.Usage process) throws IOException {
-    String command = process.command();
-    if (command.contains("-D" + Simulation.RACES_PROPERTY)) {
+    if (process.detectsRaces()) {
       add(Phase.RACES, process.cpuSeconds());
-    } else if (command.contains("sim.args")) {
+    } else if (process.isSimulating()) {
       addWorker(process);
     } else {
-      add(
-          command.endsWith(".WorkerMain") || command.contains(".NodeMain")
-              ? Phase.AUDIT
-              : Phase.GRADER,
-          process.cpuSeconds());
+      add(process.isGrader() ? Phase.GRADER : Phase.AUDIT, process.cpuSeconds());
     }
   }
 

@@ -64,6 +64,7 @@ public final class GradeBenchmark implements Callable<Integer> {
 
   /**
    * Some of the words lab3, lab4, lab5 and mutants. The word passes leaves out the labs' failures.
+   * The words laptops and threads select the steps of {@link LaptopBenchmark} instead.
    */
   @Option(names = "-only")
   private String only = "lab3 lab4 lab5 mutants";
@@ -86,19 +87,27 @@ public final class GradeBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     FileTree.delete(OUTPUT);
-    handouts.add(BenchHandout.build(Path.of(""), OUTPUT.resolve("current"), Optional.empty()));
+    boolean isForLaptops = only.contains("laptops") || only.contains("threads");
     if (baseline != null) {
       handouts.add(BenchHandout.build(baseline, OUTPUT.resolve("baseline"), Optional.empty()));
       Path plan = handouts.getLast().exportPlan();
       withBaselinesPlan =
           BenchHandout.build(Path.of(""), OUTPUT.resolve("earlier-plan"), Optional.of(plan));
     }
+    handouts.addFirst(
+        isForLaptops && withBaselinesPlan != null
+            ? withBaselinesPlan
+            : BenchHandout.build(Path.of(""), OUTPUT.resolve("current"), Optional.empty()));
     System.out.println(
         baseline == null
             ? "| What | Elapsed s | CPU s | Peak MB |\n| --- | ---: | ---: | ---: |"
             : "| What | Elapsed s | CPU s | Peak MB | Baseline, elapsed s | CPU s | Peak MB | Ratio, elapsed | CPU |\n| --- |"
                 + " ---: |".repeat(8));
     List<String> labs = LABS.stream().filter(it -> only.contains("lab" + it)).toList();
+    if (isForLaptops) {
+      measureLaptops(labs);
+      return 0;
+    }
     measurePasses(labs);
     Files.write(OUTPUT.resolve("yields.properties"), YieldTable.of(handouts.getFirst()));
     if (labs.contains("4") && !only.contains("passes")) {
@@ -108,7 +117,7 @@ public final class GradeBenchmark implements Callable<Integer> {
       measureHang();
     }
     if (only.contains("mutants")) {
-      measureMutants();
+      measureMutants(MUTANTS_PER_BASELINE);
     }
     handouts.getFirst().use(REFERENCE);
     handouts.getFirst().use(solution);
@@ -121,11 +130,46 @@ public final class GradeBenchmark implements Callable<Integer> {
     return 0;
   }
 
-  private static String grade(String lab) {
+  static String grade(String lab) {
     return "make J=%d RUN='-run %s' grade".formatted(CORES, lab);
   }
 
   // ---- Steps
+
+  private void measureLaptops(List<String> labs) throws IOException, InterruptedException {
+    BenchHandout ours = handouts.getFirst();
+    LaptopBenchmark laptops =
+        new LaptopBenchmark(ours, handouts.stream().skip(1).findFirst(), OUTPUT);
+    for (BenchHandout handout : handouts) {
+      handout.use(solution);
+    }
+    for (String lab : only.contains("laptops") ? labs : List.<String>of()) {
+      laptops.measurePasses(lab);
+    }
+    if (only.contains("threads")) {
+      laptops.compareThreads(solution.toString(), "4A");
+      for (PatchedSolution mutant : GradeSample.of("4").subList(0, 2)) {
+        ours.use(REFERENCE);
+        ours.use(written(mutant));
+        laptops.compareThreads(mutant.toString(), "4");
+      }
+      ours.use(REFERENCE);
+      ours.edit(
+          "rsm/Rsm.java",
+          "SubmitResult submit\\(.*\\{",
+          "$0 for (var all = new java.util.ArrayList<byte[]>(); all.add(new byte[1 << 20]); ) {}");
+      laptops.compareThreads("A full heap", "4A");
+    }
+    if (only.contains("mutants")) {
+      measureMutants(/* perBaseline= */ 1);
+    }
+  }
+
+  private static Path written(PatchedSolution mutant) throws IOException {
+    Path sources = OUTPUT.resolve("mutants").resolve(mutant.title());
+    mutant.write(sources);
+    return sources;
+  }
 
   /** Leaves the last round's runs in the caches, for the steps that follow. */
   private void measurePasses(List<String> labs) throws IOException, InterruptedException {
@@ -230,18 +274,17 @@ public final class GradeBenchmark implements Callable<Integer> {
         "Its report");
   }
 
-  private void measureMutants() throws IOException, InterruptedException {
+  private void measureMutants(int perBaseline) throws IOException, InterruptedException {
     List<List<ProcessCost>> all = new ArrayList<>();
     List<List<ProcessCost>> compared = new ArrayList<>();
     for (int i = 0; i < mutants; i++) {
       String lab = LABS.get(i % LABS.size());
       PatchedSolution mutant = GradeSample.of(lab).get(i / LABS.size());
-      Path sources = OUTPUT.resolve("mutants").resolve(mutant.title());
-      mutant.write(sources);
+      Path sources = written(mutant);
       List<ProcessCost> row = new ArrayList<>();
       row.add(untilVerdict(handouts.getFirst(), sources, lab, MAX_CPU_PER_MUTANT));
       all.add(List.copyOf(row));
-      if (baseline != null && i % MUTANTS_PER_BASELINE == 0) {
+      if (baseline != null && i % perBaseline == 0) {
         row.add(untilVerdict(handouts.getLast(), sources, lab, MAX_BASELINE_CPU_PER_MUTANT));
         compared.add(row);
       }
@@ -319,7 +362,7 @@ public final class GradeBenchmark implements Callable<Integer> {
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 
-  private static void printRow(String label, List<ProcessCost> costs) {
+  static void printRow(String label, List<ProcessCost> costs) {
     StringJoiner row = new StringJoiner(" | ", "| ", " |").add(label);
     for (ProcessCost cost : costs) {
       String format = cost.isLowerBound() ? "over %.1f" : "%.1f";

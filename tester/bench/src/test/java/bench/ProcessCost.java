@@ -1,6 +1,7 @@
 package bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.simulator.Simulation;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.math.NumberUtils;
 
@@ -37,7 +39,37 @@ record ProcessCost(double cpuSeconds, double elapsedSeconds, double peakMb, bool
     private int samples;
     private double peakMb;
 
-    record Usage(long pid, String command, double cpuSeconds) {}
+    private final Map<Path, Double> secondsByCompilerThread = new HashMap<>();
+
+    /** One process. Its times count from the meter's start, and {@code jitSeconds} needs Linux. */
+    record Usage(
+        long pid,
+        String command,
+        double cpuSeconds,
+        double jitSeconds,
+        double startSeconds,
+        double elapsedSeconds) {
+
+      boolean detectsRaces() {
+        return command.contains("-D" + Simulation.RACES_PROPERTY);
+      }
+
+      boolean isSimulating() {
+        return command.contains("sim.args") && !detectsRaces();
+      }
+
+      boolean isAuditor() {
+        return command.endsWith(".WorkerMain") && !command.contains("sim.args");
+      }
+
+      boolean isServer() {
+        return command.contains(".NodeMain") && !isAuditor();
+      }
+
+      boolean isGrader() {
+        return !command.contains("sim.args") && !isAuditor() && !isServer();
+      }
+    }
 
     Meter(Process process) {
       this.process = process;
@@ -46,20 +78,45 @@ record ProcessCost(double cpuSeconds, double elapsedSeconds, double peakMb, bool
     ProcessCost sample() {
       List<ProcessHandle> all =
           Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+      double now = (System.nanoTime() - startNanos) / 1e9;
+      boolean isThorough = samples++ % SAMPLES_PER_MEMORY_READING == 0;
       for (ProcessHandle each : all) {
         ProcessHandle.Info info = each.info();
         Optional<String> command = info.commandLine(); // empty once it is exiting
-        if (command.isPresent()) {
-          info.totalCpuDuration()
-              .ifPresent(cpu ->
-                  usage.put(each, new Usage(each.pid(), command.get(), cpu.toNanos() / 1e9)));
+        if (command.isPresent() && info.totalCpuDuration().isPresent()) {
+          Usage last = usage.getOrDefault(each, new Usage(each.pid(), "", 0, 0, now, 0));
+          double cpu = info.totalCpuDuration().get().toNanos() / 1e9;
+          double jit = last.jitSeconds + (isThorough ? newJitSeconds(each) : 0);
+          usage.put(
+              each,
+              new Usage(
+                  each.pid(), command.get(), cpu, jit, last.startSeconds, now - last.startSeconds));
         }
       }
-      if (samples++ % SAMPLES_PER_MEMORY_READING == 0) {
+      if (isThorough) {
         peakMb = Math.max(peakMb, all.stream().mapToDouble(Meter::memoryMb).sum());
       }
       double cpu = usage.values().stream().mapToDouble(Usage::cpuSeconds).sum();
-      return new ProcessCost(cpu, (System.nanoTime() - startNanos) / 1e9, peakMb, false);
+      return new ProcessCost(cpu, now, peakMb, false);
+    }
+
+    /** What a JVM's compiler threads, which come and go, have used since the last reading. */
+    private double newJitSeconds(ProcessHandle process) {
+      double added = 0;
+      try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+        for (Path thread : threads.toList()) {
+          String[] status = Files.readString(thread.resolve("stat")).split(" CompilerThre\\) ", 2);
+          if (status.length == 2) {
+            String[] fields = status[1].split(" ", -1); // 11 and 12 count hundredths of a second
+            double seconds = (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / 100.0;
+            added += seconds - secondsByCompilerThread.getOrDefault(thread, 0.0);
+            secondsByCompilerThread.put(thread, seconds);
+          }
+        }
+      } catch (IOException | UncheckedIOException _) {
+        // The process or a thread has ended.
+      }
+      return added;
     }
 
     private static double memoryMb(ProcessHandle process) {
