@@ -219,6 +219,8 @@ class CodeAnswersTest extends BrowserTest {
     browser().frame();
     assertThat(currentLine()).isEqualTo("table.put(key, 1L);");
 
+    // The page updates its address after a pause, and a reload must not overtake that.
+    browser().await("location.hash.includes(`t=${(page.cursor.micros / 1e6).toFixed(6)}`)");
     browser().reload();
     assertThat(view()).isEqualTo("code");
     assertThat(currentLine()).isEqualTo("table.put(key, 1L);");
