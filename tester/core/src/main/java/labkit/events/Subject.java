@@ -2,7 +2,6 @@ package labkit.events;
 
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * What a failure or a violation is about, which is where its explanation starts. Whatever is
@@ -37,7 +36,8 @@ public record Subject(
 
     /** The method that a label such as {@code Get("a")} begins with. */
     public static String methodIn(String label) {
-      return StringUtils.uncapitalize(StringUtils.substringBefore(label, "("));
+      String name = label.split("\\(", 2)[0];
+      return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
   }
 
