@@ -1,15 +1,19 @@
 package labkit.explain.code;
 
 /**
- * A reason to prefer one of the lines that are connected to the subject. Most have a strength
- * between 0 and 1. A line's odds grow exponentially with the weighted sum of its clues.
+ * A reason to prefer one of the lines that are connected to the subject. It has a strength between 0 and 1. A line's odds grow exponentially with the weighted sum of its clues.
  * docs/contributors/mutants.md says how the weights were fitted, and how to judge a change.
  */
 public enum Clue {
   // ---- From the dependencies that connect it to the subject
 
-  /** The logarithm of its closeness, which is at most 0. */
-  CLOSE_TO_SUBJECT(1.0),
+  /** Some line of its method is in the slice, as one nearly always is in the faulty method. */
+  METHOD_IN_SLICE(1.9),
+
+  IN_SLICE(0.5),
+
+  /** A waiting thread, or a message that is sent during a hang, depends on it. */
+  IN_SLICE_OF_HANG(0.8),
 
   /** It is close to the symptom and has rarely run, so it has had few chances to fail sooner. */
   RARE_IN_SLICE(1.1),
@@ -25,6 +29,10 @@ public enum Clue {
   // ---- From comparing parts of the run
 
   RAN_NEAR_THE_SYMPTOM(1.2),
+  RAN_DURING_HANG(0.6),
+
+  /** A thread has been waiting in its method for a long time. */
+  IN_WAITING_METHOD(1.1),
 
   /** It has mostly gone one way since the hang began, and rarely did before. */
   NEW_HABIT(1.1),

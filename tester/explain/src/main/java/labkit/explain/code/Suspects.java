@@ -23,8 +23,8 @@ import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Weighs the {@link Clue}s to the lines that are connected to the subject, and chooses the few to
- * show.
+ * Weighs the {@link Clue}s to each method, and shows a line of the likeliest few. That line must be
+ * connected to the subject, and have a value to show.
  */
 public final class Suspects {
 
@@ -61,7 +61,6 @@ public final class Suspects {
       if (visit == null || merit > visitMerit) {
         visit = candidate;
         visitMerit = merit;
-        clues.put(Clue.CLOSE_TO_SUBJECT, Math.log(candidate.closeness()));
       }
     }
 
@@ -85,6 +84,7 @@ public final class Suspects {
   private final List<Starts.Origin> origins;
 
   private final Facts facts;
+  private final Set<String> slicedMethods = new HashSet<>();
 
   private Suspects(Recording recording, Symptom symptom, Facts facts) {
     this.recording = recording;
@@ -102,6 +102,8 @@ public final class Suspects {
       code.of(site).forEach(lineOf(site)::add);
       words.of(site).forEach(lineOf(site)::add);
       timing.of(site).forEach(lineOf(site)::add);
+      lineOf(site)
+          .add(Clue.METHOD_IN_SLICE, slicedMethods.contains(site.method.sourceName) ? 1 : 0);
     }
   }
 
@@ -148,6 +150,8 @@ public final class Suspects {
     for (Visit visit : visits) {
       Line line = offer(visit, 2);
 
+      slicedMethods.add(line.method());
+      line.add(Clue.IN_SLICE, 1);
       line.add(Clue.RARE_IN_SLICE, visit.closeness() / (1 + Math.log(visit.step().site.count)));
       if (visit.write() != null) {
         line.add(Clue.WROTE_INTO_SLICE, visit.closeness());
@@ -156,7 +160,7 @@ public final class Suspects {
     }
     Slice stalled = new Slice(skips, history, isHang);
     starts.addStalled(stalled);
-    stalled.search().forEach(visit -> offer(visit, 1));
+    stalled.search().forEach(it -> offer(it, 1).add(Clue.IN_SLICE_OF_HANG, it.closeness()));
   }
 
   private static void addLosses(Line line, Cell.Write write, double strength) {
@@ -222,10 +226,10 @@ public final class Suspects {
     return symptom.involves(step) && !recording.isBeforeRestart(step);
   }
 
-  /** Likeliest first. */
+  /** Every line that has run, likeliest first. Only one with a visit may be shown. */
   private List<Line> candidates() {
     return lines.values().stream()
-        .filter(it -> it.visit != null)
+        .filter(it -> !it.site.isEmpty() && !it.site.method.isGenerated())
         .sorted(Comparator.comparingDouble(Line::odds).reversed())
         .toList();
   }
@@ -243,7 +247,7 @@ public final class Suspects {
             .collect(Collectors.toCollection(HashSet::new));
     List<Visit> guesses =
         all.stream()
-            .filter(it -> conclusive.isEmpty() && methods.add(it.method()))
+            .filter(it -> it.visit != null && conclusive.isEmpty() && methods.add(it.method()))
             .sorted(Comparator.comparingDouble(it -> -odds.getOrDefault(it.method(), 0.0)))
             .map(it -> Objects.requireNonNull(it.visit))
             .toList();
@@ -256,7 +260,7 @@ public final class Suspects {
     if (conclusive.isEmpty() && originCount == 1) {
       Starts.lastWriter(shown.getFirst().visit()).ifPresent(it -> preferWriter(it, leads));
     }
-    return leads;
+    return leads.stream().limit(MAX_LINES).toList();
   }
 
   /** In a method that is listed, the line that matters is the one which fed the first line. */

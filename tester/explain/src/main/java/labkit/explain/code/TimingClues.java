@@ -1,8 +1,12 @@
 package labkit.explain.code;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@link Clue}s that come from when a line ran, and from comparing parts of the run. */
 final class TimingClues {
@@ -11,6 +15,8 @@ final class TimingClues {
 
   /** What is left of {@link Clue#FIRST_RAN_LAST} for each later moment at which new code ran. */
   private static final double PER_LATER_DEBUT = 0.8;
+
+  private static final long LONG_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Recording recording;
   private final Symptom symptom;
@@ -22,6 +28,8 @@ final class TimingClues {
   /** The moments at which some line of the suspected layer ran for the first time, in order. */
   private final long[] debuts;
 
+  private final Set<String> waitingMethods;
+
   TimingClues(Recording recording, Symptom symptom, History history) {
     this.recording = recording;
     this.symptom = symptom;
@@ -31,11 +39,17 @@ final class TimingClues {
             symptom.blamed == null ? recording.endNanos : symptom.blamed.nanos);
     debuts =
         recording.sitesRun().stream()
-            .filter(site -> symptom.question.isInLayer(site))
+            .filter(symptom.question::isInLayer)
             .mapToLong(site -> site.firstNanos)
             .distinct()
             .sorted()
             .toArray();
+    waitingMethods =
+        Stream.concat(symptom.stuckThreads.stream(), symptom.otherThreads.stream())
+            .filter(
+                step -> symptom.involves(step) && recording.endNanos - step.nanos > LONG_WAIT_NANOS)
+            .map(step -> step.site.method.sourceName)
+            .collect(Collectors.toSet());
   }
 
   Map<Clue, Double> of(Site site) {
@@ -45,7 +59,9 @@ final class TimingClues {
       clues.put(Clue.FIRST_RAN_LATE, (debut + 1.0) / debuts.length);
       clues.put(Clue.FIRST_RAN_LAST, Math.pow(PER_LATER_DEBUT, debuts.length - 1 - debut));
     }
-
+    if (waitingMethods.contains(site.method.sourceName)) {
+      clues.put(Clue.IN_WAITING_METHOD, 1.0);
+    }
     history.latestOnInvolvedServer(site).ifPresent(latest -> addLatest(latest, clues));
     return clues;
   }
@@ -55,7 +71,7 @@ final class TimingClues {
     double distance = Math.log1p(Math.abs(symptomNanos - latest.nanos) / 1e7);
     clues.put(Clue.RAN_NEAR_THE_SYMPTOM, 1 / (1 + distance));
     if (symptom.stuckSinceNanos.isPresent() && latest.nanos >= symptomNanos) {
-
+      clues.put(Clue.RAN_DURING_HANG, 1.0);
       latest.site.exits.forEach(edge -> clues.merge(Clue.NEW_HABIT, noveltyOf(edge), Math::max));
       Step guard = latest.guard;
       if (latest.write != null && !latest.write.isChange() && guard != null && guard.exit != null) {
