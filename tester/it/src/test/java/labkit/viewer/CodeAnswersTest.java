@@ -47,6 +47,7 @@ class CodeAnswersTest extends BrowserTest {
                 private final AtomicBoolean isOpen = new AtomicBoolean();
                 private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
                 private final int limit = Integer.parseInt("9");
+                private final Map<String, Long> merged = new HashMap<>();
                 private int ticks;
                 private void tick() {
                   ticks++;
@@ -78,6 +79,16 @@ class CodeAnswersTest extends BrowserTest {
                     Objects.requireNonNull(table, copy);
                   } else if (ticks > 9) {
                     ticks = -2;
+                  }
+                  Map.of("m", 7L).forEach(merged::putIfAbsent);
+                  switch (limit) {
+                    case 9:
+                      if (limit > 1 || key.isEmpty()) {
+                        break;
+                      }
+                      ticks = -3;
+                      break;
+                    default:
                   }
                   numbers.set(0, -1);
                   tickets.take();
@@ -167,6 +178,21 @@ class CodeAnswersTest extends BrowserTest {
 
     assertThat(currentLine()).startsWith("table.values().removeIf(");
     assertThat(textOf("code-path")).contains("created on that line").doesNotContain("computed");
+  }
+
+  @Test
+  void showsAChangeThatTheJdkMadeThroughAMethodReference() {
+    clickIn("merged::putIfAbsent", ".text");
+
+    assertThat(texts("#code-state .changed")).contains("merged{} → {\"m\"=7}");
+    clickIn("merged::putIfAbsent", "[data-name=merged] .name");
+    assertThat(textOf("code-evidence")).contains("Changes to merged", "merged::putIfAbsent");
+  }
+
+  @Test
+  void neverCallsABreakSkippedThatAConditionHasJumpedOver() {
+    assertThat(text(row("break;") + ".className")).doesNotContain("skipped");
+    assertThat(text(row("ticks = -3") + ".className")).contains("skipped");
   }
 
   @Test

@@ -76,12 +76,14 @@ record ClusterProblem(
         /* isFailure= */ violation == null && !(cause instanceof Cause.Conflict));
   }
 
-  /** A label also stands alone in the list of steps, so it has to say what was observed. */
+  /**
+   * A label also stands alone in the list of steps, and is followed by the time at which it began.
+   */
   private static String labelOf(Violation violation) {
-    String heading = violation.certainty().heading;
-    return violation.certainty() == Violation.Certainty.OBSERVED
-        ? heading + (violation.harm() == Harm.TIME ? " slowness" : " stall")
-        : heading;
+    if (violation.certainty() != Violation.Certainty.OBSERVED) {
+      return violation.certainty().heading;
+    }
+    return violation.harm() == Harm.TIME ? "Start of the slowness" : "Start of the stall";
   }
 
   private static ClusterProblem fromViolation(Violation it) {

@@ -66,8 +66,8 @@ class FailureCauseTest {
   @Test
   void labelsAnObservationAsAStallOrAsSlowness() {
     Evidence evidence = Evidence.of(ViolationKind.NO_ELECTION);
-    assertThat(labelOf(evidence)).isEqualTo("Observed stall");
-    assertThat(labelOf(evidence.harms(Harm.TIME))).isEqualTo("Observed slowness");
+    assertThat(labelOf(evidence)).isEqualTo("Start of the stall");
+    assertThat(labelOf(evidence.harms(Harm.TIME))).isEqualTo("Start of the slowness");
   }
 
   private String labelOf(Evidence observed) {

@@ -1,7 +1,8 @@
 package labkit.explain.code;
 
 /**
- * A reason to prefer one of the lines that are connected to the subject. It has a strength between 0 and 1. A line's odds grow exponentially with the weighted sum of its clues.
+ * A reason to prefer one of the lines that are connected to the subject. It has a strength between
+ * 0 and 1. A line's odds grow exponentially with the weighted sum of its clues.
  * docs/contributors/mutants.md says how the weights were fitted, and how to judge a change.
  */
 public enum Clue {

@@ -58,6 +58,9 @@ final class Expression {
   @Nullable Variable variable;
   @Nullable ForeignCall foreignCall;
 
+  /** Whether it is a method reference that changes its operand, such as {@code data::put}. */
+  boolean isBoundMutator;
+
   /** For a constructor, by field, the operand that it stores there. */
   Map<String, Integer> fieldOperands = Map.of();
 

@@ -322,7 +322,9 @@ final class ExpressionReader {
             call.typeSymbol().returnType(),
             ELIDED,
             pop(call.typeSymbol().parameterCount()));
-    result.name = body.map(it -> it.name).orElse("");
+    Optional<String> mutator = program.mutatorOf(call);
+    result.name = body.map(it -> it.name).or(() -> mutator).orElse("");
+    result.isBoundMutator = mutator.isPresent();
     return result;
   }
 

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -184,7 +183,8 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
   private static List<Value> values(Step step) {
     Set<String> seen = new HashSet<>();
     // What decides that a constant is returned, or an exception thrown, is the test before it.
-    Stream<Step> guard = Stream.ofNullable(step.guard).filter(_ -> step.isConstantOutcome());
+    Stream<Step> guard =
+        Optional.ofNullable(step.guard).stream().filter(_ -> step.isConstantOutcome());
     return Stream.concat(restOfLine(step).reversed().stream(), guard)
         .flatMap(Facts::withConditions)
         .distinct()
@@ -248,10 +248,8 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
 
   /** The value of {@code a || b} or {@code a ? b : c} depends on the tests in its own statement. */
   private static Stream<Step> withConditions(Step step) {
-    return Stream.iterate(
-            step,
-            it -> it != null && it.site.isOnLineOf(step.site),
-            it -> Objects.requireNonNull(it).startsIteration() ? null : it.previous)
+    return step.chain(it -> it.startsIteration() ? null : it.previous)
+        .takeWhile(it -> it.site.isOnLineOf(step.site))
         .limit(MAX_CONDITIONS);
   }
 

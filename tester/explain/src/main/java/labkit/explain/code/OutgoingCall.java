@@ -83,6 +83,15 @@ final class OutgoingCall {
     }
   }
 
+  /** The expression's only operand has been changed in an unknown way. */
+  void changeWhole(Step step, Expression expression, Object container) {
+    Value value = registers.passOn(step, expression, 0);
+    value.isStored = true;
+    value.from = null;
+    value.origin = Origin.COMPUTED;
+    store.change(value, container, null, null);
+  }
+
   /** Only a future's first completion counts. */
   static boolean isCompleted(Object container) {
     return container.getClass().equals(CompletableFuture.class) && ((Future<?>) container).isDone();

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.simulator.rewriting.ClassFiles;
+import labkit.simulator.rewriting.MutatingCalls;
 
 /**
  * The classes of a solution whose source the user has, read without loading them. Names are
@@ -160,6 +161,18 @@ public final class Program {
           body.methodName() + body.lookupDescriptor());
     }
     return Optional.empty();
+  }
+
+  /** For a reference such as {@code data::put}, its method, if that changes the bound object. */
+  Optional<String> mutatorOf(InvokeDynamicInstruction reference) {
+    return reference.bootstrapMethod().methodName().endsWith("etafactory")
+            && reference.typeSymbol().parameterCount() == 1
+            && reference.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc method
+            && bodyOf(reference).isEmpty()
+            && MutatingCalls.changedOperands(loader, method.owner(), method.methodName())
+                .contains(MutatingCalls.RECEIVER)
+        ? Optional.of(method.methodName())
+        : Optional.empty();
   }
 
   private Stream<String> withSupertypes(String name) {

@@ -6,10 +6,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.stream.Stream;
 import labkit.explain.code.Step.Input;
 import org.jspecify.annotations.Nullable;
 
@@ -81,16 +79,14 @@ final class Slice {
     }
 
     List<Lead.Hop> path() {
-      return Stream.iterate(this, Objects::nonNull, it -> it.dependent)
-          .map(it ->
-              new Lead.Hop(
-                  it.step.site.place(),
-                  it.step.number,
-                  it.step.server,
-                  it.step.thread,
-                  it.step.nanos,
-                  it.write != null || it.skip != null))
-          .toList();
+      List<Lead.Hop> path = new ArrayList<>();
+      for (Visit it = this; it != null; it = it.dependent) {
+        Step at = it.step;
+        boolean isChange = it.write != null || it.skip != null;
+        path.add(
+            new Lead.Hop(at.site.place(), at.number, at.server, at.thread, at.nanos, isChange));
+      }
+      return path;
     }
   }
 

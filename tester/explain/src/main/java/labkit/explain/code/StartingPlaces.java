@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Violation;
@@ -79,7 +78,9 @@ final class StartingPlaces {
   }
 
   private static Optional<Step> lastTestOfLoop(Step position) {
-    return Stream.iterate(position.previous, Objects::nonNull, it -> it.previous)
+    return position
+        .chain(it -> it.previous)
+        .skip(1)
         .dropWhile(it -> it.next == null || !it.next.startsIteration())
         .filter(it -> it.site.isBranch())
         .findFirst();

@@ -8,7 +8,6 @@ import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ record Starts(Recording recording, Symptom symptom) {
 
   /** The last step at the innermost frame of the exception that the user has source for. */
   Optional<Step> thrower() {
-    return Stream.ofNullable(symptom.thrown)
+    return Optional.ofNullable(symptom.thrown).stream()
         .flatMap(it -> UserCode.solutionFrames(it.getStackTrace()).stream())
         .flatMap(frame -> recording.last(step -> isAt(step.site, frame)).stream())
         .findFirst();
@@ -58,7 +57,7 @@ record Starts(Recording recording, Symptom symptom) {
     return Optional.ofNullable(symptom.callEnd)
         .filter(it -> !isPending(it))
         .flatMap(end ->
-            Stream.iterate(end, Objects::nonNull, it -> it.previous)
+            end.chain(it -> it.previous)
                 .filter(it -> it.site.returnsValue || it.site.isBranch())
                 .findFirst()
                 .or(() -> Optional.of(end)));
@@ -144,8 +143,7 @@ record Starts(Recording recording, Symptom symptom) {
             .toList();
     List<Step> tests =
         Stream.concat(Stream.of(end), end.sources())
-            .flatMap(it -> Stream.iterate(it.guard, Objects::nonNull, test -> test.guard))
-            .flatMap(Stream::ofNullable)
+            .flatMap(it -> it.chain(test -> test.guard).skip(1))
             .toList();
     boolean isRead =
         tests.stream()

@@ -4,6 +4,7 @@ import java.lang.classfile.Opcode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -163,6 +164,12 @@ final class Step {
 
   Stream<Cell> cellsRead() {
     return allInputs().stream().flatMap(it -> Stream.ofNullable(it.cell));
+  }
+
+  /** This step, and then each that the link leads to from the one before. */
+  Stream<Step> chain(Function<Step, @Nullable Step> link) {
+    return Stream.iterate(Optional.of(this), Optional::isPresent, it -> it.map(link))
+        .flatMap(Optional::stream);
   }
 
   /** The steps whose values have reached it through a few locals and results. */

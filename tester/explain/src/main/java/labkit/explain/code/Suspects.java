@@ -217,8 +217,7 @@ public final class Suspects {
         && step.server < 0
         && step.site.method.owner.equals(own.site.method.owner)
         && !step.site.method.isConstructor()
-        && Stream.iterate(step, Objects::nonNull, it -> it.caller)
-            .noneMatch(it -> it.call.equals(own.outermostCall()));
+        && step.chain(it -> it.caller).noneMatch(it -> it.call.equals(own.outermostCall()));
   }
 
   /** On a server that the failure names, and since its last restart. */

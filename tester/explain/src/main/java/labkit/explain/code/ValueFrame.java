@@ -72,6 +72,20 @@ final class ValueFrame {
         }
       }
     }
+    for (Expression operand : expression.operands) {
+      if (operand.isBoundMutator && expression.kind == Expression.Kind.CALL) {
+        recordChangeThrough(operand, step);
+      }
+    }
+  }
+
+  /** The JDK calls such a reference unseen, so the call that received it counts as the change. */
+  private void recordChangeThrough(Expression reference, Step step) {
+    Object container = registers.object(reference, 0);
+    if (container != null) {
+      outgoing.changeWhole(step, reference, container);
+      store.state.onChanged(container, step);
+    }
   }
 
   private void adoptIfServer(@Nullable Object object, Step step) {

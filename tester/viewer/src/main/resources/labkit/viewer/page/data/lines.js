@@ -97,6 +97,9 @@ export function linesAround(step) {
     );
     const isOwn = (it) => own.includes(siteNumber(it));
     const steps = path.filter(isOwn);
+    // The compiler lets a condition jump straight to where a break or a continue leads.
+    const isJump = /^(break|continue)\b/.test(sourceLine(step, line).trim());
+    if (isJump && steps.length === 0) continue;
     const others = steps.length > 0 ? [] : (scope.others ?? []).filter(isOwn);
     lines.set(line, {
       site: own.find((it) => !trace.sites[it].isEmpty) ?? own[0],

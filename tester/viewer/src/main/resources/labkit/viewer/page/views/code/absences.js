@@ -36,7 +36,9 @@ export function absenceSection({ step, absent }) {
     remarkItem(
       obstacles.length > 0
         ? 'The way to it leads through these lines, which ran but did not get there:'
-        : 'No recorded line that leads to it has run. Does anything call its method?',
+        : last
+          ? 'No line that leads to it has run since then.'
+          : 'No recorded line that leads to it has run. Does anything call its method?',
     ),
     ...obstacles.map(({ site, run }) =>
       quotedSite(site, run.step, `Last ran at ${at(run.micros)}`, { absent }, run.step === step),
