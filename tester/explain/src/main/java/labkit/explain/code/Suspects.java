@@ -262,13 +262,16 @@ public final class Suspects {
     return leads.stream().limit(MAX_LINES).toList();
   }
 
-  /** In a method that is listed, the line that matters is the one which fed the first line. */
+  /**
+   * In a method that is listed, the line that matters is the one which fed the first line. For an
+   * exception, that line matters wherever it is.
+   */
   private void preferWriter(Visit writer, List<Lead> leads) {
     String method = UserCode.methodName(writer.step().site.place());
     Predicate<Lead> isSameMethod = it -> UserCode.methodName(it.place()).equals(method);
     facts
         .describe(writer, "")
-        .filter(_ -> leads.stream().anyMatch(isSameMethod))
+        .filter(_ -> symptom.thrown != null || leads.stream().anyMatch(isSameMethod))
         .ifPresent(lead -> {
           leads.subList(1, leads.size()).removeIf(isSameMethod);
           leads.add(1, lead);
