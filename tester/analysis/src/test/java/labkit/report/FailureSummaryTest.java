@@ -146,7 +146,7 @@ class FailureSummaryTest {
     assertThat(EntryHistory.of(run.run().timeline(), lost).orElseThrow().lines(9))
         .startsWith("history of entry 3:");
 
-    run.run().add(new Event.Conflict(2, 0, 1));
+    run.run().add(new Event.Conflict(2, 0, 1)).fail("different commands");
     assertThat(EntryHistory.of(run.run().timeline(), lost).orElseThrow().lines(9))
         .startsWith("history of entry 2:");
   }
@@ -158,7 +158,7 @@ class FailureSummaryTest {
       script.appendEntries(2, 0, term, 0, 1, 0).accept(0, term);
     }
     script.add(new Event.Applied(0, 1, "x")).add(new Event.Applied(1, 1, "y"));
-    script.add(new Event.Conflict(1, 0, 1));
+    script.add(new Event.Conflict(1, 0, 1)).fail("different commands");
     assertThat(EntryHistory.ofFailure(script.timeline()).orElseThrow().lines(5))
         .anyMatch(line -> line.endsWith("leader of t9"))
         .filteredOn(line -> line.contains("applied"))
@@ -288,7 +288,7 @@ class FailureSummaryTest {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("C0 calls submit(Inc[]) to S0; S0 rsm start 1 7 t1; S0 rsm refuse 1");
     assertThat(new FailureSummary(run.run().recording()).brief().text()).isEmpty();
-    run.step("S0 rsm start 2 8 t1");
+    run.step("S0 rsm submit 2; S0 rsm start 2 8 t1");
     assertThat(new FailureSummary(run.run().recording()).brief().text())
         .anyMatch(it -> it.contains("entry 7"));
   }

@@ -1,5 +1,6 @@
 package labkit.timeline;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -231,6 +232,7 @@ public final class SyntheticRun {
   }
 
   public SyntheticRun fail(String why) {
+    log.diagnosis().onFailure(/* failingServer= */ Optional.empty());
     return add(new Event.Failed(why));
   }
 
