@@ -172,6 +172,21 @@ class CodeAnswersTest extends BrowserTest {
   }
 
   @Test
+  void leadsFromAMessagesDetailsToTheExecutionThatSentIt() {
+    click("show-cluster");
+    press("Home");
+    press("m");
+    browser().clickOn("#message-list [data-message]");
+    String mention = texts("#menu .mention").getFirst();
+    String sent = texts("#menu dd").get(texts("#menu dt").indexOf("Sent"));
+
+    clickOn("document.querySelector('#menu .mention')");
+    assertThat(view()).isEqualTo("code");
+    assertThat(textOf("code-title")).contains(mention, sent.substring(0, "0.00".length()));
+    assertThat(textOf("code-note")).isEmpty();
+  }
+
+  @Test
   void aCollectionComesFromItsLastChange() {
     clickIn("requireNonNull(table", ".text");
     clickIn("requireNonNull(table", "[data-name=table] .content");

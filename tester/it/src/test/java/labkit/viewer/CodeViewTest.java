@@ -116,6 +116,13 @@ class CodeViewTest extends BrowserTest {
               """));
 
   private static String replay(String name, List<Patch> bug, String arguments) throws Exception {
+    String printed = openPage(name, bug, arguments);
+    browser().clickOn("#go-to-code");
+    browser().frame();
+    return printed;
+  }
+
+  private static String openPage(String name, List<Patch> bug, String arguments) throws Exception {
     Path folder = Path.of("target", "code-view-test", name);
     FileTree.delete(folder);
     Path sources = folder.resolve("src");
@@ -127,8 +134,6 @@ class CodeViewTest extends BrowserTest {
             .text();
     assertThat(page).as(printed).exists();
     browser().open(page, WIDTH, HEIGHT);
-    browser().clickOn("#go-to-code");
-    browser().frame();
     return printed;
   }
 
@@ -187,6 +192,17 @@ class CodeViewTest extends BrowserTest {
     checkPictureShowsNoSolution();
     checkLinksFromOtherViews();
     checkCopyWithoutCode();
+  }
+
+  @Test
+  void opensAtAnExceptionWithoutAClick() throws Exception {
+    String sleep = "Thread.sleep(TICK_MS);";
+    String throwing = "java.util.Objects.checkIndex(TICK_MS, 0);";
+    List<Patch> bug = List.of(new Patch("raft/Ticker.java", sleep, sleep + "\n" + throwing));
+    openPage("exception", bug, "RUN='-run TestInitialElection3A' raft1");
+
+    assertThat(text("document.body.dataset.view")).isEqualTo("code");
+    assertThat(currentLine()).isEqualTo(throwing);
   }
 
   private static void checkPictureShowsNoSolution() throws IOException {

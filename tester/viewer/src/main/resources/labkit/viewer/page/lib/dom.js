@@ -30,10 +30,10 @@ export const shape = (tag, attributes, ...children) =>
   fill(document.createElementNS(SVG_NAMESPACE, tag), attributes, children);
 
 /** Turns pairs of name and value into two elements each. Empty values are left out. */
-export const namedValues = (pairs, nameTag, valueTag) =>
+export const namedValues = (pairs, nameTag, valueTag, render) =>
   pairs
     .filter(([, value]) => value !== '')
-    .map(([name, value]) => [html(nameTag, {}, name), html(valueTag, {}, value)]);
+    .map(([name, value]) => [html(nameTag, {}, name), html(valueTag, {}, render(value))]);
 
 export const classes = (...names) => names.filter(Boolean).join(' ');
 

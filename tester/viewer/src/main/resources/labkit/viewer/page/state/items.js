@@ -50,7 +50,8 @@ const phaseType = (kind) => ({
 });
 
 // For each type of item: its time span, its lane, a title, facts as pairs of name and value, full
-// texts, and the items of the same type in its lane.
+// texts, and the items of the same type in its lane. If those texts can name lines of code, `origin`
+// says where and when those lines ran.
 export const TYPES = {
   operation: {
     span: ({ index }) => untilEnd(data.operations[index]),
@@ -76,6 +77,13 @@ export const TYPES = {
       const { parties, from, to, what } = data.messages;
       return `${partyName(parties[from[index]])} to ${partyName(parties[to[index]])}: ${beginning(what[index], 300)}`;
     },
+    origin: ({ index }) => {
+      const { kind, number } = data.messages.parties[data.messages.from[index]];
+      return {
+        server: kind === 'SERVER' ? number : TESTER,
+        atMicros: data.messages.sentMicros[index],
+      };
+    },
     facts: ({ index }) => messageFacts(index),
     texts: ({ index }) => [
       ['Request', pretty(data.messages.request[index])],
@@ -86,6 +94,7 @@ export const TYPES = {
   mark: {
     lane: ({ index }) => laneOfServer(data.marks[index].server) ?? lanes[0],
     span: ({ index }) => moment(data.marks[index].atMicros),
+    origin: ({ index }) => data.marks[index],
     title: ({ index }) => beginning(data.marks[index].text, 300),
     facts: ({ index }) => {
       const { atMicros, server, kind } = data.marks[index];

@@ -5,6 +5,7 @@ import { at, oneLine } from '../lib/text.js';
 import { fieldsAt, hasFields } from '../data/fields.js';
 import { mainRun } from '../data/run.js';
 import { cursor, jumpTo } from '../state/cursor.js';
+import { withLinksAt } from './code/mentions.js';
 
 /** Empty unless the run was recorded with FIELD=. */
 export function fieldParts(server) {
@@ -21,7 +22,11 @@ export function fieldParts(server) {
     ...types.flatMap(({ type, objects, omitted }) => [
       ...objects.flatMap(({ title, rows }) => [
         html('h4', {}, title),
-        html('dl', {}, rows.map(fieldRow)),
+        html(
+          'dl',
+          {},
+          rows.map((row) => fieldRow(row, server)),
+        ),
       ]),
       omitted > 0 && remark(`${omitted} more of class ${type} changed earlier; see the log.`),
     ]),
@@ -36,7 +41,7 @@ const changeButton = ({ atMicros, event }, look, label) =>
     label,
   );
 
-function fieldRow({ name, value, previous }) {
+function fieldRow({ name, value, previous }, server) {
   return [
     html('dt', {}, name),
     html('dd', {}, changeButton(value, 'field-value', oneLine(value.text))),
@@ -45,7 +50,7 @@ function fieldRow({ name, value, previous }) {
         'dd',
         { class: 'change' },
         html('p', {}, oneLine(value.change) || 'The field starts with this value.'),
-        html('p', {}, oneLine(value.origin)),
+        html('p', {}, withLinksAt(oneLine(value.origin), { server, atMicros: value.atMicros })),
         previous && changeButton(previous, 'earlier', '◂ Previous change'),
       ),
   ];

@@ -17,6 +17,7 @@ import { callText } from '../state/progress.js';
 import { followed, openStory } from '../state/story.js';
 import { fieldParts, goToClickedChange } from './fields.js';
 import { codeActions } from './code/links.js';
+import { withLinksAt } from './code/mentions.js';
 
 /** The element whose panel is open. It gets the focus back afterward. */
 let menuOwner = null;
@@ -30,7 +31,8 @@ function openMenu(target) {
   if (server !== undefined) content = serverMenu(Number(server));
   else if (message !== undefined) content = messageMenu(Number(message), reply === 'true');
   else content = clientMenu(Number(client));
-  const { title, facts, texts = [], actions = [] } = content;
+  const { title, facts, texts = [], actions = [], origin } = content;
+  const linked = (text) => withLinksAt(text, origin);
   const factLines = facts.map(([name, value]) => [name, oneLine(value)]);
   const notes = actions.map(({ note }) => note).filter(Boolean);
   const menu = element('menu');
@@ -38,8 +40,8 @@ function openMenu(target) {
     html('h2', { id: 'menu-title' }, title),
     html('div', { class: 'actions' }, actions.map(actionButton)),
     ...notes.map((note) => html('p', { class: 'note' }, note)),
-    html('dl', {}, namedValues(factLines, 'dt', 'dd')),
-    ...namedValues(texts, 'summary', 'pre').map((parts) => html('details', {}, parts)),
+    html('dl', {}, namedValues(factLines, 'dt', 'dd', linked)),
+    ...namedValues(texts, 'summary', 'pre', linked).map((parts) => html('details', {}, parts)),
     html('div', { class: 'fields' }, server !== undefined && fieldParts(Number(server))),
   );
   menuOwner = target;
@@ -95,6 +97,7 @@ function messageMenu(index, isReply) {
     title: (isReply ? 'Reply to ' : '') + messageTitle(index),
     facts: TYPES.message.facts({ index }).slice(1),
     texts: TYPES.message.texts({ index }),
+    origin: TYPES.message.origin({ index }),
     actions: [
       ...(playground.message?.(index, isReply) ?? []),
       ...storyActions(operation[index]),

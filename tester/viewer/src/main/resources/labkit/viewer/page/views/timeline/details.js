@@ -13,6 +13,7 @@ import { fieldParts } from '../fields.js';
 import { actionButton } from '../menu.js';
 import { storyParts } from '../story.js';
 import { codeActions } from '../code/links.js';
+import { withLinksAt } from '../code/mentions.js';
 import { fitCanvas } from './timeline.js';
 
 export function choose(one) {
@@ -50,11 +51,13 @@ function fillDetails(one, hasStory) {
   if (isOfMessage) element('texts').after(element('details-story'));
   else element('facts').before(element('details-story'));
   const type = TYPES[one.type];
-  element('title').textContent = type.title(one);
+  // The Code view has only the main run's steps.
+  const linked = (text) => (pane === panes[0] ? withLinksAt(text, type.origin?.(one)) : text);
+  patch(element('title'), linked(type.title(one)));
   announce(type.title(one));
   const actions = isOfMessage ? (playground.message?.(one.index, false) ?? []) : [];
   if (isOfMessage && pane === panes[0]) actions.push(...codeActions(one.index));
   element('details-actions').replaceChildren(...actions.map(actionButton));
-  element('facts').replaceChildren(...namedValues(type.facts(one), 'dt', 'dd').flat());
-  element('texts').replaceChildren(...namedValues(type.texts(one), 'h3', 'pre').flat());
+  element('facts').replaceChildren(...namedValues(type.facts(one), 'dt', 'dd', linked).flat());
+  element('texts').replaceChildren(...namedValues(type.texts(one), 'h3', 'pre', linked).flat());
 }
