@@ -60,6 +60,13 @@ public final class Journeys {
     future.complete(decoy());
   }
 
+  private void arriveMuchLater() {
+    for (int i = 0; i < 150_000; i++) {
+      array[0] = decoy();
+    }
+    arrive(field);
+  }
+
   /** Takes the named route. */
   public void travel(String route) throws InterruptedException {
     store();
@@ -85,11 +92,12 @@ public final class Journeys {
         Thread _ = Thread.startVirtualThread(() -> queue.add(pair));
         arrive(queue.take().first);
       }
-      case "long run" -> {
-        for (int i = 0; i < 150_000; i++) {
-          array[0] = decoy();
+      case "long run" -> arriveMuchLater();
+      case "long run after many stores" -> {
+        for (int i = 0; i < 200; i++) {
+          store();
         }
-        arrive(field);
+        arriveMuchLater();
       }
       default -> throw new IllegalArgumentException(route);
     }

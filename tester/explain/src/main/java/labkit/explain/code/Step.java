@@ -67,6 +67,9 @@ final class Step {
 
   private static final int MAX_SOURCE_DISTANCE = 6;
 
+  /** Constructors and restores run rarely, but their values are in use until the run ends. */
+  private static final int MAX_RUNS_WITH_LASTING_VALUES = 100;
+
   /** Its position in the run. */
   final int number;
 
@@ -213,8 +216,8 @@ final class Step {
     previous = null;
     next = null;
     isForgotten = true;
-    for (Value value = lastValue; value != null; value = value.previous) {
-      value.forgetPast();
+    if (site.count > MAX_RUNS_WITH_LASTING_VALUES) {
+      values().forEach(Value::forgetPast);
     }
   }
 

@@ -93,7 +93,7 @@ class CodeTraceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"field", "increment", "map", "array", "future"})
+  @ValueSource(strings = {"field", "increment", "map", "array", "future", "long run"})
   void stopsWhereAValueWasStored(String route) {
     CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
     CodeTrace.Value stored = producerOfArrival(trace);
@@ -104,7 +104,7 @@ class CodeTraceTest {
 
   @Test
   void keepsAnExcerptOfALongRunAndSaysWhereTheRecordEnds() {
-    CodeTrace trace = record("long run", Set.of(Product.CODE_TRACE));
+    CodeTrace trace = record("long run after many stores", Set.of(Product.CODE_TRACE));
     assertThat(trace.steps()).hasSizeLessThan(20_000);
     assertThat(methodOf(trace, producerOfArrival(trace))).isEqualTo("Journeys.store");
     assertThat(producerOfArrival(trace).origin()).isEqualTo(CodeTrace.Origin.FORGOTTEN);
