@@ -24,7 +24,7 @@ class ReportChecksTest {
             "vote-for-life executors rsm1 TestLeaderFailure4A")) {
       MixedSolution.parse(solution).check(List.of(1)).forEach(run -> claims.addAll(run.claims()));
     }
-    assertThat(claims).noneMatch(it -> it.verdict() == Claim.Verdict.FALSE);
+    assertThat(claims).filteredOn(it -> it.verdict() == Claim.Verdict.FALSE).isEmpty();
     assertThat(claims)
         .filteredOn(it -> it.verdict() == Claim.Verdict.UPHELD)
         .map(Claim::check)

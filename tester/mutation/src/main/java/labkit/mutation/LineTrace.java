@@ -48,6 +48,7 @@ public final class LineTrace implements AutoCloseable {
    * A thread has reached a line, or is just before or after a call on it.
    *
    * @param firstLine where the line's statement starts
+   * @param lastLine where it ends. A jump may enter any line of a statement in its middle.
    * @param callee a method's name, or a constructor's class; empty at the start of a line
    * @param fields the names of those that its method accesses
    */
@@ -57,12 +58,12 @@ public final class LineTrace implements AutoCloseable {
       String file,
       String method,
       int firstLine,
-      int line,
+      int lastLine,
       String callee,
       Set<String> fields) {
 
-    boolean isOn(int statement) {
-      return firstLine <= statement && statement <= line;
+    boolean isOn(int line) {
+      return firstLine <= line && line <= lastLine;
     }
   }
 
@@ -90,7 +91,7 @@ public final class LineTrace implements AutoCloseable {
   }
 
   /** The probes call this. */
-  public static void visit(String file, String method, int firstLine, int line, String callee) {
+  public static void visit(String file, String method, int firstLine, int lastLine, String callee) {
     LineTrace trace = current;
     if (trace != null
         && Simulation.isRunning()
@@ -103,7 +104,7 @@ public final class LineTrace implements AutoCloseable {
                   file,
                   method,
                   firstLine,
-                  line,
+                  lastLine,
                   callee,
                   FIELDS_BY_METHOD.getOrDefault(method, Set.of())));
     }
@@ -156,7 +157,6 @@ public final class LineTrace implements AutoCloseable {
     private final String file;
     private final String method;
     private final List<String> source;
-    private int firstLine;
     private int line;
     private boolean hasWorked;
 
@@ -182,10 +182,6 @@ public final class LineTrace implements AutoCloseable {
       switch (element) {
         case LineNumber number -> {
           line = number.line();
-          firstLine = line;
-          while (firstLine > 1 && !source.get(firstLine - 2).matches(".*[;{}:] *(//.*)?")) {
-            firstLine--;
-          }
           probe(code.with(element), "");
         }
         case InvokeInstruction call -> {
@@ -206,11 +202,23 @@ public final class LineTrace implements AutoCloseable {
               || List.of(Opcode.GOTO, Opcode.MONITOREXIT).contains(instruction.opcode()));
     }
 
+    private boolean endsStatement(int number) {
+      return source.get(number - 1).matches(".*[;{}:] *(//.*)?");
+    }
+
     private void probe(CodeBuilder code, String callee) {
+      int firstLine = line;
+      while (firstLine > 1 && !endsStatement(firstLine - 1)) {
+        firstLine--;
+      }
+      int lastLine = line;
+      while (0 < lastLine && lastLine < source.size() && !endsStatement(lastLine)) {
+        lastLine++;
+      }
       code.ldc(file)
           .ldc(method)
           .loadConstant(firstLine)
-          .loadConstant(line)
+          .loadConstant(lastLine)
           .ldc(callee)
           .invokestatic(ClassDesc.of(LineTrace.class.getName()), "visit", VISIT);
     }
