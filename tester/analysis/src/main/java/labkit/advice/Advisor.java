@@ -1,9 +1,9 @@
 package labkit.advice;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.events.Event;
@@ -30,14 +30,11 @@ public final class Advisor implements Explainer {
   private final Pace pace;
   private final Map<Integer, GroupAdvice> groups = new TreeMap<>();
   private final Findings findings = new Findings();
+  private final Map<Violation, OpenQuestion> questions = new HashMap<>();
   private final Habits habits;
   private final WaitingCalls calls;
   private long nowNanos;
   private boolean hasThrown;
-
-  public Advisor(Pace pace, ShardMonitors shards) {
-    this(pace, shards, new Habits(OptionalInt::empty));
-  }
 
   public Advisor(Pace pace, ShardMonitors shards, Habits habits) {
     this.habits = habits;
@@ -89,7 +86,7 @@ public final class Advisor implements Explainer {
     return holdup(atNanos, harm, threads)
         .map(holdup -> {
           Violation account = holdup.toViolation(atNanos, threads);
-          findings.ask(account, holdup.question(account));
+          questions.put(account, holdup.question(account));
           return account;
         });
   }
@@ -101,7 +98,7 @@ public final class Advisor implements Explainer {
 
   @Override
   public Optional<OpenQuestion> questionAbout(Violation violation) {
-    return findings.questionAbout(violation);
+    return Optional.ofNullable(questions.get(violation));
   }
 
   @Override

@@ -1,11 +1,8 @@
 package labkit.advice;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import labkit.events.OpenQuestion;
 import labkit.events.Violation;
 
 /**
@@ -15,7 +12,6 @@ import labkit.events.Violation;
 final class Findings {
 
   private final List<Violation> violations = new ArrayList<>();
-  private final Map<Violation, OpenQuestion> questions = new HashMap<>();
   private Optional<String> divergence = Optional.empty();
 
   /** Keeps only the first violation of each kind. */
@@ -27,14 +23,6 @@ final class Findings {
 
   List<Violation> violations() {
     return List.copyOf(violations);
-  }
-
-  void ask(Violation violation, OpenQuestion question) {
-    questions.put(violation, question);
-  }
-
-  Optional<OpenQuestion> questionAbout(Violation violation) {
-    return Optional.ofNullable(questions.get(violation));
   }
 
   Optional<String> divergence() {

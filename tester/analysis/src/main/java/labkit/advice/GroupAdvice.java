@@ -74,7 +74,7 @@ final class GroupAdvice {
     if (request.isPresent() && !request.get().mayAwaitRaft()) {
       return request.map(Unanswered::holdup);
     }
-    LogStages log = new LogStages(raft, nowNanos, threads);
+    LogStages log = new LogStages(raft, raft.facts(), nowNanos, threads);
     Optional<ServerFacts> leader = raft.leader(nowNanos);
     Optional<Holdup> inRaft =
         leader.isPresent()

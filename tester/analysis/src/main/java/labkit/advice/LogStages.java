@@ -22,22 +22,11 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
 /** Finds the stage at which log entries have stopped: replication, commit or apply (§5.3). */
-final class LogStages {
+record LogStages(
+    RaftProgress raft, ClusterFacts facts, long nowNanos, List<ThreadPosition> threads) {
 
   /** A few replies that bring a follower no further are normal. */
   private static final int MIN_FUTILE_REPLIES = 4;
-
-  private final RaftProgress raft;
-  private final ClusterFacts facts;
-  private final long nowNanos;
-  private final List<ThreadPosition> threads;
-
-  LogStages(RaftProgress raft, long nowNanos, List<ThreadPosition> threads) {
-    this.raft = raft;
-    this.nowNanos = nowNanos;
-    this.threads = threads;
-    facts = raft.facts();
-  }
 
   /** The leader comes first, because one lagging follower does not hold up a client. */
   Optional<Holdup> find(ServerFacts leader) {

@@ -183,10 +183,11 @@ final class RaftProgress extends Monitor {
     switch (event) {
       case Event.Sent _, Event.Answered _ ->
           server(event.bufferId()).lastActiveNanos = facts.nowNanos();
-      case Event.PartitionChanged _, Event.NetworkModeChanged _, Event.Crashed _ -> onDisturbed();
+      case Event.PartitionChanged _, Event.NetworkModeChanged _, Event.Crashed _ ->
+          calmSinceNanos = facts.nowNanos();
       case Event.Started(int id) -> {
         servers.remove(id);
-        onDisturbed();
+        calmSinceNanos = facts.nowNanos();
       }
       case Event.StateObserved state -> onObserved(state);
       case Event.Accepted(int id, int index, int term) -> onAccepted(id, term, index);
@@ -207,10 +208,6 @@ final class RaftProgress extends Monitor {
     if (index >= facts.maxApplied()) {
       server.lastLevelNanos = facts.nowNanos();
     }
-  }
-
-  private void onDisturbed() {
-    calmSinceNanos = facts.nowNanos();
   }
 
   private void onObserved(Event.StateObserved state) {

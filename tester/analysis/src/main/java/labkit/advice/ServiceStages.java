@@ -17,7 +17,8 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.ServerFacts;
 
 /** Finds the last stage that an unanswered request has reached in a server. */
-final class ServiceStages {
+record ServiceStages(
+    RaftProgress raft, Operations operations, long nowNanos, List<ThreadPosition> threads) {
 
   /** A leader may refuse a few operations, as when it is about to step down. */
   private static final int MIN_REFUSALS = 5;
@@ -28,19 +29,6 @@ final class ServiceStages {
    * @param mayAwaitRaft whether it could be waiting for Raft to commit or deliver its entry
    */
   record Unanswered(Holdup holdup, boolean mayAwaitRaft) {}
-
-  private final RaftProgress raft;
-  private final Operations operations;
-  private final long nowNanos;
-  private final List<ThreadPosition> threads;
-
-  ServiceStages(
-      RaftProgress raft, Operations operations, long nowNanos, List<ThreadPosition> threads) {
-    this.threads = threads;
-    this.raft = raft;
-    this.operations = operations;
-    this.nowNanos = nowNanos;
-  }
 
   /** A server in a minority may keep its clients waiting, so it is left out. */
   Optional<Unanswered> oldestUnanswered() {

@@ -22,7 +22,6 @@ final class UnwonTerms extends Monitor {
 
   private final Findings findings;
   private final Map<ServerTerm, News> news = new HashMap<>();
-  private boolean hasFound;
 
   UnwonTerms(Findings findings) {
     this.findings = findings;
@@ -65,7 +64,7 @@ final class UnwonTerms extends Monitor {
   }
 
   private void check(int id, int term, String action) {
-    News source = hasFound || news.isEmpty() ? null : news.get(new ServerTerm(id, term));
+    News source = news.isEmpty() ? null : news.get(new ServerTerm(id, term));
     if (source == null) {
       return;
     }
@@ -73,16 +72,14 @@ final class UnwonTerms extends Monitor {
     if (server.campaignTerms().contains(term) || facts.hasRpcsBeyondPaper()) {
       return;
     }
-    hasFound = true;
-    long sinceNanos = source.event.nanos();
-    Violation violation =
+
+    findings.add(
         evidenceAbout(server, ViolationKind.LEADS_UNWON_TERM, term)
             .because(
                 "it led term %d and learned of term %d from %s, yet %s\n"
                     + "probably it released its lock before stepping down, or read its role and its term separately",
                 source.wonTerm, term, source.source, action)
             .blaming(source.event)
-            .toViolation(Violation.Certainty.SURE, id(), sinceNanos);
-    findings.add(violation);
+            .toViolation(Violation.Certainty.SURE, id(), source.event.nanos()));
   }
 }

@@ -1,5 +1,8 @@
 package labkit.advice;
 
+import static labkit.advice.Holdup.SECOND;
+import static labkit.advice.Holdup.seconds;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,13 +31,11 @@ import labkit.monitors.facts.Evidence;
 /** Follows each client's call as far as the servers: whom it has tried, and what they replied. */
 final class WaitingCalls {
 
-  private static final long NANOS_PER_SECOND = 1_000_000_000;
-
   /** A call that takes longer counts as stuck, not merely slow. */
-  private static final long BLOCKED_NANOS = 2 * NANOS_PER_SECOND;
+  private static final long BLOCKED_NANOS = 2 * SECOND;
 
   /** A client that has sent nothing for this long seems to have given up. */
-  private static final long SILENCE_NANOS = 5 * NANOS_PER_SECOND;
+  private static final long SILENCE_NANOS = 5 * SECOND;
 
   private static final int MAX_CALL_TEXT_LENGTH = 50;
   private static final int MAX_OUTCOMES = 3;
@@ -137,7 +138,7 @@ final class WaitingCalls {
                 "client %d has been blocked in %s for %d s%s",
                 call.event.client(),
                 OneLine.of(call.event.text(), MAX_CALL_TEXT_LENGTH),
-                (nanos - call.nanos) / NANOS_PER_SECOND,
+                (nanos - call.nanos) / SECOND,
                 switch (blocked.size() - 1) {
                   case 0 -> "";
                   case 1 -> " (1 other client is also blocked)";
@@ -164,7 +165,7 @@ final class WaitingCalls {
     return blocked().stream()
         .filter(call -> call.event.target().isEmpty() && usesNetwork(call))
         .filter(call -> reachOf(call).reachesAll || reachOf(call).servers.contains(leader))
-        .filter(call -> nowNanos - reachOf(call).sinceNanos > NANOS_PER_SECOND)
+        .filter(call -> nowNanos - reachOf(call).sinceNanos > SECOND)
         .findFirst()
         .map(call -> describeClerk(call, leader));
   }
@@ -189,8 +190,7 @@ final class WaitingCalls {
                 Evidence.of(ViolationKind.NO_REPLY_AFTER_KILL, server)
                     .since(stoppedNanos)
                     .because(
-                        "the test stopped S%d %s ago",
-                        server, formatTime(nowNanos - stoppedNanos))));
+                        "the test stopped S%d %s ago", server, seconds(nowNanos - stoppedNanos))));
       }
     }
     return Optional.empty();
@@ -225,7 +225,7 @@ final class WaitingCalls {
             Evidence.of(ViolationKind.CLIENT_STUCK, call.event.client(), cause)
                 .since(call.nanos)
                 .because(
-                    "it can reach S%d, and has waited %s", leader, formatTime(nanos - call.nanos)));
+                    "it can reach S%d, and has waited %s", leader, seconds(nanos - call.nanos)));
     return tries.isEmpty()
         ? holdup
         : holdup.plus(
@@ -254,7 +254,7 @@ final class WaitingCalls {
           && nanos - request.sentNanos > BLOCKED_NANOS) {
         return "%s has not replied to the client's %s request, sent at %s"
             .formatted(
-                nameWithRole(request.server), request.sent.method(), formatTime(request.sentNanos));
+                nameWithRole(request.server), request.sent.method(), seconds(request.sentNanos));
       }
     }
     List<ClientExchange> recent =
@@ -287,12 +287,8 @@ final class WaitingCalls {
     return requests.stream()
         .map(request -> request.sentNanos)
         .max(Long::compare)
-        .map(last -> " since " + formatTime(last))
+        .map(last -> " since " + seconds(last))
         .orElse("");
-  }
-
-  private static String formatTime(long nanos) {
-    return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
   }
 
   private String nameWithRole(int server) {

@@ -6,8 +6,7 @@
  * Operations} and {@code WaitingCalls} only take notes. After a failure, the classes named {@code
  * ...Stages} read those notes, and return the {@code Holdup}: the stage that was not completed.
  * {@code VisibleStages} is the fallback that reads no messages. {@code Findings} holds the
- * violations that only explain a failure, and the questions for a rerun. {@code Habits} has the
- * notes for a run that passes.
+ * violations that only explain a failure. {@code Habits} has the notes for a run that passes.
  */
 @NullMarked
 package labkit.advice;

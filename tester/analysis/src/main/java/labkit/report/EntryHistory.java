@@ -93,7 +93,7 @@ public final class EntryHistory {
 
   /** Traces the entry that the failure itself names, if any. */
   static Optional<EntryHistory> ofFailure(Timeline timeline) {
-    Subject failure = timeline.recording().log().diagnosis().subjects().subject();
+    Subject failure = timeline.diagnosis().subjects().subject();
     return failure.indexes().stream()
         .findFirst()
         .map(index -> new EntryHistory(timeline, index, failure.servers(), Long.MAX_VALUE));
@@ -118,7 +118,7 @@ public final class EntryHistory {
               indexes.getLast();
           default -> indexes.getFirst();
         };
-    List<Integer> failed = timeline.recording().log().diagnosis().subjects().subject().indexes();
+    List<Integer> failed = timeline.diagnosis().subjects().subject().indexes();
     return index > 0 && (failed.isEmpty() || failed.contains(index))
         ? Optional.of(new EntryHistory(timeline, index, violation.servers(), violation.nanos()))
         : ofFailure(timeline);

@@ -76,8 +76,6 @@ public final class FailureSummary {
     blamedPut().flatMap(ChangedRetry::describe).ifPresent(it -> lines.add("note: " + it));
     Memberships.describe(timeline).ifPresent(lines::add);
     timeline
-        .recording()
-        .log()
         .diagnosis()
         .describeUnknownSenders()
         .or(() -> UnrecognizedMessages.note(timeline))

@@ -162,7 +162,7 @@ final class LastEvents {
     return line.or(() -> election.map(change -> line(Kind.ELECTION, "elections", entry, change)));
   }
 
-  /** Summarizes the longest series of identical AppendEntries rejections, at the last of them. */
+  /** The line, if any, for a reply that confirms a step in the migration of one of the shards. */
   private Optional<Line> migrationLine(RecordedEvent entry, Event.Answered answered) {
     Optional<Event.Sent> sent = timeline.rpcs().of(answered).map(RecordedRpc::sent);
     if (shards.isEmpty()

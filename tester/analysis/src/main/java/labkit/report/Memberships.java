@@ -41,7 +41,7 @@ final class Memberships {
 
   /** One line that lists the voters and learners; empty if the test never asked about them. */
   static Optional<String> describe(Timeline timeline) {
-    if (timeline.recording().log().diagnosis().assumes(Assumption.FIXED_MEMBERSHIP)) {
+    if (timeline.diagnosis().assumes(Assumption.FIXED_MEMBERSHIP)) {
       return Optional.empty();
     }
     Memberships members = new Memberships();

@@ -26,8 +26,7 @@ public record RpcCounts(List<RecordedRpc> rpcs) {
   /** Counts the RPCs up to the failure; empty unless the test failed for too much RPC traffic. */
   public static Optional<RpcCounts> ifLimitExceeded(Timeline timeline) {
     Optional<RecordedEvent> failure = timeline.failure();
-    if (failure.isEmpty()
-        || !timeline.recording().log().diagnosis().ranker().failureDemonstrates(Harm.MESSAGES)) {
+    if (failure.isEmpty() || !timeline.diagnosis().ranker().failureDemonstrates(Harm.MESSAGES)) {
       return Optional.empty();
     }
     long endNanos = failure.get().nanos();

@@ -120,7 +120,7 @@ public final class ServerStates {
   private void updateCutOffServers(List<List<Integer>> sides, List<Integer> group) {
     group.forEach(server -> builderOf(server).isCutOff = false);
     // If some servers may not vote, a small side may well have the majority.
-    boolean allVote = timeline.recording().log().diagnosis().assumes(Assumption.FIXED_MEMBERSHIP);
+    boolean allVote = timeline.diagnosis().assumes(Assumption.FIXED_MEMBERSHIP);
     for (List<Integer> side : sides) {
       // A single side holds all running servers, so even as a minority it is not cut off.
       if (sides.size() > 1 && side.size() <= (allVote ? group.size() / 2 : 1)) {

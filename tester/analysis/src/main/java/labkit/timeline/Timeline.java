@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.events.Diagnosis;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
@@ -61,6 +62,10 @@ public record Timeline(
         partitionsEndedByCrash(entries));
   }
 
+  public Diagnosis diagnosis() {
+    return recording.log().diagnosis();
+  }
+
   public int indexOf(RecordedEvent entry) {
     return Collections.binarySearch(entries, entry, BY_TIME);
   }
@@ -79,7 +84,7 @@ public record Timeline(
 
   /** The invariant violation that best explains the failure, if the monitors found any. */
   public Optional<Violation> topViolation() {
-    return recording.log().diagnosis().explanation().stream().findFirst();
+    return diagnosis().explanation().stream().findFirst();
   }
 
   public Optional<Event.NotLinearizable> linearizabilityViolation() {

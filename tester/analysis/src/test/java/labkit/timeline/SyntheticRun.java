@@ -1,14 +1,16 @@
 package labkit.timeline;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import labkit.advice.Advisor;
+import labkit.advice.Habits;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventHooks;
@@ -84,7 +86,7 @@ public final class SyntheticRun {
   public static EventListener newMonitors(Pace pace) {
     return new GuardedMonitors(
         Rules.LATEST,
-        shards -> new Advisor(pace, shards),
+        shards -> new Advisor(pace, shards, new Habits(OptionalInt::empty)),
         note -> {
           throw new AssertionError(note);
         });

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Event;
-import labkit.events.EventLog;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.Response;
@@ -58,11 +57,11 @@ record Blame(
    * Certain ones first. A correct run can raise a suspicion, so that takes a failure to explain.
    */
   private List<Violation> violations() {
-    EventLog events = timeline.recording().log();
+
     List<Violation> causes =
-        timeline.failure().isPresent() ? events.diagnosis().explanation() : List.of();
+        timeline.failure().isPresent() ? timeline.diagnosis().explanation() : List.of();
     return Stream.concat(
-            events.diagnosis().violations().stream().filter(Violation::isSure), causes.stream())
+            timeline.diagnosis().violations().stream().filter(Violation::isSure), causes.stream())
         .filter(it -> it.explainsWrongAnswer() && it.kind().isAboveRaft())
         .toList();
   }
