@@ -75,7 +75,7 @@ class ProcessOnlyMutantsTest {
   @Test
   @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void catchesRaftStateInAStaticField() {
-    Path classes = PatchedReference.compile("disk in a static field", STATIC_DISK);
+    Path classes = PatchedSolution.ofReference("disk in a static field", STATIC_DISK).compile();
     assertThat(run(classes, "raft1", "TestPersist13C")).contains("PASS");
     assertThat(run(classes, "raft1", "TestPersist13C", "-process", "1")).contains("FAIL");
   }
@@ -83,7 +83,7 @@ class ProcessOnlyMutantsTest {
   @Test
   @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void catchesAStoreInAStaticField() {
-    Path classes = PatchedReference.compile("service in a static field", STATIC_STORE);
+    Path classes = PatchedSolution.ofReference("service in a static field", STATIC_STORE).compile();
     assertThat(run(classes, "kvraft1", "TestPersistOneClient4B")).contains("PASS");
     assertThat(run(classes, "kvraft1", "TestPersistOneClient4B", "-process", "1")).contains("FAIL");
   }

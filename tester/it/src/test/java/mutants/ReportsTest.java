@@ -130,7 +130,7 @@ class ReportsTest {
     Patch bug = new Patch("rsm/Rsm.java", "deliverResult(op, index, value);", "");
     PatchedSolution mutant =
         mutant(BaseSolution.REFERENCE, bug, "kvraft1", "TestBasic4B").with(wrapper);
-    Path classes = PatchedSolution.instrument(mutant.compileFiles(mutant.write(folder), folder));
+    Path classes = mutant.compileIn(folder);
 
     assertThat(causeIn(report(classes, mutant.detector())))
         .isEqualTo(ViolationKind.NO_REPLY_AFTER_APPLYING);
@@ -152,7 +152,7 @@ class ReportsTest {
       throws IOException {
     PatchedSolution mutant =
         mutant(BaseSolution.REFERENCE, new Patch(file, correct, wrong), lab, test);
-    Path classes = PatchedSolution.instrument(mutant.compileFiles(mutant.write(folder), folder));
+    Path classes = mutant.compileIn(folder);
 
     assertThat(log(classes, mutant.detector())).anyMatch(it -> it.contains(evidence));
   }
@@ -238,7 +238,7 @@ class ReportsTest {
         Files.writeString(source, RealState.withProbes(Files.readString(source)));
       }
     }
-    Path classes = PatchedSolution.instrument(mutant.compileFiles(sources, folder));
+    Path classes = SolutionSources.instrument(SolutionSources.compileFiles(sources, folder));
     return log(classes, mutant.detector());
   }
 

@@ -9,7 +9,7 @@ import mutants.Patch;
 import mutants.PatchedSolution;
 
 /** Lists the correct variants, in the order in which {@code make correct-variants} runs them. */
-public final class CorrectVariants {
+final class CorrectVariants {
 
   private CorrectVariants() {}
 
@@ -47,14 +47,5 @@ public final class CorrectVariants {
     return new CorrectVariant(
         PatchedSolution.ofReference("after-3b-backtracks-by-one-per-heartbeat", patches),
         PartialSolutions.testsUpTo("3B"));
-  }
-
-  /**
-   * The patches that turn the reference into the variant with this title.
-   *
-   * @throws IllegalArgumentException if there is no such variant
-   */
-  public static List<Patch> patchesOf(String title) {
-    return PatchedSolution.named(title, Catalog.variants()).patches();
   }
 }

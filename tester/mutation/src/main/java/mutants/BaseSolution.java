@@ -1,11 +1,12 @@
 package mutants;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.solution.KitFiles;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * A solution that patches apply to. All but the skeleton are correct, each with its own style of
@@ -44,11 +45,10 @@ enum BaseSolution {
   }
 
   /** The files that a student would have written, relative to the root. */
-  List<Path> files() throws IOException {
-    return switch (this) {
-      case REFERENCE -> SolutionSources.studentFiles();
-      case MONITORS, EXECUTORS, DRAWN, PRODUCTION, SKELETON ->
-          FileTree.files(root).stream().map(root::relativize).toList();
-    };
+  List<Path> files() {
+    return Failable.get(() -> FileTree.files(root)).stream()
+        .map(root::relativize)
+        .filter(file -> this != REFERENCE || !KitFiles.isContract(file))
+        .toList();
   }
 }

@@ -9,10 +9,12 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import labkit.Lab;
 import labkit.SourceText;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
 import mutants.Detector.Symptom;
+import org.apache.commons.lang3.Validate;
 
 /** Parses one file of the {@link Catalog}. docs/contributors/mutants.md describes the format. */
 final class CatalogFile {
@@ -111,14 +113,9 @@ final class CatalogFile {
     }
     return switch (entry.key) {
       case "in" -> solution.onTopOf(PatchedSolution.named(entry.value, others));
-      case "test" ->
-          solution.with(
-              parseDetector(Symptom.FAILURE, entry.value, solution.detector().labelRules()));
-      case "warning" ->
-          solution.with(
-              parseDetector(Symptom.WARNING, entry.value, solution.detector().labelRules()));
-      case "race" ->
-          solution.with(parseDetector(Symptom.RACE, entry.value, solution.detector().labelRules()));
+      case "test" -> withDetector(solution, Symptom.FAILURE, entry.value);
+      case "warning" -> withDetector(solution, Symptom.WARNING, entry.value);
+      case "race" -> withDetector(solution, Symptom.RACE, entry.value);
       case "names", "near", "misleads" -> {
         Label label = Label.valueOf(entry.key.toUpperCase(Locale.ROOT));
         yield solution.with(solution.detector().with(LabelRule.parse(label, entry.value)));
@@ -136,13 +133,12 @@ final class CatalogFile {
     };
   }
 
-  private static Detector parseDetector(Symptom symptom, String value, List<LabelRule> labelRules) {
-    Matcher words = TEST.matcher(value);
-    if (!words.matches()) {
-      throw new IllegalArgumentException("expected LAB TEST [SEED=NUMBER]");
-    }
+  private static PatchedSolution withDetector(PatchedSolution mutant, Symptom symptom, String run) {
+    Matcher words = TEST.matcher(run);
+    Validate.isTrue(words.matches(), "expected LAB TEST [SEED=NUMBER]");
+    Lab lab = RunnerProcess.lab(words.group(1));
     int seed = words.group(3) == null ? 1 : Integer.parseInt(words.group(3));
-    return new Detector(
-        symptom, RunnerProcess.lab(words.group(1)), words.group(2), seed, labelRules);
+    return mutant.with(
+        new Detector(symptom, lab, words.group(2), seed, mutant.detector().labelRules()));
   }
 }

@@ -1,7 +1,5 @@
 package mutants;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -128,12 +126,8 @@ record Citations(String mutant, Set<Method> faulty, List<Method> cited, List<Met
 
   private static Stream<Path> filesOf(PatchedSolution mutant) {
     Set<String> unused = mutant.detector().lab().otherPackages();
-    try {
-      return mutant.base().files().stream()
-          .filter(file -> !unused.contains(file.getName(0).toString()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return mutant.base().files().stream()
+        .filter(file -> !unused.contains(file.getName(0).toString()));
   }
 
   boolean citesFaultyMethod() {

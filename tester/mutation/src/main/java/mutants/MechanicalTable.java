@@ -21,6 +21,7 @@ import mutants.Detector.Symptom;
 import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalSearch.Result;
 import mutants.Survivors.Category;
+import org.apache.commons.lang3.Validate;
 
 /**
  * {@code make mechanical-mutants}: runs each lab's graded tests on its mechanical mutants, and
@@ -52,6 +53,7 @@ final class MechanicalTable {
   private final TableOptions options;
   private final Survivors survivors = Survivors.read();
   private final KnownFailures knownFailures = KnownFailures.read();
+  private final TestList testList = TestList.read(ProjectLayout.CURRENT);
   private final List<MutatedLab> labs = MutatedLab.all();
   private final List<MechanicalMutant> all =
       labs.stream().flatMap(lab -> lab.mutants().stream()).toList();
@@ -95,17 +97,15 @@ final class MechanicalTable {
   /** Replays the caught mutants whose turn it is, as a student would. */
   private List<Citations> scoreReports(List<Result> results) throws Exception {
     List<Result> caught = results.stream().filter(it -> it.caughtBy().isPresent()).toList();
-    TestList testList = TestList.read(ProjectLayout.CURRENT);
     List<MutantSearch> replays =
         options.printRows(
             isSpecific(options) ? caught : Week.current().shareOf(caught, WEEKS_TO_SCORE_REPORTS),
-            result -> replay(result.mutant(), result.caughtBy().orElseThrow(), testList),
+            result -> replay(result.mutant(), result.caughtBy().orElseThrow()),
             replay -> options.showOutput ? MutantTable.reportOf(replay) : "");
     return replays.stream().flatMap(replay -> replay.citations().stream()).toList();
   }
 
-  private MutantSearch replay(MechanicalMutant mutant, TestSeed run, TestList testList)
-      throws IOException {
+  private MutantSearch replay(MechanicalMutant mutant, TestSeed run) throws IOException {
     MutatedLab lab =
         labs.stream().filter(it -> it.mutants().contains(mutant)).findFirst().orElseThrow();
     Detector detector =
@@ -155,14 +155,12 @@ final class MechanicalTable {
   /** Samples by hash, so that a larger sample includes a smaller one and reuses its runs. */
   static List<MechanicalMutant> select(List<MechanicalMutant> all, TableOptions options) {
     for (String scope : options.titles) {
-      if (all.stream().noneMatch(mutant -> mutant.isIn(scope))) {
-        throw new IllegalArgumentException(
-            "no mutants in " + scope + "; name a package, class or method, such as raft.Log.merge");
-      }
+      Validate.isTrue(
+          all.stream().anyMatch(mutant -> mutant.isIn(scope)),
+          "no mutants in %s; name a package, class or method, such as raft.Log.merge",
+          scope);
     }
-    if (options.sampleSize < 1) {
-      throw new IllegalArgumentException("a sample needs at least one mutant");
-    }
+    Validate.isTrue(options.sampleSize >= 1, "a sample needs at least one mutant");
     return options.inShard(
         all.stream()
             .filter(mutant ->
@@ -178,11 +176,10 @@ final class MechanicalTable {
     if (mutants.isEmpty()) {
       return List.of();
     }
-    TestList testList = TestList.read(ProjectLayout.CURRENT);
     String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
     Pattern wanted = Pattern.compile(options.tests.orElse(""));
     List<PlannedTest> tests =
-        gradedTests(lab, testList).filter(test -> wanted.matcher(test.name()).find()).toList();
+        gradedTests(lab).filter(test -> wanted.matcher(test.name()).find()).toList();
     if (tests.isEmpty()) {
       throw new IllegalArgumentException(
           "no graded test of Lab " + lab.number() + " matches " + wanted);
@@ -220,7 +217,7 @@ final class MechanicalTable {
   }
 
   /** Lab 3 has one deadline that it leaves to a test of Lab 4. */
-  private static Stream<PlannedTest> gradedTests(MutatedLab lab, TestList testList) {
+  private Stream<PlannedTest> gradedTests(MutatedLab lab) {
     Stream<PlannedTest> own = DefaultPlan.of(testList, List.of(lab.number())).tests();
     return lab.number().equals("3")
         ? Stream.concat(own, DefaultPlan.of(testList, List.of("4B")).test("TestSpeed4B").stream())

@@ -5,19 +5,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.FileTree;
 import labkit.Lab;
 import labkit.mutation.CheckedRun;
 import labkit.mutation.InnocentLayer;
 import labkit.runner.ChildProcess;
-import labkit.usercode.ClassList;
-import labkit.usercode.SolutionSource;
 import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.workers.WorkerMain;
 import org.apache.commons.lang3.Validate;
@@ -27,7 +23,6 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
   static final String DRAWN = "drawn";
 
   private static final Path CATALOG = Path.of("tester/mutation/catalog");
-  private static final Path DRAWN_ROOT = Path.of("src/test/fixtures", DRAWN);
 
   static List<MixedSolution> all() throws IOException {
     return Files.readAllLines(CATALOG.resolve("report-checks.txt")).stream()
@@ -62,51 +57,39 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
     return file.startsWith("raft");
   }
 
-  /** By path, the text of each file that the lab needs. */
+  /** By path, the text of each file. */
   Map<Path, String> sources() throws IOException {
     boolean suppliesRaft = innocent() != InnocentLayer.SERVICE;
-    Map<Path, String> sources = sourcesOf(mutant);
+    Map<Path, String> sources = mutant.sources();
     sources.keySet().removeIf(file -> isRaft(file) == suppliesRaft);
-    Map<Path, String> correct = sourcesOfDesign();
+    Map<Path, String> correct = correctDesign().sources();
     Set<String> labPackages = Lab.allPackages(lab.project()); // the others hold its helpers
     correct
         .keySet()
         .removeIf(file ->
             isRaft(file) != suppliesRaft && labPackages.contains(file.getName(0).toString()));
     sources.putAll(correct);
-    Set<String> unused = lab.otherPackages();
-    sources.keySet().removeIf(file -> unused.contains(file.getName(0).toString()));
+
     return sources;
   }
 
-  private Map<Path, String> sourcesOfDesign() throws IOException {
-    if (design.equals(DRAWN)) {
-      Map<Path, String> sources = new HashMap<>();
-      for (Path file : FileTree.files(DRAWN_ROOT)) {
-        sources.put(DRAWN_ROOT.relativize(file), Files.readString(file));
-      }
-      return sources;
-    }
+  private PatchedSolution correctDesign() throws IOException {
     List<PatchedSolution> known = new ArrayList<>(Catalog.bases());
+    known.add(PatchedSolution.of(BaseSolution.DRAWN));
     known.addAll(Catalog.variants());
     known.addAll(CatalogFile.read(CATALOG.resolve("habits.txt"), known));
-    return sourcesOf(PatchedSolution.named(design, known));
-  }
-
-  private static Map<Path, String> sourcesOf(PatchedSolution solution) throws IOException {
-    Map<Path, String> sources = new HashMap<>();
-    solution.base().files().forEach(file -> sources.put(file, solution.source(file)));
-    return sources;
+    return PatchedSolution.named(design, known);
   }
 
   List<CheckedRun> check(List<Integer> seeds) throws IOException, InterruptedException {
     Path folder = Path.of("target", "report-checks", this + "-" + test);
-    FileTree.delete(folder);
+    Path classes =
+        SolutionSources.instrument(SolutionSources.compileForLab(sources(), lab, folder));
     Path results = folder.resolve("runs.jsonl");
     Path output = folder.resolve("output.log");
     Gson gson = new Gson();
     List<String> command =
-        new ArrayList<>(SimulationWorker.command(Optional.of(compile(folder)), RaceDetection.OFF));
+        new ArrayList<>(SimulationWorker.command(Optional.of(classes), RaceDetection.OFF));
     command.set(command.indexOf(WorkerMain.class.getName()), CheckedRun.class.getName());
     command.add(
         gson.toJson(
@@ -115,7 +98,7 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
                 test,
                 innocent(),
                 seeds,
-                PatchedSolution.sourcesIn(folder).toString(),
+                SolutionSources.sourcesIn(folder).toString(),
                 results.toString())));
     Process process =
         ChildProcess.of(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
@@ -127,18 +110,6 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
     return Files.readAllLines(results).stream()
         .map(it -> gson.fromJson(it, CheckedRun.class))
         .toList();
-  }
-
-  private Path compile(Path folder) throws IOException {
-    List<Path> files = new ArrayList<>();
-    for (Map.Entry<Path, String> source : sources().entrySet()) {
-      Path file = PatchedSolution.sourcesIn(folder).resolve(source.getKey());
-      files.add(Files.writeString(FileTree.withParents(file), source.getValue()));
-    }
-    Path classes = PatchedSolution.compileFiles(toString(), files, folder);
-    ClassList.SOLUTION.write(classes, ClassList.namesIn(classes));
-    SolutionSource.copy(files, classes);
-    return PatchedSolution.instrument(classes);
   }
 
   @Override

@@ -1,11 +1,11 @@
 package mutants;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -104,54 +104,50 @@ final class MutantTable {
   /** It is a regression if a report's first line has none of the labels that are expected. */
   static int reportMislabeled(
       List<MutantSearch> searches, Function<Detector, List<Label>> expected) {
-    List<String> mislabeled = new ArrayList<>();
-    for (MutantSearch search : searches) {
-      Detector detector = search.mutant().detector();
-      search
-          .detection()
-          .filter(_ -> !detector.labels().isEmpty())
-          .map(found -> detector.labelOf(found.firstLine()))
-          .filter(label -> label.filter(expected.apply(detector)::contains).isEmpty())
-          .ifPresent(_ -> mislabeled.add(search.mutant().title()));
-    }
-    return TableOptions.reportFailures("not labeled as in the catalog", mislabeled);
+    return report(
+        "not labeled as in the catalog",
+        searches,
+        (search, detector) ->
+            search.detection().isPresent()
+                && !detector.labels().isEmpty()
+                && search.label().filter(expected.apply(detector)::contains).isEmpty());
   }
 
   /** It is a regression if a mutant survives although its known seed was among those tried. */
   static int reportMissed(List<MutantSearch> searches, int lastSeed) {
-    List<String> missed =
-        searches.stream()
-            .filter(search -> search.detection().isEmpty())
-            .map(MutantSearch::mutant)
-            .filter(mutant -> mutant.detector().seed() <= lastSeed)
-            .map(PatchedSolution::title)
-            .toList();
-    return TableOptions.reportFailures("no longer caught", missed);
+    return report(
+        "no longer caught",
+        searches,
+        (search, detector) -> search.detection().isEmpty() && detector.seed() <= lastSeed);
   }
 
   /** It is a regression if the seed that catches a mutant is not one that the default plan runs. */
   static int reportUngraded(List<MutantSearch> searches, CoursePlan plan) {
-    List<PatchedSolution> ungraded =
-        searches.stream()
-            .filter(search -> search.mutant().detector().failsWithoutRaceDetection())
-            .filter(search ->
-                search
-                    .detection()
-                    .filter(it -> it.seed() > plan.gradedSeeds(it.test()))
-                    .isPresent())
-            .map(MutantSearch::mutant)
-            .toList();
-    return TableOptions.reportFailures("caught only beyond the default plan's seeds", ungraded);
+    return report(
+        "caught only beyond the default plan's seeds",
+        searches,
+        (search, detector) ->
+            detector.failsWithoutRaceDetection()
+                && search.detection().stream()
+                    .anyMatch(it -> it.seed() > plan.gradedSeeds(it.test())));
   }
 
   /** A bug that makes its own test skip most runs would cost no points with few seeds. */
   static int reportHidden(List<MutantSearch> searches) {
-    List<PatchedSolution> hidden =
+    return report(
+        "its test skips most seeds",
+        searches,
+        (search, detector) -> search.skips().isMostlySkipped(detector.test()));
+  }
+
+  private static int report(
+      String problem, List<MutantSearch> searches, BiPredicate<MutantSearch, Detector> hasProblem) {
+    return TableOptions.reportFailures(
+        problem,
         searches.stream()
-            .filter(it -> it.skips().isMostlySkipped(it.mutant().detector().test()))
+            .filter(it -> hasProblem.test(it, it.mutant().detector()))
             .map(MutantSearch::mutant)
-            .toList();
-    return TableOptions.reportFailures("its test skips most seeds", hidden);
+            .toList());
   }
 
   /** Any change to a test or to the scheduler can change which seed fails first. */

@@ -94,12 +94,9 @@ record MutatedLab(
   }
 
   /** Like {@link PatchedSolution#compileIn}. */
-  Path compileIn(Path copy) throws IOException {
-    Path root = PatchedSolution.sourcesIn(copy);
-    List<Path> files = reference.write(root);
-    for (Map.Entry<Path, String> source : sources.entrySet()) {
-      Files.writeString(root.resolve(source.getKey()), source.getValue());
-    }
-    return PatchedSolution.instrument(reference.compileFiles(files, copy));
+  Path compileIn(Path copy) {
+    Map<Path, String> all = reference.sources();
+    all.putAll(sources);
+    return SolutionSources.compile(all, copy);
   }
 }

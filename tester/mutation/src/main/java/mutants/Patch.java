@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.Validate;
 
 /**
  * A text replacement in one file of a solution. Matching ignores differences in whitespace.
@@ -16,9 +17,7 @@ import java.util.stream.Collectors;
 public record Patch(String file, String before, String after, String location) {
 
   public Patch {
-    if (before.isBlank()) {
-      throw new IllegalArgumentException("the patch for " + file + " needs a context line");
-    }
+    Validate.isTrue(!before.isBlank(), "the patch for %s needs a context line", file);
   }
 
   /** A patch that is defined in a test rather than in the catalog. */

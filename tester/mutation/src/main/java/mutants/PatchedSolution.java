@@ -1,31 +1,22 @@
 package mutants;
 
-import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
-import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.grader.grades.ShortHash;
 import labkit.solution.AllowList;
 import labkit.solution.Finding;
-import labkit.solution.TaskInstrumenter;
 import labkit.solution.Verifier;
-import labkit.usercode.ClassList;
-import labkit.usercode.SolutionSource;
+import org.apache.commons.lang3.Validate;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * A base solution with patches: a mutant, a correct variant, or a solution that lacks some parts.
@@ -59,13 +50,13 @@ public record PatchedSolution(
   }
 
   /**
-   * Finds a solution by title.
+   * Finds a solution by title, which is its {@code toString}.
    *
    * @throws IllegalArgumentException if there is none
    */
-  public static PatchedSolution named(String title, List<PatchedSolution> all) {
+  public static <S> S named(String title, List<S> all) {
     return all.stream()
-        .filter(each -> each.title.equals(title))
+        .filter(each -> each.toString().equals(title))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("unknown solution: " + title));
   }
@@ -91,17 +82,13 @@ public record PatchedSolution(
   }
 
   /** Compiles and instruments the solution as make does, and returns its class folder. */
-  Path compile() {
+  public Path compile() {
     return compileIn(COPIES.resolve(title));
   }
 
   /** Like {@link #compile}, but puts the src and classes folders in {@code copy}. */
   public Path compileIn(Path copy) {
-    try {
-      return instrument(compileFiles(write(sourcesIn(copy)), copy));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return SolutionSources.compile(sources(), copy);
   }
 
   /**
@@ -111,87 +98,34 @@ public record PatchedSolution(
    *     bug should see a failing test rather than a refusal
    */
   Path compileAndVerifyItsLab() {
-    Path copy = folderOfItsLab();
-    Path root = sourcesIn(copy);
-    try {
-      FileTree.delete(copy);
-      Set<String> skipped = detector.lab().otherPackages();
-      List<Path> files =
-          write(root).stream()
-              .filter(file -> !skipped.contains(root.relativize(file).getName(0).toString()))
-              .toList();
-      Path classes = compileFiles(files, copy);
+    return Failable.get(() -> {
+      Path classes = SolutionSources.compileForLab(sources(), detector.lab(), folderOfItsLab());
       List<Finding> rejections = Verifier.verify(AllowList.read(ProjectLayout.CURRENT), classes);
-      if (!rejections.isEmpty()) {
-        throw new IllegalStateException("the verifier rejects " + title + ": " + rejections);
-      }
-      ClassList.SOLUTION.write(classes, ClassList.namesIn(classes));
-      SolutionSource.copy(files, classes);
-      return instrument(classes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+      Validate.validState(rejections.isEmpty(), "the verifier rejects %s: %s", title, rejections);
+      return SolutionSources.instrument(classes);
+    });
   }
 
   Path folderOfItsLab() {
     return COPIES.resolve(detector.lab().name()).resolve(title);
   }
 
-  /** Instruments a class folder in place, and returns it. */
-  static Path instrument(Path classes) {
-    String classPath = System.getProperty("java.class.path");
-    try {
-      TaskInstrumenter.instrumentFolder(
-          classes, Arrays.stream(classPath.split(File.pathSeparator)).map(Path::of).toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return classes;
-  }
-
-  /** Compiles files that {@link #write} has written, and returns the class folder. */
-  Path compileFiles(List<Path> sourceFiles, Path copy) throws IOException {
-    return compileFiles(title, sourceFiles, copy);
-  }
-
-  static Path compileFiles(String title, List<Path> sourceFiles, Path copy) throws IOException {
-    Path classes = copy.resolve("classes");
-    StringWriter messages = new StringWriter();
-    List<String> options =
-        List.of("-g", "-parameters", "-proc:none", "-nowarn", "-d", classes.toString());
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-      Files.createDirectories(classes);
-      var sources = files.getJavaFileObjectsFromPaths(sourceFiles);
-      if (!compiler.getTask(messages, files, null, options, null, sources).call()) {
-        throw new IllegalStateException(title + " does not compile:\n" + messages);
-      }
-    }
-    return classes;
-  }
-
-  static Path sourcesIn(Path copy) {
-    return copy.resolve("src");
-  }
-
   /** Writes the source files, and returns their paths. */
   public List<Path> write(Path sourceRoot) throws IOException {
-    List<Path> sources = new ArrayList<>();
-    for (Path file : base.files()) {
-      Path source = sourceRoot.resolve(file);
-      Files.createDirectories(source.getParent());
-      Files.writeString(source, source(file));
-      sources.add(source);
-    }
-    return sources;
+    return SolutionSources.write(sources(), sourceRoot);
   }
 
-  String hash() throws IOException {
+  String hash() {
     ShortHash hash = new ShortHash();
-    for (Path file : base.files()) {
-      hash.add(file.toString()).add(source(file));
-    }
+    sources().forEach((file, text) -> hash.add(file.toString()).add(text));
     return hash.toString();
+  }
+
+  /** By its path below the source root, the text of each file. */
+  Map<Path, String> sources() {
+    Map<Path, String> sources = new TreeMap<>();
+    base.files().forEach(file -> sources.put(file, source(file)));
+    return sources;
   }
 
   /**
@@ -200,12 +134,7 @@ public record PatchedSolution(
    * @throws IllegalArgumentException if a patch does not apply
    */
   String source(Path file) {
-    String source;
-    try {
-      source = Files.readString(base.root().resolve(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String source = Failable.get(() -> Files.readString(base.root().resolve(file)));
     for (Patch patch : patches) {
       if (file.equals(Path.of(patch.file()))) {
         source = patch.applyTo(source);
@@ -218,7 +147,7 @@ public record PatchedSolution(
   static String withoutAssertions(String source) {
     return ASSERTION
         .matcher(source)
-        .replaceAll((MatchResult found) -> NOT_NEWLINE.matcher(found.group()).replaceAll(""));
+        .replaceAll(found -> NOT_NEWLINE.matcher(found.group()).replaceAll(""));
   }
 
   @Override

@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import labkit.cluster.ProcessMode;
 import labkit.events.MessageDetail;
 import labkit.execution.Failure;
 import labkit.script.ScriptCommand;
@@ -14,13 +12,9 @@ import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.simulator.choices.InjectionList;
 import labkit.verdict.ReplayLine;
-import labkit.verdict.Task;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WantedFiles;
-import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.Minimization;
-import labkit.verdict.WorkerSetup.RaceDetection;
-import labkit.workers.Worker;
 
 /**
  * Checks whether the script that the kit generates from a mutant's failure reproduces it.
@@ -31,6 +25,7 @@ import labkit.workers.Worker;
  * @param inReference how it fails on the reference; should be empty
  */
 record ReproScriptCheck(
+    PatchedSolution mutant,
     Failure failure,
     Optional<ScriptFile> script,
     Optional<Failure> inMutant,
@@ -39,51 +34,36 @@ record ReproScriptCheck(
   private static final Path FOLDER = Path.of("target", "mutants", "scripts");
 
   /** Runs the test that catches a mutant, and then the generated script. */
-  static ReproScriptCheck run(PatchedSolution mutant)
-      throws IOException, ScriptException, Worker.NotStartedException {
+  static ReproScriptCheck run(PatchedSolution mutant) throws IOException, ScriptException {
     Path classes = mutant.compile();
     Path timeline = FOLDER.resolve(mutant.title() + ".html");
     Path file = FOLDER.resolve(mutant.title() + ScriptFile.EXTENSION);
     Files.deleteIfExists(file);
     Failure failure = runFailingTest(mutant, classes, timeline);
     if (!Files.exists(file)) {
-      return new ReproScriptCheck(failure, Optional.empty(), Optional.empty(), Optional.empty());
+      return new ReproScriptCheck(
+          mutant, failure, Optional.empty(), Optional.empty(), Optional.empty());
     }
     ScriptFile script = ScriptFile.of(file);
     return new ReproScriptCheck(
+        mutant,
         failure,
         Optional.of(script),
         runScript(Optional.of(classes), mutant, script),
         runScript(Optional.empty(), mutant, script));
   }
 
-  private static Failure runFailingTest(PatchedSolution mutant, Path classes, Path timeline)
-      throws Worker.NotStartedException {
+  private static Failure runFailingTest(PatchedSolution mutant, Path classes, Path timeline) {
     Detector detector = mutant.detector();
     String testClass = detector.lab().testClassOf(detector.test());
-    WorkerSetup setup =
-        new WorkerSetup(
-            testClass,
-            /* monitorMode= */ null,
-            WorkerSetup.Tracing.FOR_FAILURES,
-            Set.of(),
-            new WantedFiles(
-                WantedFiles.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT),
-            ProcessMode.NONE,
-            SimulationWorker.simulation(RaceDetection.OFF, "", Minimization.IF_CHEAP),
-            List.of());
+    WantedFiles files =
+        new WantedFiles(
+            WantedFiles.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT);
     ReplayLine replay =
         new ReplayLine("make", "", new ScriptCommand("make", "", ""), testClass, List.of(), "");
-    try (Worker worker =
-        Worker.start(
-            SimulationWorker.command(Optional.of(classes), RaceDetection.OFF),
-            setup,
-            new Worker.Listener() {},
-            SimulationWorker.SILENCE_TIMEOUT)) {
-      return worker
-          .run(new Task(1, detector.test(), detector.seed(), replay))
-          .map(TaskResult::requireFailure)
-          .orElseGet(worker::causeOfDeath);
+    try (SimulationWorker worker =
+        SimulationWorker.forReports(classes, testClass, Minimization.IF_CHEAP, files)) {
+      return worker.run(detector.test(), detector.seed(), replay).requireFailure();
     }
   }
 

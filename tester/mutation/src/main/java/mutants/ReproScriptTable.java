@@ -15,8 +15,6 @@ final class ReproScriptTable {
 
   private ReproScriptTable() {}
 
-  private record Row(PatchedSolution mutant, ReproScriptCheck check) {}
-
   public static void main(String[] arguments) throws Exception {
     TableOptions.run(arguments, ReproScriptTable::print);
   }
@@ -24,15 +22,13 @@ final class ReproScriptTable {
   static int print(TableOptions options) throws Exception {
     System.out.println("| mutant | script actions | on the mutant | on the reference |");
     System.out.println("| --- | ---: | --- | --- |");
-    List<Row> rows =
+    List<ReproScriptCheck> rows =
         options.printRows(
-            options.selectedFailingMutants(),
-            mutant -> new Row(mutant, ReproScriptCheck.run(mutant)),
-            ReproScriptTable::format);
+            options.selectedFailingMutants(), ReproScriptCheck::run, ReproScriptTable::format);
     System.out.println();
-    for (Lab lab : rows.stream().map(row -> row.mutant.detector().lab()).distinct().toList()) {
-      List<Row> labRows =
-          rows.stream().filter(row -> row.mutant.detector().lab().equals(lab)).toList();
+    for (Lab lab : rows.stream().map(row -> row.mutant().detector().lab()).distinct().toList()) {
+      List<ReproScriptCheck> labRows =
+          rows.stream().filter(row -> row.mutant().detector().lab().equals(lab)).toList();
       System.out.printf(
           Locale.ROOT,
           "%s: %d scripts, %d fail, %d reproduce the original failure%n",
@@ -44,14 +40,14 @@ final class ReproScriptTable {
     return count(rows, check -> check.inReference().isPresent()) == 0 ? 0 : 1;
   }
 
-  private static long count(List<Row> rows, Predicate<ReproScriptCheck> filter) {
-    return rows.stream().map(Row::check).filter(filter).count();
+  private static long count(List<ReproScriptCheck> rows, Predicate<ReproScriptCheck> filter) {
+    return rows.stream().filter(filter).count();
   }
 
-  private static String format(Row row) {
-    ReproScriptCheck check = row.check;
+  private static String format(ReproScriptCheck check) {
+
     if (check.script().isEmpty()) {
-      return "| `%s` | no script | | |".formatted(row.mutant.title());
+      return "| `%s` | no script | | |".formatted(check.mutant());
     }
     String result =
         check.reproducesFailure()
@@ -59,7 +55,7 @@ final class ReproScriptTable {
             : check.inMutant().map(Failure::groupingKey).map("fails: "::concat).orElse("passes");
     return "| `%s` | %d | %s | %s |"
         .formatted(
-            row.mutant.title(),
+            check.mutant(),
             check.script().get().actions().size(),
             result.replace("|", "\\|"),
             check.inReference().map(Failure::summary).orElse("passes"));

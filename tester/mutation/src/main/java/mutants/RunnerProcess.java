@@ -1,7 +1,5 @@
 package mutants;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,21 +12,15 @@ import labkit.runner.ChildProcess;
 import labkit.runner.Main;
 import labkit.workers.Jvm;
 import labkit.workers.Jvm.Cache;
+import org.apache.commons.lang3.ArrayUtils;
+import org.apache.commons.lang3.function.Failable;
 
 /** Starts the runner in a separate process, to capture its output as a student would see it. */
-final class RunnerProcess {
+public final class RunnerProcess {
 
-  private static final List<Lab> LABS = labs();
+  private static final List<Lab> LABS = Failable.get(() -> Lab.all(ProjectLayout.CURRENT));
 
   private RunnerProcess() {}
-
-  private static List<Lab> labs() {
-    try {
-      return Lab.all(ProjectLayout.CURRENT);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   /**
    * The lab with this make target.
@@ -57,12 +49,23 @@ final class RunnerProcess {
     command.addAll(List.of("-target", lab.name()));
     command.addAll(List.of(flags));
     command.addAll(List.of("-run", tests, lab.testClass()));
-    try {
+    return Failable.get(() -> {
       Process process = ChildProcess.of(command).redirectErrorStream(true).start();
       process.getOutputStream().close();
       return process.inputReader(StandardCharsets.UTF_8).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    });
+  }
+
+  /**
+   * Simulates a test on a range of seeds until one fails, and returns the runner's output.
+   *
+   * @param target a make target, such as raft1
+   * @param flags extra flags for the runner
+   */
+  public static List<String> sweep(
+      Path classes, String target, String test, int firstSeed, int lastSeed, String... flags) {
+    String[] all =
+        ArrayUtils.addAll(flags, "-seeds", firstSeed + "-" + lastSeed, "-j", "1", "-failfast");
+    return run(Optional.of(classes), lab(target), "^(" + test + ")$", all);
   }
 }

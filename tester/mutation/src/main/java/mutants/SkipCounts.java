@@ -1,7 +1,5 @@
 package mutants;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -11,9 +9,11 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.grader.grades.StoredRun;
 import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * Counts one solution's skipped runs. A skip costs no points, so a test that always skips checks
@@ -70,14 +70,9 @@ public final class SkipCounts {
 
   /** Each line is a solution's title, a colon and its tests. */
   private static List<String> expectedFor(String solution) {
-    try {
-      return Files.readAllLines(EXPECTED).stream()
-          .filter(line -> line.startsWith(solution + ":"))
-          .flatMap(
-              line -> List.of(StringUtils.split(StringUtils.substringAfter(line, ":"))).stream())
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Failable.get(() -> Files.readAllLines(EXPECTED)).stream()
+        .filter(line -> line.startsWith(solution + ":"))
+        .flatMap(line -> Stream.of(StringUtils.split(StringUtils.substringAfter(line, ":"))))
+        .toList();
   }
 }

@@ -7,13 +7,12 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +25,7 @@ record SourceMethod(String name, long firstLine, long lastLine, String code) {
 
   static List<SourceMethod> allIn(String source) {
     JavacTask task = parserOf(source);
-    CompilationUnitTree unit;
-    try {
-      unit = task.parse().iterator().next();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    CompilationUnitTree unit = Failable.get(task::parse).iterator().next();
     SourcePositions positions = Trees.instance(task).getSourcePositions();
     List<SourceMethod> methods = new ArrayList<>();
     new TreeScanner<@Nullable Void, String>() {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
+import org.apache.commons.lang3.function.FailableFunction;
 import org.apache.commons.lang3.math.NumberUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -55,11 +56,6 @@ public final class TableOptions {
   /** A program's body, which returns its exit status. */
   public interface Program {
     int run(TableOptions options) throws Exception;
-  }
-
-  /** Computes the result for one row of a table. */
-  public interface Measurement<S, R> {
-    R measure(S solution) throws Exception;
   }
 
   /** Parses the arguments, runs the program, and exits with its status. */
@@ -110,15 +106,10 @@ public final class TableOptions {
    * @throws IllegalArgumentException if a title is unknown
    */
   public <S> List<S> select(List<S> all) {
-    List<S> selected = new ArrayList<>();
-    for (String title : titles) {
-      selected.add(
-          all.stream()
-              .filter(each -> each.toString().equals(title))
-              .findFirst()
-              .orElseThrow(() -> new IllegalArgumentException("unknown solution: " + title)));
-    }
-    return inShard(titles.isEmpty() ? all : selected);
+    return inShard(
+        titles.isEmpty()
+            ? all
+            : titles.stream().map(it -> PatchedSolution.named(it, all)).toList());
   }
 
   <S> List<S> inShard(List<S> all) {
@@ -152,12 +143,13 @@ public final class TableOptions {
 
   /** Measures the solutions in parallel, and prints their rows in the original order. */
   public <S, R> List<R> printRows(
-      List<S> solutions, Measurement<S, R> measurement, Function<R, String> row) throws Exception {
+      List<S> solutions, FailableFunction<S, R, Exception> measurement, Function<R, String> row)
+      throws Exception {
     List<R> results = new ArrayList<>();
     try (ExecutorService workers = Executors.newFixedThreadPool(parallelism)) {
       List<Future<R>> started =
           solutions.stream()
-              .map(solution -> workers.submit(() -> measurement.measure(solution)))
+              .map(solution -> workers.submit(() -> measurement.apply(solution)))
               .toList();
       for (Future<R> each : started) {
         results.add(each.get());

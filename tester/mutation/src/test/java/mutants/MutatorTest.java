@@ -41,7 +41,7 @@ class MutatorTest {
   void eachMutantChangesOnlyTheCallsThatTriggerIt(@TempDir Path folder) throws Exception {
     List<MechanicalMutant> mutants = new ArrayList<>();
     Path file = Files.writeString(folder.resolve("Step.java"), Mutator.plant(SOURCE, mutants));
-    Path classes = PatchedSolution.of(BaseSolution.REFERENCE).compileFiles(List.of(file), folder);
+    Path classes = SolutionSources.compileFiles(List.of(file), folder);
     MutantSwitch mutantSwitch = new MutantSwitch(folder.resolve("switch"));
     mutantSwitch.install();
     List<String> results = new ArrayList<>();

@@ -2,14 +2,14 @@ package labkit.monitors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import correct.CorrectVariants;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.MoreOf;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
-import mutants.PatchedReference;
+import mutants.PatchedSolution;
+import mutants.RunnerProcess;
 import mutants.Week;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,10 +49,13 @@ class StrictMonitorsTest {
   })
   @MoreOf("strictModeFailsOnAViolationAlone")
   void reportsNothingForACorrectVariant(String variant, String target, String tests) {
-    Path classes = PatchedReference.compile(variant, CorrectVariants.patchesOf(variant));
+    Path classes =
+        PatchedSolution.ofReference(
+                variant, PatchedSolution.named(variant, Catalog.variants()).patches())
+            .compile();
     List<Integer> seeds = Week.current().shareOf(List.of(1, 2, 3, 4, 5, 6, 7, 8), 4);
     assertThat(
-            PatchedReference.sweep(
+            RunnerProcess.sweep(
                 classes, target, tests, seeds.getFirst(), seeds.getLast(), "-monitors", "strict"))
         .contains("PASS")
         .noneMatch(line -> line.contains("FAILED"));
@@ -60,8 +63,9 @@ class StrictMonitorsTest {
 
   private static List<String> runBasicAgree(String... flags) {
     Path classes =
-        PatchedReference.compile(
-            "monitor-strict", Catalog.mutant("entries-not-persisted").patches());
-    return PatchedReference.sweep(classes, "raft1", "TestBasicAgree3B", 1, 1, flags);
+        PatchedSolution.ofReference(
+                "monitor-strict", Catalog.mutant("entries-not-persisted").patches())
+            .compile();
+    return RunnerProcess.sweep(classes, "raft1", "TestBasicAgree3B", 1, 1, flags);
   }
 }

@@ -1,7 +1,5 @@
 package labkit.mutation;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -36,6 +34,7 @@ import java.util.stream.Stream;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.fields.RunningThread;
+import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,34 +118,28 @@ public final class LineTrace implements AutoCloseable {
     ClassModel type = format.parse(bytes);
     String file =
         type.findAttribute(Attributes.sourceFile()).orElseThrow().sourceFile().stringValue();
-    try {
-      List<String> source =
-          Files.readAllLines(
-              sources.resolve(type.thisClass().asInternalName()).resolveSibling(file));
-      return format.transformClass(
-          type,
-          (builder, member) -> {
-            if (member instanceof MethodModel method) {
-              String name =
-                  type.thisClass().name() + "." + method.methodName() + method.methodType();
-              FIELDS_BY_METHOD.put(
-                  name,
-                  method.code().stream()
-                      .flatMap(CodeModel::elementStream)
-                      .flatMap(it ->
-                          it instanceof FieldInstruction field
-                              ? Stream.of(field.name().stringValue())
-                              : Stream.empty())
-                      .collect(Collectors.toSet()));
-              builder.transformMethod(
-                  method, MethodTransform.transformingCode(new Probes(file, name, source)));
-            } else {
-              builder.with(member);
-            }
-          });
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path path = sources.resolve(type.thisClass().asInternalName()).resolveSibling(file);
+    List<String> source = Failable.get(() -> Files.readAllLines(path));
+    return format.transformClass(
+        type,
+        (builder, member) -> {
+          if (member instanceof MethodModel method) {
+            String name = type.thisClass().name() + "." + method.methodName() + method.methodType();
+            FIELDS_BY_METHOD.put(
+                name,
+                method.code().stream()
+                    .flatMap(CodeModel::elementStream)
+                    .flatMap(it ->
+                        it instanceof FieldInstruction field
+                            ? Stream.of(field.name().stringValue())
+                            : Stream.empty())
+                    .collect(Collectors.toSet()));
+            builder.transformMethod(
+                method, MethodTransform.transformingCode(new Probes(file, name, source)));
+          } else {
+            builder.with(member);
+          }
+        });
   }
 
   private static final class Probes implements CodeTransform {

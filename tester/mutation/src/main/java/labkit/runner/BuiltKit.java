@@ -1,13 +1,12 @@
 package labkit.runner;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.KitJar;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * Class paths for the JVMs that tests start. They name kit.jar, as a user's does, because the JVM
@@ -49,10 +48,6 @@ public final class BuiltKit {
   }
 
   private static String read(String name) {
-    try {
-      return Files.readString(KitJar.HOME.target().resolve(name)).strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Failable.get(() -> Files.readString(KitJar.HOME.target().resolve(name))).strip();
   }
 }

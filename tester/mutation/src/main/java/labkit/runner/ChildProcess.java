@@ -1,17 +1,16 @@
 package labkit.runner;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.command.Variables;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * Starts processes for tests, without the environment variables that configure a run. Otherwise
@@ -55,6 +54,7 @@ public final class ChildProcess {
   private static final Pattern HAS_DEFAULT = Pattern.compile("(?m)^([A-Z][A-Z0-9_]*) \\?=");
   private static final Pattern ASSIGNED =
       Pattern.compile("(?m)^(?:export )?([A-Z][A-Z0-9_]*) *:?=");
+  private static final Pattern EXPORTED = Pattern.compile("(?m)^export ([A-Z_]+)");
 
   private ChildProcess() {}
 
@@ -79,27 +79,19 @@ public final class ChildProcess {
   // A Makefile reads a variable from the environment if it never assigns it, only gives it a
   // default, or exports it to the runner.
   private static Set<String> makefileVariables() {
-    List<String> texts = MAKEFILES.stream().map(ChildProcess::read).toList();
-    Set<String> assigned = names(texts, ASSIGNED);
+    List<String> texts =
+        MAKEFILES.stream().map(Failable.<Path, String>asFunction(Files::readString)).toList();
     Set<String> variables = new HashSet<>(names(texts, USED));
-    variables.removeAll(assigned);
+    variables.removeAll(names(texts, ASSIGNED));
     variables.addAll(names(texts, HAS_DEFAULT));
-    texts.stream()
-        .flatMap(text -> Pattern.compile("(?m)^export ([A-Z_]+)").matcher(text).results())
-        .forEach((MatchResult exported) -> variables.add(exported.group(1)));
+    variables.addAll(names(texts, EXPORTED));
     return variables;
   }
 
   private static Set<String> names(List<String> texts, Pattern pattern) {
-    Stream<MatchResult> found = texts.stream().flatMap(text -> pattern.matcher(text).results());
-    return new HashSet<>(found.map((MatchResult result) -> result.group(1)).toList());
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return texts.stream()
+        .flatMap(text -> pattern.matcher(text).results())
+        .map(result -> result.group(1))
+        .collect(Collectors.toSet());
   }
 }

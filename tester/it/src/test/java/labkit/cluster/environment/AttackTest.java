@@ -9,7 +9,8 @@ import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
 import mutants.Patch;
-import mutants.PatchedReference;
+import mutants.PatchedSolution;
+import mutants.RunnerProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class AttackTest {
 
   @Test
   void failsIfATargetedFaultCausesVisibleHarm() {
-    Path classes = PatchedReference.compile("attack-harm", List.of(PERSISTS_LATE));
+    Path classes = PatchedSolution.ofReference("attack-harm", List.of(PERSISTS_LATE)).compile();
     assertThat(sweep(classes, TORTURE_TEST, LUCKY_SEED, "-monitors", "explain")).contains("PASS");
 
     assertThat(String.join("\n", sweep(classes, TORTURE_TEST, LUCKY_SEED)))
@@ -65,8 +66,9 @@ class AttackTest {
   @MoreOf("failsIfATargetedFaultCausesVisibleHarm")
   void exploitsAnAcknowledgedEntryThatALogRepairLoses() {
     Path classes =
-        PatchedReference.compile(
-            "attack-repair", Catalog.mutant("truncates-to-commit-index").patches());
+        PatchedSolution.ofReference(
+                "attack-repair", Catalog.mutant("truncates-to-commit-index").patches())
+            .compile();
     assertThat(sweep(classes, "TestTortureCommits", 1, "-monitors", "explain")).contains("PASS");
 
     assertThat(sweep(classes, "TestTortureCommits", 1))
@@ -81,7 +83,8 @@ class AttackTest {
             "raft/AppendEntriesReply.java",
             "return new AppendEntriesReply(term, true, 0, NO_TERM);",
             "return new AppendEntriesReply(term - 1, true, 0, NO_TERM);");
-    Path classes = PatchedReference.compile("attack-harmless", List.of(repliesWithOldTerm));
+    Path classes =
+        PatchedSolution.ofReference("attack-harmless", List.of(repliesWithOldTerm)).compile();
     List<String> printed = sweep(classes, "TestTortureMix3C");
     assertThat(printed).contains("PASS");
     assertThat(String.join("\n", printed))
@@ -94,7 +97,7 @@ class AttackTest {
   void part3BTestsDoNotRequirePersistence() {
     Patch savesNothing =
         new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");
-    Path classes = PatchedReference.compile("attack-unsaved", List.of(savesNothing));
+    Path classes = PatchedSolution.ofReference("attack-unsaved", List.of(savesNothing)).compile();
     assertThat(sweep(classes, "TestTortureStarts3B|TestTortureLag3B"))
         .contains("PASS")
         .noneMatch(line -> line.contains("note:"))
@@ -108,6 +111,6 @@ class AttackTest {
   }
 
   private static List<String> sweep(Path classes, String test, int seed, String... flags) {
-    return PatchedReference.sweep(classes, "torture", test, seed, seed, flags);
+    return RunnerProcess.sweep(classes, "torture", test, seed, seed, flags);
   }
 }
