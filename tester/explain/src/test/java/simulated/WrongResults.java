@@ -147,6 +147,31 @@ public final class WrongResults {
     }
   }
 
+  public static final class Relayed implements Server {
+
+    private int total;
+
+    private void add(int amount) {
+      total = amount; // the bug
+    }
+
+    private void relay(int amount) {
+      add(amount);
+    }
+
+    private void relayAll(List<Integer> amounts) {
+      for (int amount : amounts) {
+        relay(amount);
+      }
+    }
+
+    @Override
+    public int answer(Wire wire) {
+      relayAll(List.of(1, 2));
+      return total;
+    }
+  }
+
   public static final class Remote implements Server {
 
     private int version;

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import labkit.Adaptations;
 import labkit.events.Diagnosis;
 import labkit.events.Event;
@@ -31,13 +30,15 @@ import labkit.usercode.ClassList;
 import labkit.usercode.CodeOrigin;
 import labkit.usercode.SolutionSource;
 import labkit.usercode.UserCode;
+import labkit.verdict.Reruns;
+import labkit.verdict.Task;
 import labkit.verdict.WantedFiles;
 import labkit.verdict.WorkerSetup;
 import org.apache.commons.lang3.Range;
 import org.apache.commons.lang3.StringUtils;
 
 /** Adds to a failure's report the lines of the solution that an {@link Investigation} finds. */
-final class FailureInvestigation {
+record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportDraft report) {
 
   /** With removing the hooks afterward, an ordinary failure takes at most nine more seconds. */
   private static final Duration MIN_CPU_LIMIT = Duration.ofSeconds(8);
@@ -60,23 +61,28 @@ final class FailureInvestigation {
 
   private static final int MIN_SOURCE_LENGTH = 37;
 
-  private FailureInvestigation() {}
-
   static boolean isPossible(WorkerSetup setup) {
     return setup.investigatesFailures() && !ClassList.SOLUTION.read().isEmpty();
   }
 
-  /**
-   * Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline.
-   * {@code replay} repeats the run that produced the log, and returns its failure.
-   */
-  static Report explain(
-      WorkerSetup setup,
-      EventLog log,
-      Investigation.Question question,
-      ReportDraft report,
-      Supplier<Optional<Throwable>> replay) {
-    List<String> classes = usersClasses();
+  /** Repeats the run that the report describes, to find the lines behind its failure. */
+  void explainFailure() {
+    report
+        .evidence()
+        .log()
+        .filter(log -> log.diagnosis().hasListener()) // else the run was too long to trace
+        .ifPresent(
+            log -> report.amendFailure(it -> it.withOwnLines(answer(questionAbout(it, log), log))));
+  }
+
+  /** The same for a violation in a run that has passed. Returns the lines to print. */
+  Report explain(Violation violation) {
+    EventLog log = report.evidence().log().orElseThrow();
+    return answer(questionAbout(violation, log), log);
+  }
+
+  /** Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline. */
+  private Report answer(Investigation.Question question, EventLog log) {
     Set<Product> wanted = EnumSet.noneOf(Product.class);
     Duration cpuLimit =
         Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(report.runCpuTime().multipliedBy(MAX_SLOWDOWN));
@@ -86,7 +92,9 @@ final class FailureInvestigation {
     if (setup.artifacts().timelinePolicy() != WantedFiles.TimelinePolicy.NONE) {
       wanted.add(Product.CODE_TRACE);
     }
-    Investigation.Answer answer = Investigation.answer(question, classes, wanted, cpuLimit, replay);
+    Investigation.Answer answer =
+        Investigation.answer(
+            question, usersClasses(), wanted, cpuLimit, () -> reruns.repeatWithMonitorsOnly(log));
     log.details().attach(CodeTrace.class, answer.trace());
     Lead[] leads = answer.leads().toArray(Lead[]::new);
     log.details().attach(Lead[].class, () -> Optional.of(leads));
@@ -95,14 +103,9 @@ final class FailureInvestigation {
       answer.problem().ifPresent(it -> report.addNote("note: " + it));
     }
     if (!answer.leads().isEmpty()) {
-      lines =
-          answer.leads().stream()
-              .map(FailureInvestigation::describe)
-              .reduce(
-                  lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING),
-                  Report::plus);
+      lines = lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING);
     }
-    return lines;
+    return answer.leads().stream().map(FailureInvestigation::describe).reduce(lines, Report::plus);
   }
 
   private static List<String> usersClasses() {
@@ -111,18 +114,21 @@ final class FailureInvestigation {
         .toList();
   }
 
-  /** Gives the log of a run that has passed a {@link CodeTrace}. {@code replay} repeats the run. */
-  static void recordCode(EventLog log, Runnable replay) {
+  /** Repeats a run that has passed, for its timeline's Code view. */
+  void recordCode() {
+    EventLog log = report.evidence().log().orElse(null);
+    if (log == null || !log.hasServers() || log.details().hasAttachment(CodeTrace.class)) {
+      return;
+    }
     long endNanos = log.entries().stream().mapToLong(RecordedEvent::nanos).max().orElse(0);
+    Runnable replay = () -> reruns.repeatWithMonitorsOnly(log);
     log.details()
         .attach(
             CodeTrace.class,
             Walkthrough.record(usersClasses(), endNanos, MAX_CPU_LIMIT.multipliedBy(2), replay));
   }
 
-  /** For a violation that has not failed its run. */
-  static Investigation.Question questionAbout(
-      Violation violation, String testClass, String test, EventLog log) {
+  private Investigation.Question questionAbout(Violation violation, EventLog log) {
     return new Investigation.Question(
         violation.subjects(),
         Optional.of(violation),
@@ -130,14 +136,13 @@ final class FailureInvestigation {
         Optional.empty(),
         /* hasThrown= */ false,
         violation.harm(),
-        layerOf(Optional.of(violation), testClass),
+        layerOf(Optional.of(violation)),
         violation.text(),
-        test,
+        task.test(),
         violation.nanos());
   }
 
-  static Investigation.Question questionAbout(
-      Failure failure, String testClass, String test, EventLog log) {
+  private Investigation.Question questionAbout(Failure failure, EventLog log) {
     Diagnosis diagnosis = log.diagnosis();
     Optional<Violation> violation = diagnosis.explanation().stream().findFirst();
     List<RecordedEvent> entries = log.entries();
@@ -156,17 +161,17 @@ final class FailureInvestigation {
         diagnosis.openQuestion().filter(_ -> !hasThrown),
         hasThrown,
         failure.harm(),
-        layerOf(violation, testClass),
+        layerOf(violation),
         failure.reason() + " " + violation.map(Violation::text).orElse(""),
-        test,
+        task.test(),
         diagnosis.failureNanos());
   }
 
-  private static Predicate<String> layerOf(Optional<Violation> violation, String testClass) {
+  private Predicate<String> layerOf(Optional<Violation> violation) {
     boolean isInRaft =
         violation.stream()
             .anyMatch(it -> it.kind() != ViolationKind.CUSTOM && !it.kind().isAboveRaft());
-    String lab = isInRaft ? "raft" : StringUtils.substringBefore(testClass, ".");
+    String lab = isInRaft ? "raft" : StringUtils.substringBefore(setup.testClass(), ".");
     Set<String> earlier = EARLIER_LAYERS.getOrDefault(lab, Set.of());
     return name ->
         isInRaft

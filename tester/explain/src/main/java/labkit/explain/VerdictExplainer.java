@@ -100,13 +100,14 @@ final class VerdictExplainer implements Explanation {
     if (setup.fields().isPresent()) {
       reruns.ifPresent(it -> it.recordFields(report.evidence()));
     } else if (FailureInvestigation.isPossible(setup)) {
+      Optional<FailureInvestigation> investigation = reruns.map(this::investigationBy);
       announceOpening(it -> it.only(Role.REMARK, Role.MESSAGE));
-      reruns.ifPresent(it -> it.investigate(report));
+      investigation.ifPresent(FailureInvestigation::explainFailure);
 
       announceOpening(UnaryOperator.identity());
 
       if (report.failure().isEmpty() && setup.artifacts().includesPassingRuns()) {
-        reruns.ifPresent(it -> it.recordCode(report.evidence()));
+        investigation.ifPresent(FailureInvestigation::recordCode);
       }
     }
   }
@@ -130,9 +131,13 @@ final class VerdictExplainer implements Explanation {
     }
     note = note.plus(Role.DIAGNOSIS, Report.INDENT, violation.line());
     if (setup.fields().isEmpty() && FailureInvestigation.isPossible(setup)) {
-      note = note.plus(reruns.investigate(violation, report));
+      note = note.plus(investigationBy(reruns).explain(violation));
     }
     note.rows(Screen.terminalColumns().orElse(Integer.MAX_VALUE)).forEach(progress::print);
+  }
+
+  private FailureInvestigation investigationBy(DiagnosticReruns reruns) {
+    return new FailureInvestigation(reruns.reruns(), setup, task, report);
   }
 
   private void printTranscript(RunEvidence run) {

@@ -138,7 +138,7 @@ final class Activation implements StepHooks.Frame {
       Site.Edge edge = site.exits.get(i);
       if (edge.to.equals(next)) {
         step.exit = edge;
-        edge.firstNanos = edge.count++ == 0 ? step.nanos : edge.firstNanos;
+        edge.firstNanos = Math.min(edge.firstNanos, step.nanos);
       }
     }
     if (site.isBranch()) {

@@ -3,13 +3,10 @@ package labkit.explain.code;
 /**
  * A reason to prefer one of the lines that are connected to the subject. It has a strength between
  * 0 and 1. A line's odds grow exponentially with the weighted sum of its clues.
- * docs/contributors/mutants.md says how the weights were fitted, and how to judge a change.
+ * docs/contributors/mutants.md says where the weights came from, and how to judge a change.
  */
-public enum Clue {
+enum Clue {
   // ---- From the dependencies that connect it to the subject
-
-  /** Some line of its method is in the slice, as one nearly always is in the faulty method. */
-  METHOD_IN_SLICE(1.9),
 
   IN_SLICE(0.5),
 
@@ -27,19 +24,10 @@ public enum Clue {
   /** It wrote into the slice over a value that another method had set, and nothing had read. */
   OVERWROTE_UNREAD_VALUE(7.3),
 
-  // ---- From comparing parts of the run
+  // ---- From when it ran
 
   RAN_NEAR_THE_SYMPTOM(1.2),
   RAN_DURING_HANG(0.6),
-
-  /** A thread has been waiting in its method for a long time. */
-  IN_WAITING_METHOD(1.1),
-
-  /** It has mostly gone one way since the hang began, and rarely did before. */
-  NEW_HABIT(1.1),
-
-  /** Because of such a habit, it keeps assigning the value that a variable already has. */
-  FUTILE_WRITE(4.0),
 
   /** Much other code had run before it first did. */
   FIRST_RAN_LATE(1.3),
@@ -53,17 +41,14 @@ public enum Clue {
   TESTS(1.1),
   COMPARES_ORDER(0.4),
   COMPUTES(1.3),
-  REPEATS_LOOP(-0.5),
-  IN_METHOD_WITH_UNUSED_PARAMETER(2.0),
 
   // ---- From the words that its identifiers share with the report
 
-  CLASS_MATCHES_FAILURE(0.5),
   METHOD_MATCHES_FAILURE(1.0),
   BODY_MATCHES_FAILURE(1.6),
   MATCHES_TEST_NAME(1.7);
 
-  public final double weight;
+  final double weight;
 
   Clue(double weight) {
     this.weight = weight;

@@ -3,6 +3,7 @@ package labkit.explain.code;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
   private static final int MAX_LENGTH = 92;
 
   /** Whether the line has a value to show, without which it would tell nothing. */
-  boolean hasValue(Visit visit) {
+  private static boolean hasValue(Visit visit) {
     Site site = visit.step().site;
     if (site.isEmpty() || site.method.isGenerated()) {
       return false;
@@ -41,6 +42,27 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
             .filter(it -> isScalar(it) || it.isLoss() || it.isCancellation())
             .isPresent()
         || (!isWiring && !values(visit.step()).isEmpty());
+  }
+
+  /** Whether it has a value that made a difference, rather than one that it only passed on. */
+  static boolean hasDecidingValue(Visit visit) {
+    return hasValue(visit)
+        && (visit.write() != null
+            || (visit.skip() != null && visit.step().site.isTest())
+            || values(visit.step()).stream().anyMatch(Facts::isDeciding));
+  }
+
+  /** A method's true or false only repeats which way the line went, and does not say why. */
+  private static boolean isDeciding(Value value) {
+    Expression expression = value.expression;
+    Site site = value.step.site;
+    boolean isUsed = site.computes() || (site.isTest() && expression.hasResult());
+    return switch (expression.kind) {
+      case RETURN -> !value.type.equals(ConstantDescs.CD_boolean);
+      case CALL -> value.isOperand || (isUsed && !value.type.equals(ConstantDescs.CD_boolean));
+      case NEW -> true;
+      default -> isUsed;
+    };
   }
 
   /** Empty if there is neither a remark, which says why the line matters, nor a value. */
@@ -158,7 +180,7 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
   }
 
   private boolean isMissed(Step step) {
-    return symptom.missedChange != null && symptom.missedChange.write.step().equals(step);
+    return symptom.missedChange != null && symptom.missedChange.write().step().equals(step);
   }
 
   private static boolean isScalar(Cell.Write write) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** When and how often each site ran, on the servers that a symptom involves. */
+/** When each site ran, on the servers that a symptom involves. */
 final class History {
 
   private static final int NEVER = -1;
@@ -15,16 +15,13 @@ final class History {
   /** By step, the number of the previous one at the same site and on the same server. */
   private final int[] previous;
 
-  /** By branch and then by exit, how often any server has taken it during the hang. */
-  private final Map<Site, int[]> exitsDuringHang = new HashMap<>();
-
   private final Map<Site, Step> latestInvolved = new HashMap<>();
 
   History(Recording recording, Symptom symptom) {
     List<Step> steps = recording.steps;
     firstNumber = steps.isEmpty() ? 0 : steps.getFirst().number;
     previous = new int[steps.size()];
-    long hangNanos = symptom.stuckSinceNanos.orElse(Long.MAX_VALUE);
+
     Map<Site, Map<Integer, Step>> latest = new HashMap<>(); // by site and then by server
     for (Step step : steps) {
       Site site = step.site;
@@ -33,10 +30,6 @@ final class History {
       boolean isComplete = step.exit != null || site.exits.isEmpty();
       if (symptom.involves(step)) {
         latestInvolved.merge(site, step, (old, _) -> isComplete ? step : old);
-      }
-      if (step.exit != null && site.isBranch() && step.nanos >= hangNanos) {
-        int[] counts = exitsDuringHang.computeIfAbsent(site, _ -> new int[site.exits.size()]);
-        counts[site.exits.indexOf(step.exit)]++;
       }
     }
   }
@@ -49,10 +42,5 @@ final class History {
 
   Optional<Step> latestOnInvolvedServer(Site site) {
     return Optional.ofNullable(latestInvolved.get(site));
-  }
-
-  int countDuringHang(Site.Edge edge) {
-    int[] counts = exitsDuringHang.get(edge.from);
-    return counts == null ? 0 : counts[edge.from.exits.indexOf(edge)];
   }
 }

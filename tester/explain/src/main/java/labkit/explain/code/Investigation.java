@@ -137,7 +137,7 @@ public final class Investigation {
             .map(it -> question.holdup.isPresent() ? it.sinceNanos() : it.nanos())
             .or(() -> question.blamed.map(RecordedEvent::nanos))
             .orElse(question.failureNanos);
-    recorder = new Recorder(program, new RunningThreads(), symptomNanos);
+    recorder = new Recorder(program, symptomNanos);
     List<Integer> servers =
         account.stream()
             .flatMap(it -> Stream.concat(it.servers().stream(), it.subjects().servers().stream()))

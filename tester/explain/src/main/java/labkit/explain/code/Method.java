@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import labkit.usercode.UserCode;
-import org.jspecify.annotations.Nullable;
 
 /** One of the solution's methods, or the body of one of its lambdas. */
 final class Method {
@@ -125,11 +124,6 @@ final class Method {
   @Override
   public int hashCode() {
     return number;
-  }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Method method && method.number == number;
   }
 
   /** Whether a compiler or the kit wrote it, so that it has no lines to show. */

@@ -30,7 +30,7 @@ import labkit.simulator.rewriting.MutatingCalls;
  * The classes of a solution whose source the user has, read without loading them. Names are
  * internal ones, with slashes. Hooks refer to its parts by their indexes in its lists.
  */
-public final class Program {
+final class Program {
 
   final List<Method> methods = new ArrayList<>();
   final List<Site> sites = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class Program {
   private final Map<String, Variable> variablesByName = new HashMap<>();
   private final Map<String, Integer> callNumbers = new HashMap<>();
 
-  public Program(Collection<String> classNames, ClassLoader loader) {
+  Program(Collection<String> classNames, ClassLoader loader) {
     this.loader = loader;
     for (String name : classNames) {
       ClassFiles.parse(loader, name).ifPresent(model -> classes.put(name, model));
@@ -69,18 +69,18 @@ public final class Program {
   }
 
   /** Makes the hooks report values too, which only the Code view needs. */
-  public void includeValues() {
+  void includeValues() {
     methods.stream()
         .filter(it -> it.shape == Method.Shape.OTHER)
         .forEach(it -> ExpressionReader.read(this, it));
   }
 
-  public boolean contains(String className) {
+  boolean contains(String className) {
     return classes.containsKey(className);
   }
 
   /** Adds the {@link Recorder}'s hooks. Throws an IllegalArgumentException if it is too large. */
-  public byte[] instrument(byte[] classFile) {
+  byte[] instrument(byte[] classFile) {
     return StepInstrumenter.instrument(this, classFile, ClassFiles.parserFor(loader));
   }
 

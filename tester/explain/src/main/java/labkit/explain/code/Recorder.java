@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.simulator.Inspection;
+import labkit.simulator.Simulation;
 import labkit.simulator.hooks.StepHooks;
 import org.jspecify.annotations.Nullable;
 
@@ -16,19 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Records the steps of one run. Its events carry dependences across the network. It needs no lock,
  * because only one simulated thread runs at a time.
  */
-public final class Recorder implements StepHooks.Listener {
-
-  /** What the recorder needs to know about the thread that is running. */
-  public interface Threads {
-
-    /** Null if no simulated thread is running. */
-    @Nullable ThreadSteps running();
-
-    /** {@link Caller#TESTER} for a client. */
-    int server();
-
-    long nowNanos();
-  }
+final class Recorder implements StepHooks.Listener {
 
   /** Older steps forget what they depend on, which bounds the memory at about 100 MB. */
   static final int MAX_STEPS = 400_000;
@@ -63,8 +53,6 @@ public final class Recorder implements StepHooks.Listener {
   /** Kept rather than thrown, or it would pass for the solution's exception. */
   @Nullable Throwable valueError;
 
-  private final Threads threads;
-
   /** A ring buffer, once it is full. */
   private final List<Step> steps = new ArrayList<>();
 
@@ -87,28 +75,29 @@ public final class Recorder implements StepHooks.Listener {
 
   private int stepCount;
 
-  public Recorder(Program program, Threads threads, long symptomNanos) {
+  Recorder(Program program, long symptomNanos) {
     this.symptomNanos = symptomNanos;
     this.program = program;
-    this.threads = threads;
+
     values = new ValueStore(program, heap);
   }
 
   @Override
   public StepHooks.Frame enter(int number, @Nullable Object @Nullable [] captured) {
-    ThreadSteps thread = threads.running();
+    ThreadSteps thread = ThreadSteps.running();
     Method method = program.methods.get(number);
     if (thread == null
         || (thread.top == null ? method.isObjectMethod() : thread.top.isInKitCall(method))) {
       return StepHooks.Frame.UNRECORDED;
     }
     Step creator = captured == null ? null : lambdas.creatorOf(number, captured);
-    return new Activation(this, thread, threads.server(), method, creator);
+    int server = Inspection.runningThread().server().orElse(Caller.TESTER);
+    return new Activation(this, thread, server, method, creator);
   }
 
   @Override
   public StepHooks.Frame current() {
-    ThreadSteps thread = threads.running();
+    ThreadSteps thread = ThreadSteps.running();
     return thread == null || thread.top == null ? StepHooks.Frame.UNRECORDED : thread.top;
   }
 
@@ -117,13 +106,13 @@ public final class Recorder implements StepHooks.Listener {
   }
 
   /** What has cut the recording of values short, if anything. */
-  public Optional<Throwable> valueError() {
+  Optional<Throwable> valueError() {
     return Optional.ofNullable(valueError);
   }
 
   Step newStep(Site site, int thread, int server) {
     values.state.now = stepCount;
-    Step step = new Step(stepCount++, site, thread, server, threads.nowNanos());
+    Step step = new Step(stepCount++, site, thread, server, Simulation.nanosSinceStart());
     step.isAfterRun = isOver;
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
@@ -158,7 +147,7 @@ public final class Recorder implements StepHooks.Listener {
    * @return the step that caused the event, if the solution did
    */
   Optional<Step> onEvent(Event event) {
-    ThreadSteps thread = threads.running();
+    ThreadSteps thread = ThreadSteps.running();
     if (thread == null) {
       return Optional.empty();
     }
@@ -209,7 +198,7 @@ public final class Recorder implements StepHooks.Listener {
   }
 
   /** The steps up to a moment, as far as they are still kept. */
-  public Recording snapshot(long endNanos) {
+  Recording snapshot(long endNanos) {
     isOver = true;
     List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a run, oldest first. */
-public final class Recording {
+final class Recording {
 
   static final long MOMENT_NANOS = 1_200_000;
 

@@ -2,7 +2,9 @@ package labkit.explain.code;
 
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.timeline.CodeTrace;
@@ -62,10 +64,8 @@ final class Site {
     final Site from;
     final Site to;
 
-    /** How often the recorded run has taken it, and when it first did. */
-    int count;
-
-    long firstNanos;
+    /** When the recorded run first took it. */
+    long firstNanos = Long.MAX_VALUE;
 
     Edge(Site from, Site to) {
       this.from = from;
@@ -83,6 +83,26 @@ final class Site {
 
   boolean isBranch() {
     return exits.size() > 1;
+  }
+
+  /** Whether it branches on something other than the end of an iterator. */
+  boolean isTest() {
+    return isBranch()
+        && code.stream()
+            .noneMatch(
+                it -> it instanceof InvokeInstruction call && call.name().equalsString("hasNext"));
+  }
+
+  boolean comparesOrder() {
+    return code.stream().anyMatch(it -> it.opcode().name().matches("IF.*[LG][TE]"));
+  }
+
+  boolean computes() {
+    return code.stream()
+        .anyMatch(it ->
+            it instanceof InvokeInstruction call
+                ? call.owner().name().equalsString("java/lang/Math")
+                : it instanceof OperatorInstruction && it.opcode() != Opcode.ARRAYLENGTH);
   }
 
   /** Whether it only leaves a block, as the code of a closing brace does. */
@@ -133,10 +153,5 @@ final class Site {
   @Override
   public int hashCode() {
     return number;
-  }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Site site && site.number == number;
   }
 }

@@ -55,8 +55,8 @@ final class Skips {
     Map<Site, Integer> depths = guardedBy(edge);
     Map<Variable, Site> nearest = new LinkedHashMap<>();
     depths.keySet().forEach(site -> site.effects.forEach(it -> nearest.putIfAbsent(it, site)));
-    double weight =
-        (isNeverTaken(edge) ? 1 : IF_TAKEN_BEFORE) * Math.pow(nearest.size(), WIDTH_EXPONENT);
+    boolean isNeverTaken = edge.firstNanos > recording.endNanos;
+    double weight = (isNeverTaken ? 1 : IF_TAKEN_BEFORE) * Math.pow(nearest.size(), WIDTH_EXPONENT);
     nearest.forEach((variable, site) -> {
       double discount = Math.pow(PER_LEVEL, depths.getOrDefault(site, 0));
       byVariable
@@ -89,10 +89,6 @@ final class Skips {
     }
     depths.remove(edge.from);
     return depths;
-  }
-
-  private boolean isNeverTaken(Site.Edge edge) {
-    return edge.count == 0 || edge.firstNanos > recording.endNanos;
   }
 
   /** On one server, strictly between two steps' numbers. */

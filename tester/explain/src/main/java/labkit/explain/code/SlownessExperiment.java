@@ -31,7 +31,7 @@ final class SlownessExperiment {
   }
 
   private final Predicate<ThreadPosition> stage;
-  private final Map<Integer, Tally> talliesByOrigin = new HashMap<>();
+  private final Map<Site, Tally> talliesByWriter = new HashMap<>();
 
   /** By thread, the time of the last change that was considered. Stack traces are expensive. */
   private final Map<InspectedThread, Long> examinedNanos = new HashMap<>();
@@ -50,7 +50,8 @@ final class SlownessExperiment {
         if (change.isEmpty() || position.filter(stage).isEmpty()) {
           continue;
         }
-        Tally tally = talliesByOrigin.computeIfAbsent(change.get().origin(), _ -> new Tally());
+        Tally tally =
+            talliesByWriter.computeIfAbsent(change.get().write().step().site, _ -> new Tally());
         Optional<Step> wait = ThreadSteps.of(thread).position();
         ThreadSteps.of(thread).watch(change.get());
         thread.wake();

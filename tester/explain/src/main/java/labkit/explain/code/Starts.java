@@ -253,7 +253,7 @@ record Starts(Recording recording, Symptom symptom) {
     if (symptom.unwoken != null) {
       Visit wait = new Visit(symptom.unwoken);
       if (symptom.missedChange != null) {
-        origins.add(new Origin(wait.then(symptom.missedChange.write, 1), ""));
+        origins.add(new Origin(wait.then(symptom.missedChange.write(), 1), ""));
       }
       origins.add(new Origin(wait, "a thread began to wait here"));
     }
@@ -324,7 +324,7 @@ record Starts(Recording recording, Symptom symptom) {
         .forEach(it -> slice.add(new Visit(it)));
     origins().forEach(it -> slice.add(it.visit));
     if (symptom.unwoken != null && symptom.missedChange != null) {
-      Step change = symptom.missedChange.write.step();
+      Step change = symptom.missedChange.write().step();
       for (Variable variable : variablesOf(Variable.Kind.SYNCHRONIZER)) {
         slice.addSkips(
             new Visit(symptom.unwoken), variable, change.server, change.number, Integer.MAX_VALUE);

@@ -226,9 +226,4 @@ final class Step {
   public int hashCode() {
     return number;
   }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Step step && step.number == number;
-  }
 }

@@ -1,9 +1,5 @@
 package labkit.explain.code;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -13,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,16 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Weighs the {@link Clue}s to each method, and shows a line of the likeliest few. That line must be
- * connected to the subject, and have a value to show.
+ * connected to the subject, and have a value that made a difference.
  */
-public final class Suspects {
-
-  /**
-   * A system property that names a file for each line's clues, from which their weights are fitted.
-   */
-  public static final String CLUES_FILE = "labkit.cluesFile";
+final class Suspects {
 
   private static final int MAX_LINES = 3;
+
+  /** A method with a smaller share of the odds is hardly ever the faulty one. */
+  private static final double MIN_SHARE = 0.02;
 
   /** A thread's main loop is one call. */
   private static final int MAX_STEPS_OF_CALL = 500;
@@ -77,64 +70,39 @@ public final class Suspects {
   private final Recording recording;
   private final Symptom symptom;
   private final History history;
-  private final Skips skips;
   private final Starts starts;
   private final Map<String, Line> lines = new LinkedHashMap<>();
   private final Map<Method, Step.Call> closestCalls = new HashMap<>();
   private final List<Starts.Origin> origins;
 
   private final Facts facts;
-  private final Set<String> slicedMethods = new HashSet<>();
 
-  private Suspects(Recording recording, Symptom symptom, Facts facts) {
+  private Suspects(Recording recording, Symptom symptom, boolean showsTimes) {
     this.recording = recording;
     this.symptom = symptom;
-    this.facts = facts;
+    facts = new Facts(recording, symptom, showsTimes);
     history = new History(recording, symptom);
-    skips = recording.skips();
+
     starts = new Starts(recording, symptom);
     origins = new ArrayList<>(starts.origins());
     addSlices();
-    CodeClues code = new CodeClues(recording.program, symptom.question);
+
     WordClues words = new WordClues(recording.program, symptom.question);
     TimingClues timing = new TimingClues(recording, symptom, history);
     for (Site site : recording.sitesRun()) {
-      code.of(site).forEach(lineOf(site)::add);
-      words.of(site).forEach(lineOf(site)::add);
-      timing.of(site).forEach(lineOf(site)::add);
-      lineOf(site)
-          .add(Clue.METHOD_IN_SLICE, slicedMethods.contains(site.method.sourceName) ? 1 : 0);
+      Line line = lineOf(site);
+      line.add(Clue.IN_SUSPECTED_LAYER, symptom.question.isInLayer(site) ? 1 : 0);
+      line.add(Clue.TESTS, site.isTest() ? 1 : 0);
+      line.add(Clue.COMPARES_ORDER, site.comparesOrder() ? 1 : 0);
+      line.add(Clue.COMPUTES, site.computes() ? 1 : 0);
+      words.of(site).forEach(line::add);
+      timing.of(site).forEach(line::add);
     }
   }
 
   /** The likeliest first. */
   static List<Lead> leads(Recording recording, Symptom symptom, boolean showsTimes) {
-    Facts facts = new Facts(recording, symptom, showsTimes);
-    Suspects suspects = new Suspects(recording, symptom, facts);
-    Optional.ofNullable(System.getProperty(CLUES_FILE))
-        .map(Path::of)
-        .ifPresent(suspects::writeClues);
-    return suspects.choose();
-  }
-
-  private void writeClues(Path file) {
-    List<String> rows =
-        candidates().stream()
-            .map(line ->
-                Stream.of(Clue.values())
-                    .map(it -> line.clues.getOrDefault(it, 0.0).toString())
-                    .collect(
-                        Collectors.joining(
-                            "\t",
-                            "%s\t%s\t%d\t"
-                                .formatted(line.method(), line.site.method.file, line.site.line),
-                            "")))
-            .toList();
-    try {
-      Files.write(file, rows);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new Suspects(recording, symptom, showsTimes).choose();
   }
 
   private Line lineOf(Site site) {
@@ -143,14 +111,13 @@ public final class Suspects {
 
   private void addSlices() {
     boolean isHang = symptom.stuckSinceNanos.isPresent();
-    Slice exact = new Slice(skips, history, isHang);
+    Slice exact = new Slice(recording.skips(), history, isHang);
     starts.addExact(exact);
     List<Visit> visits = exact.search();
     origins.addAll(starts.staleView(visits));
     for (Visit visit : visits) {
       Line line = offer(visit, 2);
 
-      slicedMethods.add(line.method());
       line.add(Clue.IN_SLICE, 1);
       line.add(Clue.RARE_IN_SLICE, visit.closeness() / (1 + Math.log(visit.step().site.count)));
       if (visit.write() != null) {
@@ -158,7 +125,7 @@ public final class Suspects {
         addLosses(line, visit.write(), Math.sqrt(visit.closeness())); // they matter even far back
       }
     }
-    Slice stalled = new Slice(skips, history, isHang);
+    Slice stalled = new Slice(recording.skips(), history, isHang);
     starts.addStalled(stalled);
     stalled.search().forEach(it -> offer(it, 1).add(Clue.IN_SLICE_OF_HANG, it.closeness()));
   }
@@ -184,7 +151,7 @@ public final class Suspects {
     if (!isOfAnotherCall(visit)
         && !isOfAnotherClerk(step)
         && (!starts.isDirectCall() || symptom.involves(step))
-        && facts.hasValue(visit)) {
+        && Facts.hasDecidingValue(visit)) {
       double strength =
           merit * visit.closeness() * (visit.write() != null || visit.skip() != null ? 2 : 1);
       // A wrong value can come from anywhere, but what is stuck is stuck here and now.
@@ -225,41 +192,45 @@ public final class Suspects {
     return symptom.involves(step) && !recording.isBeforeRestart(step);
   }
 
-  /** Every line that has run, likeliest first. Only one with a visit may be shown. */
-  private List<Line> candidates() {
-    return lines.values().stream()
-        .filter(it -> !it.site.isEmpty() && !it.site.method.isGenerated())
-        .sorted(Comparator.comparingDouble(Line::odds).reversed())
-        .toList();
-  }
-
-  /** The origins, and then the best line of each of the likeliest methods. */
+  /** The origins, and then the guesses. */
   private List<Lead> choose() {
     List<Starts.Origin> conclusive = starts.conclusive();
-    List<Starts.Origin> shown = conclusive.isEmpty() ? origins : conclusive;
-    List<Line> all = candidates();
-    Map<String, Double> odds =
-        all.stream().collect(Collectors.toMap(Line::method, Line::odds, Double::sum));
-    Set<String> methods =
-        shown.stream()
-            .map(it -> it.visit().step().site.method.sourceName)
-            .collect(Collectors.toCollection(HashSet::new));
-    List<Visit> guesses =
-        all.stream()
-            .filter(it -> it.visit != null && conclusive.isEmpty() && methods.add(it.method()))
-            .sorted(Comparator.comparingDouble(it -> -odds.getOrDefault(it.method(), 0.0)))
-            .map(it -> Objects.requireNonNull(it.visit))
-            .toList();
-    List<Lead> leads = new ArrayList<>();
-    shown.forEach(it -> facts.describe(it.visit(), it.remark()).ifPresent(leads::add));
-    int originCount = leads.size();
-    guesses.stream()
-        .limit(Math.max(0, MAX_LINES - originCount))
+    if (!conclusive.isEmpty()) {
+      return describe(conclusive);
+    }
+    List<Lead> leads = new ArrayList<>(describe(origins));
+    boolean hasOneOrigin = leads.size() == 1;
+
+    guesses()
+        .limit(Math.max(0, MAX_LINES - leads.size()))
         .forEach(it -> facts.describe(it, "").ifPresent(leads::add));
-    if (conclusive.isEmpty() && originCount == 1) {
-      Starts.lastWriter(shown.getFirst().visit()).ifPresent(it -> preferWriter(it, leads));
+    if (hasOneOrigin) {
+      Starts.lastWriter(origins.getFirst().visit()).ifPresent(it -> preferWriter(it, leads));
     }
     return leads.stream().limit(MAX_LINES).toList();
+  }
+
+  private List<Lead> describe(List<Starts.Origin> shown) {
+    return shown.stream().flatMap(it -> facts.describe(it.visit(), it.remark()).stream()).toList();
+  }
+
+  /** The best line of each likely method that no origin is in, likeliest first. */
+  private Stream<Visit> guesses() {
+    List<Line> all =
+        lines.values().stream()
+            .filter(it -> !it.site.isEmpty() && !it.site.method.isGenerated())
+            .sorted(Comparator.comparingDouble(Line::odds).reversed())
+            .toList();
+    double total = all.stream().mapToDouble(Line::odds).sum();
+    Map<String, Double> shares =
+        all.stream().collect(Collectors.toMap(Line::method, it -> it.odds() / total, Double::sum));
+    Set<String> listed = new HashSet<>();
+    origins.forEach(it -> listed.add(it.visit().step().site.method.sourceName));
+    return all.stream()
+        .filter(it -> shares.getOrDefault(it.method(), 0.0) >= MIN_SHARE)
+        .filter(it -> it.visit != null && listed.add(it.method()))
+        .sorted(Comparator.comparingDouble(it -> -shares.getOrDefault(it.method(), 0.0)))
+        .flatMap(it -> Stream.ofNullable(it.visit));
   }
 
   /**

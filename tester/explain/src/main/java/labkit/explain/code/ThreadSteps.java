@@ -8,10 +8,11 @@ import java.util.Set;
 import labkit.explain.code.Step.Input;
 import labkit.explain.code.Step.Link;
 import labkit.simulator.InspectedThread;
+import labkit.simulator.Inspection;
 import org.jspecify.annotations.Nullable;
 
 /** Where one thread is in the solution, and the last few conditions that it has tested. */
-public final class ThreadSteps {
+final class ThreadSteps {
 
   /** Enough for the condition of a wait, even if helper methods evaluate it. */
   private static final int MAX_BRANCHES = 8;
@@ -20,23 +21,9 @@ public final class ThreadSteps {
   private static final int MAX_DISTANCE = 4;
 
   /** A change to a cell that the thread has tested, but has not read again since. */
-  public static final class MissedChange {
-
-    final Step test;
-    final Cell.Write write;
-
-    private MissedChange(Step test, Cell.Write write) {
-      this.test = test;
-      this.write = write;
-    }
-
-    public long nanos() {
+  record MissedChange(Step test, Cell.Write write) {
+    long nanos() {
       return write.step().nanos;
-    }
-
-    /** The same for every change that one line makes. */
-    public int origin() {
-      return write.step().site.number;
     }
   }
 
@@ -61,8 +48,14 @@ public final class ThreadSteps {
   private @Nullable Step watched;
   private boolean hasWatchedTestFlipped;
 
-  public ThreadSteps(int number) {
+  ThreadSteps(int number) {
     this.number = number;
+  }
+
+  /** Null if no simulated thread is running. */
+  static @Nullable ThreadSteps running() {
+    InspectedThread thread = Inspection.runningThreadOrNull();
+    return thread == null ? null : of(thread);
   }
 
   static ThreadSteps of(InspectedThread thread) {
@@ -90,7 +83,7 @@ public final class ThreadSteps {
   }
 
   /** What another thread has changed, of the cells that this one has tested last. */
-  public Optional<MissedChange> missedChange() {
+  Optional<MissedChange> missedChange() {
     List<Cell> seen = new ArrayList<>();
     for (int i = branchCount - 1; i >= Math.max(0, branchCount - MAX_BRANCHES); i--) {
       Step test = branches[i % MAX_BRANCHES];
@@ -132,12 +125,12 @@ public final class ThreadSteps {
   }
 
   /** Notes how the test that has missed this change goes when the thread repeats it. */
-  public void watch(MissedChange change) {
+  void watch(MissedChange change) {
     watched = change.test;
     hasWatchedTestFlipped = false;
   }
 
-  public boolean hasWatchedTestFlipped() {
+  boolean hasWatchedTestFlipped() {
     return hasWatchedTestFlipped;
   }
 }

@@ -47,7 +47,7 @@ public final class Walkthrough {
       List<String> classes, long endNanos, Duration cpuLimit, Runnable replay) {
     Program program = new Program(classes, ClassLoader.getSystemClassLoader());
     program.includeValues();
-    Walkthrough tour = new Walkthrough(new Recorder(program, new RunningThreads(), endNanos));
+    Walkthrough tour = new Walkthrough(new Recorder(program, endNanos));
     Inspection.setCpuLimit(cpuLimit);
     try {
       return StepRecording.withHooks(program, () -> tour.follow(replay))

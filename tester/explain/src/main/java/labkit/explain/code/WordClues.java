@@ -4,7 +4,6 @@ import java.lang.classfile.Instruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LocalVariable;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -112,8 +111,6 @@ final class WordClues {
     Set<String> line =
         stemsOf(site.code.stream().map(WordClues::identifierOf).collect(Collectors.joining(" ")));
     return Map.of(
-        Clue.CLASS_MATCHES_FAILURE,
-        Collections.disjoint(stemsOf(withoutPackage(method.owner)), failureWords) ? 0.0 : 1.0,
         Clue.METHOD_MATCHES_FAILURE,
         Math.min(1, overlap(name, failureWords)),
         Clue.BODY_MATCHES_FAILURE,

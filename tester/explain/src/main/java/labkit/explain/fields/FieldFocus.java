@@ -44,15 +44,12 @@ record FieldFocus(long nanos, long event, List<Integer> servers) {
       case Cause.NotLinearizable _ when !timeline.nonLinearizableCalls().isEmpty() ->
           new FieldFocus(timeline.nonLinearizableCalls().getLast().endNanos(), END, List.of());
       case Cause.Deadlock it -> new FieldFocus(END, END, it.warning().servers());
-      default ->
-          new FieldFocus(
-              END, END, timeline.recording().log().diagnosis().subjects().subject().servers());
+      default -> new FieldFocus(END, END, timeline.diagnosis().subjects().subject().servers());
     };
   }
 
   private static FieldFocus of(Violation violation, Timeline timeline) {
-    Optional<RecordedEvent> blamed =
-        timeline.entries().stream().filter(it -> it.number() == violation.eventNumber()).findAny();
+    Optional<RecordedEvent> blamed = timeline.entry(violation.eventNumber());
     Stream<Integer> culprit = blamed.flatMap(it -> it.event().laneServer()).stream();
     return new FieldFocus(
         violation.sinceNanos(),

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.EventLog;
@@ -14,6 +13,7 @@ import labkit.events.FieldChange.Kind;
 import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
+import labkit.simulator.Inspection;
 import labkit.simulator.fields.FieldQuery.Stop;
 import labkit.simulator.fields.RunningThread;
 import labkit.simulator.fields.SolutionOutline;
@@ -35,7 +35,6 @@ public final class FieldRecorder implements ChangeHooks.Listener {
   private static final String SET_EARLIER = " (set earlier, and first seen here)";
 
   private final FieldSelection selection;
-  private final Supplier<RunningThread> runningThread;
   private final Budget budget = new Budget();
   private final Mirrors mirrors;
   private final RecordedObjects objects;
@@ -52,10 +51,9 @@ public final class FieldRecorder implements ChangeHooks.Listener {
   private boolean hasReachedStop;
 
   /** {@code notes} says what is already known to be missing from the history. */
-  public FieldRecorder(
-      FieldSelection selection, Supplier<RunningThread> runningThread, List<String> notes) {
+  public FieldRecorder(FieldSelection selection, List<String> notes) {
     this.selection = selection;
-    this.runningThread = runningThread;
+
     this.notes = new ArrayList<>(notes);
     mirrors = new Mirrors(selection, budget);
     objects = new RecordedObjects(mirrors);
@@ -66,7 +64,7 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     log = source;
     lastEvent = entry.number();
     Event event = entry.event();
-    rpcs.onEvent(event, runningThread.get());
+    rpcs.onEvent(event, Inspection.runningThread());
     if (event instanceof Event.Started) {
       lifecycle.add(entry);
     } else if (event instanceof Event.Crashed || event instanceof Event.Exited) {
@@ -99,7 +97,7 @@ public final class FieldRecorder implements ChangeHooks.Listener {
   }
 
   private void dispatch(ChangeHooks.Use use, @Nullable Object object, String method) {
-    RunningThread thread = runningThread.get();
+    RunningThread thread = Inspection.runningThread();
     Optional<Object> used = Optional.ofNullable(object);
     switch (use) {
       case ACCESS -> used.ifPresent(it -> onAccess(it, thread));

@@ -41,8 +41,7 @@ public final class FieldRecording {
    * @param replay repeats the run, and returns whether it went the same way as before
    */
   public static FieldHistory record(BooleanSupplier replay) {
-    FieldRecorder recorder =
-        new FieldRecorder(Objects.requireNonNull(selection), Inspection::runningThread, NOTES);
+    FieldRecorder recorder = new FieldRecorder(Objects.requireNonNull(selection), NOTES);
     EventHooks.setObserver(recorder::onEvent);
     ChangeHooks.setChangeListener(recorder);
     try {

@@ -128,6 +128,13 @@ class SuspectLinesTest {
   }
 
   @Test
+  void printsNoLineThatOnlyPassesAValueOn() {
+    assertThat(leads(WrongResults.Relayed::new))
+        .contains("Relayed.add: set total to 2")
+        .noneMatch(it -> it.startsWith("Relayed.relay"));
+  }
+
+  @Test
   void followsAReplyBackToTheStateBehindIt() {
     assertThat(leads(WrongResults.Remote::new)).contains("Remote.bump: set version to 2");
   }
