@@ -128,10 +128,11 @@ record MeasuredGrades(
             plan.limits(),
             plan.stops(),
             parts);
-    IntakeFile intake = new IntakeFile(solution.title(), "", "", "", Status.GRADED, List.of());
+    IntakeFile intake =
+        new IntakeFile(solution.title(), "", "", "", Status.GRADED, List.of(), null);
     Map<String, Double> shares = new LinkedHashMap<>();
     for (PartResult part :
-        new Scorer(measuredPlan, testList, "", "").score(intake, journal).parts()) {
+        new Scorer(measuredPlan, testList, "", "", null).score(intake, journal).parts()) {
       if (measured.contains(part.name())) {
         shares.put(part.name(), part.points() / part.maxPoints());
       }

@@ -68,7 +68,7 @@ final class MeasuredRuns implements AutoCloseable {
     TaskResult result = process.run(test, seed);
     Duration cpu = process.cpu().minus(start);
     StoredRun run =
-        new RunResultConverter(identity, Isolation.NONE, lab, key, key.seedNumber())
+        new RunResultConverter(identity, Isolation.NONE, key, key.seedNumber())
             .convert(result, cpu.isNegative() ? Duration.ZERO : cpu);
     if (writer.isEmpty()) {
       writer = Optional.of(JournalWriter.create(folder));

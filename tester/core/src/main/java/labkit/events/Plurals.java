@@ -19,6 +19,14 @@ public final class Plurals {
         : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
   }
 
+  /** Such as {@code a, b and 3 more}. */
+  public static String abbreviate(List<String> names, int maxListed) {
+    String listed = String.join(", ", names.subList(0, Math.min(names.size(), maxListed)));
+    return names.size() > maxListed
+        ? listed + " and " + (names.size() - maxListed) + " more"
+        : listed;
+  }
+
   public static String entries(int number) {
     return of(number, "entry", "entries");
   }

@@ -157,7 +157,7 @@ final class Grading {
 
   private void runAudits() throws InterruptedException {
     progress.startPhase("audits", unaudited.size());
-    new AuditRounds(List.copyOf(unaudited), this::finishAudit).run(queue, threads);
+    new AuditRounds(List.copyOf(unaudited), this::finishAudit).run(queue, threads, List.of());
   }
 
   private void finishAudit(SubmissionAudit audit) throws IOException {

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.StudentsFile;
@@ -36,10 +35,8 @@ record IdentityNotes(ResultsFolder resultsFolder) {
   Optional<String> replacedGrade(Submission submission, Plan plan, String kitHash)
       throws IOException {
     Path folder = resultsFolder.submissionFolder(submission.id());
-    SubmissionResult earlier;
-    try {
-      earlier = SubmissionResult.read(folder);
-    } catch (BrokenFileException _) {
+    SubmissionResult earlier = SubmissionResult.tryRead(folder).orElse(null);
+    if (earlier == null) {
       return Optional.empty();
     }
     // Another plan or kit may select other files from the same upload, which changes the hash.

@@ -11,7 +11,7 @@ import labkit.Lab;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
-import labkit.grader.StoredSources;
+import labkit.grader.SubmissionBuild;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
@@ -19,7 +19,6 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
 
 /**
@@ -35,7 +34,7 @@ record PendingGrades(GradingSettings settings) {
   List<String> record(List<Submission> submissions) throws IOException {
     ResultsFolder results = settings.resultsFolder();
     for (Submission submission : submissions) {
-      new StoredSources(settings, submission).requireUnedited();
+      new SubmissionBuild(settings, submission).requireUnedited();
     }
     ResultCalculator calculator = settings.calculator();
     List<String> unfinished = new ArrayList<>();
@@ -72,14 +71,7 @@ record PendingGrades(GradingSettings settings) {
       return stored.get();
     }
     IntakeFile pending =
-        new IntakeFile(
-            submission.id(),
-            FileNames.displayPath(submission.origin()),
-            submission.hash(),
-            settings.kit().hash(),
-            Status.INCOMPLETE,
-            List.of(NOT_STARTED),
-            submission.uploadHash());
+        submission.intake(settings.kit().hash(), Status.INCOMPLETE, List.of(NOT_STARTED));
     pending.write(row);
     new StudentsFile(submission.students()).write(row);
     new AboutFile(submission.id(), submission.name(), allowedCode(submission), submission.notes())

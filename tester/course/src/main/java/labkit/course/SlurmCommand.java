@@ -1,20 +1,17 @@
 package labkit.course;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.UsageException;
 import labkit.command.ShellWord;
 import labkit.course.intake.Roster.Batch;
+import labkit.files.Resources;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.GraderFiles;
@@ -145,11 +142,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     Path folder = out.toAbsolutePath().resolve(FOLDER);
     GraderFiles files = new GraderFiles(out);
     for (String script : SCRIPTS) {
-      try (InputStream from = SlurmCommand.class.getResourceAsStream(script)) {
-        files.write(
-            folder.resolve(script),
-            new String(Objects.requireNonNull(from, script).readAllBytes(), UTF_8));
-      }
+      files.write(folder.resolve(script), Resources.text(SlurmCommand.class, script));
     }
     SortedMap<String, Object> all = new TreeMap<>(settings);
     all.put("OUT", out.toAbsolutePath());

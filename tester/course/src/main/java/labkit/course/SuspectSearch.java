@@ -18,7 +18,6 @@ import labkit.grader.grades.RunNote;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.sandbox.MachineException;
 import labkit.verdict.TaskResult;
 
 /**
@@ -29,8 +28,7 @@ import labkit.verdict.TaskResult;
 record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImplementation raft) {
 
   /** The seed must be public, because the lines show values from its run. */
-  Replay complete(Replay replay, int seed, SubmissionRunner runner)
-      throws IOException, MachineException {
+  Replay complete(Replay replay, int seed, SubmissionRunner runner) throws IOException {
     String test = replay.test();
     Path folder = settings.resultsFolder().submissionFolder(result.id());
     Path classes = KitClasses.classesFolder(folder, raft);

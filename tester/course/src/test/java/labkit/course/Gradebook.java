@@ -89,7 +89,8 @@ final class Gradebook {
     new StudentsFile(submission.students()).write(folder);
     new AboutFile(row, submission.name(), List.of(), submission.notes()).write(folder);
     String source = submission.origin().toString();
-    new IntakeFile(row, source, submission.hash(), KIT, Status.GRADED, List.of()).write(folder);
+    new IntakeFile(row, source, submission.hash(), KIT, Status.GRADED, List.of(), null)
+        .write(folder);
     Samples.graded(row, submission.hash(), KIT, plan, pointsOf(submission)).write(folder);
   }
 

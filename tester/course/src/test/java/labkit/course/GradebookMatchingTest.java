@@ -98,7 +98,7 @@ class GradebookMatchingTest {
   void leavesOutAnOldGradeIfGradingAResubmissionWasInterrupted() throws IOException {
     course.grade(Map.of("done", 1, "compiling", 2, "running", 3));
     Files.delete(course.out.resolve("compiling").resolve(IntakeFile.NAME));
-    new IntakeFile("running", "late", "new files", "kit", Status.GRADED, List.of())
+    new IntakeFile("running", "late", "new files", "kit", Status.GRADED, List.of(), null)
         .write(course.out.resolve("running"));
 
     GradebookFindings findings = course.export("ID\ndone\ncompiling\nrunning");
@@ -248,13 +248,13 @@ class GradebookMatchingTest {
     List<FailureGroup> failures =
         List.of(
             new FailureGroup(
-                "PANIC", "cannot load /marks/original/classes/own/raft", "", 1, 1, "a"),
-            new FailureGroup("FATAL", "no leader", "", 1, 2, "b"));
+                "PANIC", "cannot load /marks/original/classes/own/raft", "", null, 1, 1, "a"),
+            new FailureGroup("FATAL", "no leader", "", null, 1, 2, "b"));
     SubmissionResult result =
         Samples.result(
             "twin", new TestResult("TestInitialElection3A", "3A", 1, 3, 0, 1, 0, 0, 5, failures));
     result.write(course.out.resolve("twin"));
-    new IntakeFile("twin", "class", result.submissionHash(), "kit", Status.GRADED, List.of())
+    new IntakeFile("twin", "class", result.submissionHash(), "kit", Status.GRADED, List.of(), null)
         .write(course.out.resolve("twin"));
     new ReplaysFile(
             result.submissionHash(),
@@ -274,14 +274,14 @@ class GradebookMatchingTest {
   void revealKeepsThePublicReplayCommands(@TempDir Path keys) throws IOException {
     course.grade(Map.of("ada", 1));
     String test = "TestInitialElection3A";
-    FailureGroup found = new FailureGroup("FATAL", "no leader", "", 1, 1, "a");
-    FailureGroup notSearched = new FailureGroup("PANIC", "null", "", 1, 2, "b");
+    FailureGroup found = new FailureGroup("FATAL", "no leader", "", null, 1, 1, "a");
+    FailureGroup notSearched = new FailureGroup("PANIC", "null", "", null, 1, 2, "b");
     SubmissionResult result =
         Samples.result(
             "ada", new TestResult(test, "3A", 1, 3, 0, 1, 0, 0, 5, List.of(found, notSearched)));
     Path row = course.out.resolve("ada");
     result.write(row);
-    new IntakeFile("ada", "class", result.submissionHash(), "kit", Status.GRADED, List.of())
+    new IntakeFile("ada", "class", result.submissionHash(), "kit", Status.GRADED, List.of(), null)
         .write(row);
     new ReplaysFile(
             result.submissionHash(),

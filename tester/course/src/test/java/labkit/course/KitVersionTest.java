@@ -30,7 +30,8 @@ class KitVersionTest {
         .initialize(
             DefaultPlan.of(TestList.read(ProjectLayout.CURRENT), List.of("3A"), 1), metadata);
     Path folder = out.resolve("ada");
-    new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of()).write(folder);
+    new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of(), null)
+        .write(folder);
     assertThat(GraderCommand.run("merge", out.toString()))
         .isEqualTo(GraderCommand.EXIT_PARTIALLY_GRADED);
     return SubmissionResult.read(folder);

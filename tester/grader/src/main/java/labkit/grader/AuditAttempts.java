@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
-import labkit.grader.sandbox.MachineException;
 
 /**
  * Repeats the audit of one test. It runs in real time, where a rare bug or a slow machine can fail
@@ -30,7 +29,7 @@ record AuditAttempts(
   private static final int MAX_EXCUSED = 3;
 
   interface Attempt {
-    Finding run(int number) throws IOException, MachineException;
+    Finding run(int number) throws IOException;
   }
 
   AuditAttempts(Attempt submission, Optional<Attempt> control, Machine machine) {
@@ -44,7 +43,7 @@ record AuditAttempts(
   }
 
   /** Returns the first pass or the last failure, or throws an {@link InconclusiveException}. */
-  Finding run(int maxFailures) throws IOException, MachineException {
+  Finding run(int maxFailures) throws IOException {
     int failures = 0;
     for (int number = 1; ; number++) {
       Supplier<Optional<String>> machineProblem = startWatch.get();

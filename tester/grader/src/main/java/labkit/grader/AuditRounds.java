@@ -29,12 +29,11 @@ public final class AuditRounds {
     this.onFinished = onFinished;
   }
 
-  /** Returns once every audit has finished or the queue has been stopped. */
-  public void run(WorkQueue queue, int threads) throws InterruptedException {
-    run(queue, threads, List.of());
-  }
-
-  /** The same, with other jobs that use the time for which the first attempts leave cores idle. */
+  /**
+   * Returns once every audit has finished or the queue has been stopped.
+   *
+   * @param meanwhile jobs that use the time for which the first attempts leave cores idle
+   */
   public void run(WorkQueue queue, int threads, List<Job> meanwhile) throws InterruptedException {
     queue.run(unfinished.stream().<Job>map(audit -> audit::chooseTests).toList(), threads);
     List<Job> firstTries = new ArrayList<>(meanwhile);
@@ -48,8 +47,8 @@ public final class AuditRounds {
 
   private Job firstTry(SubmissionAudit audit, String test) {
     return runner -> {
-      // True only if this test passed and was the submission's last missing one.
-      if (audit.tryOnce(runner.auditor(), test)) {
+      // A failure is not recorded, so that the test is retried later.
+      if (audit.passes(runner, test) && audit.recordPass(test)) {
         finish(audit);
       }
     };

@@ -12,7 +12,6 @@ import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
-import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.workers.AwakeClock;
@@ -49,7 +48,7 @@ public interface Machine {
   }
 
   /** Opens the sandbox for compiling, verifying and auditing. */
-  default Sandbox openToolSandbox(Isolation isolation) throws IOException, MachineException {
+  default Sandbox openToolSandbox(Isolation isolation) throws IOException {
     return Sandbox.open(isolation);
   }
 

@@ -12,7 +12,6 @@ import labkit.grader.grades.Audits;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RunJournal;
@@ -130,11 +129,7 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
   }
 
   private Optional<SubmissionResult> storedResult(String id) throws IOException {
-    try {
-      return Optional.of(SubmissionResult.read(resultsFolder.submissionFolder(id)));
-    } catch (BrokenFileException _) {
-      return Optional.empty();
-    }
+    return SubmissionResult.tryRead(resultsFolder.submissionFolder(id));
   }
 
   private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.grader.grades.AboutFile;
@@ -153,12 +153,7 @@ public record ResultsFolder(Path path) {
   }
 
   public static List<Path> subfolders(Path parent) throws IOException {
-    if (!Files.isDirectory(parent)) {
-      return List.of();
-    }
-    try (Stream<Path> folders = Files.list(parent)) {
-      return folders.filter(Files::isDirectory).sorted().toList();
-    }
+    return FileTree.entries(parent).stream().filter(Files::isDirectory).toList();
   }
 
   // ---- Logs

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.time.Duration;
 import labkit.grader.InitializerOrders.Program;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.verdict.Search;
@@ -11,6 +12,10 @@ import labkit.verdict.Task;
 @InvalidatesStoredRunsIfChanged
 public record RunRequest(
     Program program, Task task, RunResultConverter converter, Duration maxTime) {
+
+  public RunKey key() {
+    return converter.key();
+  }
 
   public RunRequest searching(Search search) {
     return new RunRequest(program, task.searching(search), converter, maxTime);
@@ -30,6 +35,6 @@ public record RunRequest(
   }
 
   InconclusiveException inconclusive(String reason) {
-    return new InconclusiveException(converter.key().test(), reason);
+    return new InconclusiveException(key().test(), reason);
   }
 }

@@ -1,7 +1,6 @@
 package labkit.grader;
 
 import java.time.Duration;
-import labkit.Lab;
 import labkit.TestName;
 import labkit.events.ViolationKind;
 import labkit.execution.Failure;
@@ -22,7 +21,7 @@ import labkit.verdict.TaskResult;
  */
 @InvalidatesStoredRunsIfChanged
 public record RunResultConverter(
-    GradingIdentity identity, Isolation isolation, Lab lab, RunKey key, long seed) {
+    GradingIdentity identity, Isolation isolation, RunKey key, long seed) {
 
   private static final int MAX_TEXT_LENGTH = 400;
 

@@ -6,7 +6,6 @@ import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.sandbox.MachineException;
 
 /** Where a submission's runs are kept between commands. */
 public interface RunStore {
@@ -19,6 +18,5 @@ public interface RunStore {
    * Makes a run that {@link #read} lacked, and keeps it. Empty if it has made only a part of the
    * run, without a failure, and is to be asked again when the {@link RunOrder} says so.
    */
-  Optional<StoredRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
-      throws IOException, MachineException;
+  Optional<StoredRun> runAndAdd(RunRequest request, SubmissionRunner runner) throws IOException;
 }

@@ -29,30 +29,23 @@ import labkit.workers.WorkerCommand;
 public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
     implements AutoCloseable {
 
-  static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
-
   /** Starts a JVM, which loads none of the submission's classes until it is connected. */
   public static Process boot(
       Sandbox sandbox,
       String classPath,
       RunLimits limits,
       RaceDetection races,
-      List<String> options)
+      List<String> options,
+      Path... writable)
       throws IOException {
     List<String> command =
         WorkerCommand.withOptions(
             options, WorkerCommand.forSweep(races, classPath, limits.heapMb()));
     return sandbox.startMerged(
         command,
-        /* writable= */ List.of(),
+        List.of(writable),
         classPathFolders(classPath),
         ProcessLimits.forWorker(limits.heapMb()));
-  }
-
-  static SandboxedWorker connect(
-      Sandbox sandbox, Process process, WorkerSetup setup, RunLimits limits)
-      throws IOException, Worker.NotStartedException {
-    return connect(sandbox, process, setup, limits, NO_OP_LISTENER);
   }
 
   static SandboxedWorker connect(

@@ -1,17 +1,27 @@
 package labkit.grader;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import labkit.files.GeneratedFolder;
+import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
 
 /** Compiles and verifies a submission in its folder of the results, and knows when it need not. */
-record SubmissionBuild(GradingSettings settings, Submission submission, Path folder) {
+public record SubmissionBuild(GradingSettings settings, Submission submission) {
+
+  public Path folder() {
+    return settings.resultsFolder().submissionFolder(submission.id());
+  }
 
   /** Whether the folder already has runnable classes for these files. */
   boolean isUpToDate() throws IOException {
@@ -23,9 +33,9 @@ record SubmissionBuild(GradingSettings settings, Submission submission, Path fol
    * classes; empty if it may be stale.
    */
   private Optional<IntakeFile> reusableIntake() throws IOException {
-    Optional<AboutFile> about = AboutFile.read(folder);
+    Optional<AboutFile> about = AboutFile.read(folder());
     List<String> previouslyAllowed = about.map(AboutFile::allowedCode).orElse(List.of());
-    return IntakeFile.read(folder)
+    return IntakeFile.read(folder())
         .filter(stored -> stored.submissionHash().equals(submission.hash()))
         .filter(stored -> submission.uploadHash().equals(stored.upload())) // or the notes differ
         .filter(_ -> about.map(submission::isDescribedBy).orElse(true))
@@ -38,22 +48,60 @@ record SubmissionBuild(GradingSettings settings, Submission submission, Path fol
 
   private boolean isCompiled() throws IOException {
     return !settings.classPaths(submission.id()).isEmpty()
-        && SubmissionPreparation.isUpToDate(folder, settings.labs())
-        && new StoredSources(settings, submission).areComplete();
+        && SubmissionPreparation.isUpToDate(folder(), settings.labs())
+        // Someone may have removed a source, as a refusal tells them to.
+        && sourceFiles().keySet().stream().allMatch(Files::exists);
   }
 
   IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
-    StoredSources sources = new StoredSources(settings, submission);
-    sources.requireUnedited();
-    sources.recordChecksums();
+    requireUnedited();
+    // Before compiling, so that an interrupted run leaves nothing that looks edited.
+    GeneratedFolder row = GeneratedFolder.open(folder());
+    for (Map.Entry<Path, byte[]> file : sourceFiles().entrySet()) {
+      row.record(file.getKey(), file.getValue());
+    }
     IntakeFile intake =
         new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
-            .prepare(submission, folder, allowedCode(), settings.labs());
-    intake.write(folder);
+            .prepare(submission, folder(), allowedCode(), settings.labs());
+    intake.write(folder());
     return intake;
   }
 
   private List<String> allowedCode() {
     return settings.plan().allowedCode(submission.id());
+  }
+
+  // ---- The stored sources, which someone may edit
+
+  /**
+   * Compiling replaces the stored sources. That loses nothing if a file is written back as it is.
+   */
+  public void requireUnedited() throws IOException {
+    if (submission.isRefused()) {
+      return;
+    }
+    Path row = folder();
+    Map<Path, byte[]> sources = sourceFiles();
+    StoredCode code = new StoredCode(row);
+    for (Path copy : List.of(code.sources(), code.formerSources())) {
+      for (Path file : new GraderFiles(row).editsIn(copy)) {
+        byte[] next = sources.get(file);
+        if (next == null || !isCopyOf(next, file, row)) {
+          throw GraderFiles.refusal(file);
+        }
+      }
+    }
+  }
+
+  /** Until a row has been compiled, a crash or a full disk can have cut a file short. */
+  private static boolean isCopyOf(byte[] source, Path file, Path row) throws IOException {
+    byte[] stored = Files.readAllBytes(file);
+    int mismatch = Arrays.mismatch(source, stored);
+    boolean isCompiled = IntakeFile.read(row).filter(it -> !it.isPending()).isPresent();
+    return mismatch < 0 || (mismatch == stored.length && !isCompiled);
+  }
+
+  private Map<Path, byte[]> sourceFiles() {
+    return submission.filesAt(new StoredCode(folder()).sources());
   }
 }

@@ -18,7 +18,6 @@ import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.MachineException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +48,8 @@ public final class SubmissionGrader {
     this.settings = settings;
     this.submission = submission;
     runs = new SubmissionRuns(settings, submission.id(), order, onRunFinished, expectedThreads);
-    folder = settings.resultsFolder().submissionFolder(submission.id());
-    build = new SubmissionBuild(settings, submission, folder);
+    build = new SubmissionBuild(settings, submission);
+    folder = build.folder();
     inputHashes = settings.scorer().gradingIdentity(submission.hash());
   }
 
@@ -68,10 +67,10 @@ public final class SubmissionGrader {
     }
 
     @Override
-    public Optional<StoredRun> runAndAdd(RunRequest request, RunKey key, SubmissionRunner runner)
-        throws IOException, MachineException {
+    public Optional<StoredRun> runAndAdd(RunRequest request, SubmissionRunner runner)
+        throws IOException {
       try {
-        StoredRun run = runner.run(request, key);
+        StoredRun run = runner.run(request);
         Objects.requireNonNull(journalWriter).add(run);
         return Optional.of(run);
       } catch (InconclusiveException e) {

@@ -16,7 +16,6 @@ import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.sandbox.MachineException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,7 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
 
   /** Called on the runner's thread after each run, once that has been recorded. */
   public interface RunListener {
-    void accept(SubmissionRunner runner) throws IOException, MachineException;
+    void accept(SubmissionRunner runner) throws IOException;
   }
 
   public SubmissionRuns(
@@ -121,8 +120,7 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
    * Runs a batch until it is done, until its rank changes, or until slow failures make it yield to
    * other submissions.
    */
-  private void runBatch(SeedBatch batch, SubmissionRunner runner)
-      throws IOException, MachineException {
+  private void runBatch(SeedBatch batch, SubmissionRunner runner) throws IOException {
     Turn turn;
     OptionalInt seedNumber;
     synchronized (this) {
@@ -152,10 +150,10 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
   }
 
   private void runSeed(SeedBatch batch, int seedNumber, SubmissionRunner runner)
-      throws IOException, MachineException {
+      throws IOException {
     RunKey key = new RunKey(batch.test().name(), batch.raft(), seedNumber);
     Duration start = settings.machine().now();
-    Optional<StoredRun> run = store().runAndAdd(request(key, runner), key, runner);
+    Optional<StoredRun> run = store().runAndAdd(request(key, runner), runner);
     synchronized (this) {
       if (run.filter(StoredRun::hasFailed).isPresent()) {
         failedRunNanos += settings.machine().now().minus(start).toNanos();

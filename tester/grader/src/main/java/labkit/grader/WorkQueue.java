@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import labkit.grader.sandbox.MachineException;
 
 /**
  * Distributes the grader's jobs among threads: mostly compiling submissions and running their
@@ -51,7 +50,7 @@ public final class WorkQueue {
   }
 
   public interface Job {
-    void run(SubmissionRunner runner) throws IOException, MachineException;
+    void run(SubmissionRunner runner) throws IOException;
   }
 
   /** Supplies a compiled submission's jobs, which depend on the results of earlier ones. */
@@ -133,7 +132,7 @@ public final class WorkQueue {
       // Stopped by the user, or by an error in another thread.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    } catch (IOException | MachineException | RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       onError.accept(e);
     }
   }

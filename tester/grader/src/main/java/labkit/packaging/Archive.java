@@ -46,11 +46,16 @@ public final class Archive {
   }
 
   public static void write(Path zip, Path root, Path folder) throws IOException {
+    write(zip, entriesOf(root, folder));
+  }
+
+  /** The contents of a folder's files, by their names relative to the root. */
+  public static Map<String, byte[]> entriesOf(Path root, Path folder) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (Path file : FileTree.files(folder)) {
       files.put(entryName(root, file), Files.readAllBytes(file));
     }
-    write(zip, files);
+    return files;
   }
 
   public static String entryName(Path root, Path file) {

@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * Writes the notices that must accompany redistributed libraries: a table of the jars, followed by
@@ -86,23 +84,13 @@ public final class ThirdPartyNotices {
 
   /** Adds the texts in a jar's META-INF. Returns whether the jar's own license is among them. */
   private boolean addTextsInside(Path jar) throws IOException {
-    boolean hasLicense = false;
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      List<String> files =
-          zip.stream()
-              .map(ZipEntry::getName)
-              .filter(LEGAL_FILE.asMatchPredicate())
-              .sorted()
-              .toList();
-      for (String file : files) {
-        try (InputStream in = zip.getInputStream(zip.getEntry(file))) {
-          String title = file.substring(file.indexOf('/') + 1);
-          addText(title, new String(in.readAllBytes(), UTF_8), jar.getFileName().toString());
-        }
-        hasLicense |= OWN_LICENSE.matcher(file).matches();
-      }
-    }
-    return hasLicense;
+    Map<String, byte[]> files = Archive.read(jar, LEGAL_FILE.asMatchPredicate());
+    files.forEach((file, text) ->
+        addText(
+            file.substring(file.indexOf('/') + 1),
+            new String(text, UTF_8),
+            jar.getFileName().toString()));
+    return files.keySet().stream().anyMatch(OWN_LICENSE.asMatchPredicate());
   }
 
   /** Adds the kit's copy of a library's license. Returns false if there is none. */

@@ -32,7 +32,6 @@ class RunResultConverterTest {
         new RunResultConverter(
             RunFixtures.IDENTITY,
             Isolation.NONE,
-            TestList.read(ProjectLayout.CURRENT).lab("TestBasic4B"),
             new RunKey("TestBasic4B", RaftImplementation.OWN, 1),
             /* seed= */ 1);
     TaskResult passed = TaskResult.of(1, Kind.PASSED, null, null, 0);
@@ -87,12 +86,7 @@ class RunResultConverterTest {
       String test, StoredRun.Outcome outcome, String kind, String reason) throws IOException {
     RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
     StoredRun run =
-        new RunResultConverter(
-                RunFixtures.IDENTITY,
-                Isolation.NONE,
-                TestList.read(ProjectLayout.CURRENT).lab(test),
-                key,
-                /* seed= */ 1)
+        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, key, /* seed= */ 1)
             .convert(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
 
     assertThat(run.outcome()).isEqualTo(outcome);
@@ -112,7 +106,7 @@ class RunResultConverterTest {
     TaskResult noted =
         new TaskResult(1, Kind.PASSED, null, null, 0, null, notes, failed.work(), failed.details());
     RunResultConverter converter =
-        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, lab, key, seed);
+        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, key, seed);
 
     assertThat(converter.convert(failed, Duration.ZERO).reason()).isEqualTo("seed (secret)");
     assertThat(converter.convert(noted, Duration.ZERO).allNotes().getFirst().text())

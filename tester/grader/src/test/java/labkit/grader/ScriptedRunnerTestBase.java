@@ -13,7 +13,6 @@ import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.sandbox.MachineException;
 import labkit.rules.Rules;
 import org.junit.jupiter.api.AfterEach;
 
@@ -52,15 +51,15 @@ public abstract class ScriptedRunnerTestBase {
   }
 
   /** Runs a seed that is not checked for determinism. */
-  protected final StoredRun run() throws MachineException {
+  protected final StoredRun run() {
     return run(checkedSeedNumber() + 1);
   }
 
-  final StoredRun runChecked() throws MachineException {
+  final StoredRun runChecked() {
     return run(checkedSeedNumber());
   }
 
-  private StoredRun run(int seedNumber) throws MachineException {
+  private StoredRun run(int seedNumber) {
     return runner.run(ADA_CLASS_PATH, RunFixtures.IDENTITY, LAB, key(seedNumber), 123_456);
   }
 

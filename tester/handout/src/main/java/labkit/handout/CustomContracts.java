@@ -51,10 +51,7 @@ public final class CustomContracts {
   static boolean update(ProjectLayout project, Path jar, Path apiClasses, String classPath)
       throws IOException {
     Set<Path> contracts = contracts(project);
-    Set<String> apiEntries =
-        FileTree.files(apiClasses).stream()
-            .map(file -> Archive.entryName(apiClasses, file))
-            .collect(Collectors.toSet());
+    Set<String> apiEntries = Archive.entriesOf(apiClasses, apiClasses).keySet();
     Set<Path> apiSources =
         apiEntries.stream()
             .map(name -> project.mainSources().resolve(name.replaceFirst("[$.].*", ".java")))
@@ -67,9 +64,7 @@ public final class CustomContracts {
       return false;
     }
     Map<String, byte[]> entries = Archive.read(jar, name -> !apiEntries.contains(name));
-    for (Path file : FileTree.files(classes)) {
-      entries.put(Archive.entryName(classes, file), Files.readAllBytes(file));
-    }
+    entries.putAll(Archive.entriesOf(classes, classes));
     // This JVM loads its classes from the jar, so it must not be overwritten in place.
     Path updated = jar.resolveSibling("updated.jar");
     Archive.write(updated, entries);

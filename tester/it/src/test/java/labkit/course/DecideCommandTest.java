@@ -51,7 +51,7 @@ class DecideCommandTest extends StoredResultsTestBase {
 
   @Test
   void appliesToAnEarlierKitsRowAndSurvivesTheUpgrade() throws Exception {
-    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of())
+    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of(), null)
         .write(out.resolve("ada"));
     assertThat(decide("1", "Shared state").status()).isZero();
 

@@ -60,7 +60,7 @@ class RegradingTest {
     stored = requested.withFloors(Map.of("TestBasic4A", 0.5));
     out.initialize(stored, METADATA);
     for (String id : List.of("s01", "s02")) {
-      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of())
+      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of(), null)
           .write(out.submissionFolder(id));
     }
   }
@@ -144,7 +144,7 @@ class RegradingTest {
   @Test
   void keepsBothCopiesOfAStudentWhoIsSetAsideTwice() throws Exception {
     gradeAll(METADATA, "s01");
-    new IntakeFile("s02", "late", "files", "kit", Status.GRADED, List.of())
+    new IntakeFile("s02", "late", "files", "kit", Status.GRADED, List.of(), null)
         .write(out.submissionFolder("s02"));
 
     gradeAll(METADATA, "s01");
@@ -159,7 +159,7 @@ class RegradingTest {
   @Test
   void aRefusedBatchChangesNothing() throws Exception {
     gradeAll(METADATA, "s01");
-    new IntakeFile("s03", "s03", "files", "kit", Status.GRADED, List.of())
+    new IntakeFile("s03", "s03", "files", "kit", Status.GRADED, List.of(), null)
         .write(out.submissionFolder("s03"));
 
     assertThatThrownBy(() -> gradeAll(new Metadata("new", "key"), "s02"))

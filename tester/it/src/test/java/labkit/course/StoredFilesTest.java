@@ -69,7 +69,7 @@ class StoredFilesTest {
     SeedKey seeds = SeedKey.readOrCreate(Path.of(key));
     ResultsFolder stored = new ResultsFolder(out);
     stored.initialize(read, new ResultsFolder.Metadata("kit", seeds.hash()));
-    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of())
+    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of(), null)
         .write(stored.submissionFolder("ada"));
     GradingIdentity identity =
         new GradingIdentity("files", read.runSettingsHash(), "kit", seeds.hash());

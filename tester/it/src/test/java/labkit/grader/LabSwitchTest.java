@@ -162,7 +162,8 @@ class LabSwitchTest {
                     sandbox, classPath, LIMITS, RaceDetection.OFF, Jit.QUICK.options()),
                 SandboxedWorker.setup(
                     "dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS, RaceDetection.OFF),
-                LIMITS)) {
+                LIMITS,
+                Worker.Listener.NONE)) {
       Worker worker = started.worker();
       List<String> order = new ArrayList<>(worker.initializerOrder());
       WorkerSetup sameLab =

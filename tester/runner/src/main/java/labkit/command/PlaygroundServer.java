@@ -8,7 +8,6 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +20,7 @@ import java.util.regex.Pattern;
 import labkit.RequestOrigin;
 import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
+import labkit.files.Resources;
 import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptFile;
 import labkit.viewer.PlaygroundPage;
@@ -186,13 +186,8 @@ final class PlaygroundServer implements AutoCloseable {
     return Objects.requireNonNullElse(request.getRequestURI().getQuery(), "");
   }
 
-  private static String resource(String name) throws IOException {
-    try (InputStream in = PlaygroundServer.class.getResourceAsStream("page/" + name)) {
-      if (in == null) {
-        throw new IOException("the kit is missing the resource page/" + name);
-      }
-      return new String(in.readAllBytes(), UTF_8);
-    }
+  private static String resource(String name) {
+    return Resources.text(PlaygroundServer.class, "page/" + name);
   }
 
   // ---- Handlers

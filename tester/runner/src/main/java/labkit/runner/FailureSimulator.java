@@ -89,7 +89,7 @@ final class FailureSimulator implements AutoCloseable {
     WorkerSetup setup = flags.workerSetup().forDiagnosis(flags.simulation.hangTimeout);
     List<String> command =
         WorkerCommand.forSingleWorker(setup, flags.launch.classPath(), List.of());
-    try (WorkerSlot simulating = new WorkerSlot(flags, command, setup, new Worker.Listener() {})) {
+    try (WorkerSlot simulating = new WorkerSlot(flags, command, setup, Worker.Listener.NONE)) {
       slot = simulating;
       Thread.ofPlatform()
           .daemon()

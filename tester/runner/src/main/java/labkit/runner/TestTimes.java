@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Properties;
 import labkit.files.AtomicFile;
+import labkit.files.Resources;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**
@@ -24,13 +24,9 @@ final class TestTimes {
   TestTimes(Path file, String packageName) {
     this.file = file;
     prefix = packageName + ".";
-    Properties referenceTimes = new Properties();
-    seconds = new Properties(referenceTimes);
-    try (InputStream resource = TestTimes.class.getResourceAsStream("long-tests.properties")) {
-      referenceTimes.load(Objects.requireNonNull(resource));
-      try (InputStream in = Files.newInputStream(file)) {
-        seconds.load(in);
-      }
+    seconds = new Properties(Resources.properties(TestTimes.class, "long-tests.properties"));
+    try (InputStream in = Files.newInputStream(file)) {
+      seconds.load(in);
     } catch (IOException | IllegalArgumentException _) {
       seconds.clear(); // leaves the reference solution's times
     }

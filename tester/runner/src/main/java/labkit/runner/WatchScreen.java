@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import labkit.events.Plurals;
 
 /**
  * The display of {@code -watch}: as much of the first failure as fits, and the names of all failed
@@ -146,10 +147,9 @@ public final class WatchScreen {
   }
 
   private String failedSuffix() {
-    List<String> shown = failedTests.stream().limit(MAX_FAILED_NAMES).toList();
-    int omitted = failedTests.size() - shown.size();
-    String more = omitted > 0 ? " and %d more".formatted(omitted) : "";
-    return shown.isEmpty() ? "" : "; failed: " + String.join(", ", shown) + more;
+    return failedTests.isEmpty()
+        ? ""
+        : "; failed: " + Plurals.abbreviate(failedTests, MAX_FAILED_NAMES);
   }
 
   private void showStatus(String text) {

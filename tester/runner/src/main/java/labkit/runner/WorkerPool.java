@@ -121,7 +121,7 @@ final class WorkerPool implements TestPool {
     List<String> sweepCommand =
         WorkerCommand.forSweep(flags.simulation.raceDetection(), flags.launch.classPath());
     WorkerSetup setup = flags.workerSetup().forDeterminismCheck();
-    WorkerSlot slot = new WorkerSlot(flags, sweepCommand, setup, new Worker.Listener() {});
+    WorkerSlot slot = new WorkerSlot(flags, sweepCommand, setup, Worker.Listener.NONE);
     closeOnStop(slot);
     return slot;
   }

@@ -54,6 +54,7 @@ public final class Worker implements AutoCloseable {
 
   /** Receives a worker's messages other than results, on the thread that awaits the result. */
   public interface Listener {
+    Listener NONE = new Listener() {};
 
     default void printed(String line) {}
 

@@ -3,7 +3,6 @@ package labkit.course.copies;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,15 +10,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import labkit.Lab;
+import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.course.results.ClassResults;
 import labkit.grader.compilation.StoredCode;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 
@@ -50,7 +45,9 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
   /** Finds all copies in a class. Copies of the kit's solutions come first. */
   public static List<Copies> find(ClassResults all, TestList testList) throws IOException {
     Fingerprints fingerprints = new Fingerprints(testList.project());
-    Set<String> compared = comparedPackages(all, testList);
+    // Earlier kits stored the given packages among the student's sources.
+    Set<String> compared =
+        all.readPlan(testList).map(it -> it.submittedPackages(testList)).orElseGet(HashSet::new);
     Map<String, Map<String, Set<String>>> submissions = new LinkedHashMap<>();
     for (SubmissionResult result : all.results()) {
       // If the upload was unreadable, any stored sources are an earlier attempt's.
@@ -96,21 +93,6 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
     return new Code(packageName, "", files);
   }
 
-  /** Leaves out the given packages, which earlier kits stored among the student's sources. */
-  private static Set<String> comparedPackages(ClassResults all, TestList testList)
-      throws IOException {
-    Optional<Plan> plan = PlanFile.tryRead(all.resultsFolder().resolve(PlanFile.NAME), testList);
-    Set<String> packages = new HashSet<>();
-    if (plan.isPresent()) {
-      packages.addAll(Lab.packagesOf(plan.get().labs(testList)));
-      plan.get().givenPackages().forEach(packages::remove);
-      if (!plan.get().rafts(testList).contains(Plan.RaftImplementation.OWN)) {
-        packages.remove("raft");
-      }
-    }
-    return packages;
-  }
-
   /**
    * Every solution that is published with the kit, by path, starting with the reference. A package
    * is left out if it has a file that nobody submitted, which saves reading most of them.
@@ -120,15 +102,15 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
       throws IOException {
     Path fixtures = project.root().resolve(FIXTURES);
     List<Path> folders = new ArrayList<>(List.of(project.mainSources()));
-    folders.addAll(children(project.separateSolutions()));
-    folders.addAll(children(fixtures));
+    folders.addAll(FileTree.entries(project.separateSolutions()));
+    folders.addAll(FileTree.entries(fixtures));
     Map<String, Map<String, Set<String>>> solutions = new LinkedHashMap<>();
     for (Path folder : folders) {
       solutions.put(
           folder.toString(),
           fingerprints.byPackage(folder, packages::contains, submitted::contains));
     }
-    for (Path release : children(fixtures.resolve("released"))) {
+    for (Path release : FileTree.entries(fixtures.resolve("released"))) {
       if (release.getFileName().toString().matches("\\w+\\.zip")) {
         try (FileSystem zip = FileSystems.newFileSystem(release)) {
           solutions.put(
@@ -138,14 +120,5 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
       }
     }
     return solutions;
-  }
-
-  private static List<Path> children(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> children = Files.list(folder)) {
-      return children.sorted().toList();
-    }
   }
 }

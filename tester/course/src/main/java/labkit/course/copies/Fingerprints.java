@@ -1,21 +1,18 @@
 package labkit.course.copies;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.SourceText;
+import labkit.files.Resources;
 import labkit.solution.KitFiles;
 import labkit.solution.SourceFingerprint;
 import org.apache.commons.lang3.StringUtils;
@@ -30,11 +27,9 @@ final class Fingerprints {
 
   Fingerprints(ProjectLayout project) throws IOException {
     byPackage(project.skeletons(), _ -> true).values().forEach(starterCode::addAll);
-    try (InputStream list = Fingerprints.class.getResourceAsStream(RELEASED_SKELETONS)) {
-      new String(Objects.requireNonNull(list, RELEASED_SKELETONS).readAllBytes(), UTF_8)
-          .lines()
-          .forEach(line -> starterCode.add(StringUtils.substringAfterLast(line, ' ')));
-    }
+    Resources.text(Fingerprints.class, RELEASED_SKELETONS)
+        .lines()
+        .forEach(line -> starterCode.add(StringUtils.substringAfterLast(line, ' ')));
     starterCode.add(SourceFingerprint.of("")); // a file that is entirely commented out
   }
 

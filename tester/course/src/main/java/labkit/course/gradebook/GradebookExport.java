@@ -207,15 +207,9 @@ public final class GradebookExport {
                   PlainText.formatNumber(highestEarlierGrade, 2),
                   PlainText.formatNumber(total, 2)));
     }
-    idsByDoubt.forEach(
-        (doubt, ids) -> findings.add(Kind.UNCERTAIN, abbreviate(List.copyOf(ids)) + ": " + doubt));
-  }
-
-  private static String abbreviate(List<String> ids) {
-    return ids.size() > MAX_LISTED_IDS
-        ? "%s and %d more"
-            .formatted(abbreviate(ids.subList(0, MAX_LISTED_IDS)), ids.size() - MAX_LISTED_IDS)
-        : String.join(", ", ids);
+    idsByDoubt.forEach((doubt, ids) ->
+        findings.add(
+            Kind.UNCERTAIN, Plurals.abbreviate(List.copyOf(ids), MAX_LISTED_IDS) + ": " + doubt));
   }
 
   private void addDoubt(StoredSubmission submission, String doubt) {

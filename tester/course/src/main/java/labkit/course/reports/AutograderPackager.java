@@ -3,8 +3,6 @@ package labkit.course.reports;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -12,7 +10,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +21,7 @@ import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.files.GeneratedFolder;
+import labkit.files.Resources;
 import labkit.grader.GitIgnore;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ShortHash;
@@ -228,12 +226,8 @@ public final class AutograderPackager {
 
   private static Path writeTemplate(Host host, Assignment assignment, Path file)
       throws IOException {
-    String name = host + "/" + file.getFileName();
-    try (InputStream from = AutograderPackager.class.getResourceAsStream(name)) {
-      byte[] template = Objects.requireNonNull(from, name).readAllBytes();
-      return Files.writeString(
-          file, assignment.fillIn(new String(template, StandardCharsets.UTF_8)));
-    }
+    String template = Resources.text(AutograderPackager.class, host + "/" + file.getFileName());
+    return Files.writeString(file, assignment.fillIn(template));
   }
 
   private static void writeKit(List<Path> libraries, Assignment assignment, Path to)

@@ -20,7 +20,6 @@ import labkit.events.Plurals;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestList.Part;
@@ -58,7 +57,7 @@ public final class MissingParts {
     this.testList = testList;
     standardParts =
         testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
-    plan = PlanFile.tryRead(classResults.resultsFolder().resolve(PlanFile.NAME), testList);
+    plan = classResults.readPlan(testList);
     List<SubmissionResult> failing =
         classResults.results().stream()
             .filter(result -> !result.tests().stream().allMatch(TestResult::hasPassed))

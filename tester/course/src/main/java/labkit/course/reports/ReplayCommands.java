@@ -42,10 +42,7 @@ final class ReplayCommands {
     this.testList = testList;
     withheld =
         testList.withheldBy(Adaptations.read(classResults.resultsFolder().resolve(PlanFile.NAME)));
-    raftSetting =
-        PlanFile.tryRead(classResults.resultsFolder().resolve(PlanFile.NAME), testList)
-            .map(Plan::raftSetting)
-            .orElse(RaftSetting.OWN);
+    raftSetting = classResults.readPlan(testList).map(Plan::raftSetting).orElse(RaftSetting.OWN);
     for (SubmissionResult result : classResults.results()) {
       replaysById.put(result.id(), ReplaysFile.read(classResults.folder(result), result));
     }

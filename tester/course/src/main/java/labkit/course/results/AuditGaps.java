@@ -15,7 +15,6 @@ import labkit.grader.grades.Audits;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.TestList;
@@ -64,7 +63,7 @@ public final class AuditGaps {
   }
 
   public static List<Gap> find(ClassResults all, TestList testList) throws IOException {
-    Optional<Plan> plan = PlanFile.tryRead(all.resultsFolder().resolve(PlanFile.NAME), testList);
+    Optional<Plan> plan = all.readPlan(testList);
     Map<String, List<SubmissionResult>> gaps = new LinkedHashMap<>();
     for (SubmissionResult result : all.results()) {
       if (result.points().orElse(0) > 0 && !result.isDecided()) {

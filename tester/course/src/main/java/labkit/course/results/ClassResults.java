@@ -6,14 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
+import labkit.grader.grades.TestList;
 
 /** All students' results, sorted by id, and the submissions that have no readable result. */
 public record ClassResults(
@@ -33,8 +35,11 @@ public record ClassResults(
     }
     List<SubmissionResult> results = new ArrayList<>();
     List<Missing> missing = new ArrayList<>();
-    for (Path folder : submissionFolders(resultsFolder)) {
+    for (Path folder : ResultsFolder.subfolders(resultsFolder)) {
       String id = folder.getFileName().toString();
+      if (id.startsWith(".")) {
+        continue;
+      }
       if (Files.notExists(folder.resolve(SubmissionResult.NAME))) {
         missing.add(new Missing(id, "this submission has not been graded yet"));
         continue;
@@ -48,14 +53,9 @@ public record ClassResults(
     return new ClassResults(resultsFolder, results, missing);
   }
 
-  private static List<Path> submissionFolders(Path resultsFolder) throws IOException {
-    try (Stream<Path> entries = Files.list(resultsFolder)) {
-      return entries
-          .filter(Files::isDirectory)
-          .filter(entry -> !entry.getFileName().toString().startsWith("."))
-          .sorted(Comparator.comparing(entry -> entry.getFileName().toString()))
-          .toList();
-    }
+  /** Empty if it is missing or invalid. */
+  public Optional<Plan> readPlan(TestList testList) throws IOException {
+    return PlanFile.tryRead(resultsFolder.resolve(PlanFile.NAME), testList);
   }
 
   /** The lab parts, such as 3B, that appear in any result. */

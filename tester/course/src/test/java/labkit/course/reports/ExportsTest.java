@@ -164,7 +164,7 @@ class ExportsTest {
     for (int i = 0; i < 200; i++) {
       List<FailureGroup> failures = new ArrayList<>();
       for (int j = 0; j < 10; j++) {
-        failures.add(new FailureGroup("FATAL", "\"" + "\u00e9".repeat(1000), "", 1, j, ""));
+        failures.add(new FailureGroup("FATAL", "\"" + "\u00e9".repeat(1000), "", null, 1, j, ""));
       }
       tests.add(new TestResult("Test" + i, "3A", 0, 10, 0, 1, 0, 0, 0.1, failures));
     }

@@ -132,7 +132,7 @@ class MissingPartsTest {
   }
 
   private static TestResult failed(String test, String part) {
-    FailureGroup failure = new FailureGroup("FATAL", "expected 101 got 1", "", 1, 1, "ab12");
+    FailureGroup failure = new FailureGroup("FATAL", "expected 101 got 1", "", null, 1, 1, "ab12");
     return new TestResult(test, part, 0, 1, 0, 0.8, 0, 0, 2, List.of(failure));
   }
 

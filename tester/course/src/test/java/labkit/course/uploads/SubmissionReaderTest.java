@@ -160,8 +160,8 @@ class SubmissionReaderTest {
 
   @Test
   void writesItsFilesToAFolder() throws IOException {
-    SubmissionReader.readOne(put("ada.zip", files("x/" + RAFT)), Lab.all(CURRENT))
-        .writeTo(folder.resolve("out"));
+    Submission ada = SubmissionReader.readOne(put("ada.zip", files("x/" + RAFT)), Lab.all(CURRENT));
+    Submission.write(ada.files(), folder.resolve("out"));
     assertThat(folder.resolve("out", RAFT)).hasBinaryContent(TestArchives.RAFT);
   }
 

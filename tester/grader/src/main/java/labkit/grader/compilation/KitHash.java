@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.zip.CRC32;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.KitModule;
@@ -83,9 +82,8 @@ public record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab
     // another folder and order.
     for (Path library :
         libraries.stream().sorted(Comparator.comparing(Path::getFileName)).toList()) {
-      CRC32 checksum = new CRC32(); // SHA-256 of all libraries would delay every start
-      checksum.update(Files.readAllBytes(library));
-      hash.add(library.getFileName() + " " + checksum.getValue());
+      // SHA-256 of all libraries would delay every start.
+      hash.add(library.getFileName() + " " + FileChecksum.of(library));
     }
     return hash.toString();
   }

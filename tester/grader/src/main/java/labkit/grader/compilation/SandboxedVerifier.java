@@ -27,13 +27,20 @@ public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
     this(sandbox, VerifierCommand.class.getName());
   }
 
+  /** Any refusal keeps the submission from running; notes are only warnings. */
+  record Findings(List<String> refusals, List<String> notes) {
+    static Findings refused(String why) {
+      return new Findings(List.of(why), List.of());
+    }
+  }
+
   /** Verifies the classes. {@code allowed} lists extra classes and members that they may use. */
-  VerifierResult verify(Path classes, List<String> allowed) throws IOException {
+  Findings verify(Path classes, List<String> allowed) throws IOException {
     Result result = run(classes, allowed);
     int status = result.status();
     if (status != 0 && status != VerifierCommand.EXIT_REJECTED) {
       requireWorkingVerifier();
-      return VerifierResult.refused(
+      return Findings.refused(
           status == Result.LIMIT_EXCEEDED
               ? CANNOT_VERIFY + ": the verifier " + result.output()
               : CANNOT_VERIFY + ": " + result.output().lines().findFirst().orElse("no reason"));
@@ -48,8 +55,8 @@ public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
       }
     }
     return status != 0 && refusals.isEmpty()
-        ? VerifierResult.refused(CANNOT_VERIFY)
-        : new VerifierResult(refusals, notes);
+        ? Findings.refused(CANNOT_VERIFY)
+        : new Findings(refusals, notes);
   }
 
   /**

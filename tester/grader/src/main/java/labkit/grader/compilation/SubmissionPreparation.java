@@ -23,31 +23,23 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.Sandbox;
-import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
 import labkit.solution.TaskInstrumenter;
 
 /**
  * Compiles submissions and checks that they use only allowed classes. Not thread-safe, and needs
  * exclusive use of its sandbox.
+ *
+ * @param rafts each submission is built once for each
  */
-public final class SubmissionPreparation {
+public record SubmissionPreparation(
+    KitClasses kit, Sandbox sandbox, Set<RaftImplementation> rafts) {
 
   private static final int MAX_MESSAGES = 20;
   private static final String RAFT = "raft";
 
   /** Holds a hash of the lab names and the list of allowed classes that a compilation used. */
   private static final Path STAMP = Path.of("classes", "stamp");
-
-  private final KitClasses kit;
-  private final Sandbox sandbox;
-  private final Set<RaftImplementation> rafts; // each submission is built once per Raft
-
-  public SubmissionPreparation(KitClasses kit, Sandbox sandbox, Set<RaftImplementation> rafts) {
-    this.kit = kit;
-    this.sandbox = sandbox;
-    this.rafts = rafts;
-  }
 
   private record Job(
       Submission submission,
@@ -88,7 +80,8 @@ public final class SubmissionPreparation {
       prepared.about.write(folder);
       return prepared.intake;
     } catch (InconclusiveException e) {
-      return intake(submission, Status.INCOMPLETE, List.of(String.valueOf(e.getMessage())));
+      return submission.intake(
+          kit.hash(), Status.INCOMPLETE, List.of(String.valueOf(e.getMessage())));
     }
   }
 
@@ -107,8 +100,8 @@ public final class SubmissionPreparation {
             new SandboxedCompiler(sandbox));
     IntakeFile intake =
         submission.isRefused()
-            ? intake(
-                submission,
+            ? submission.intake(
+                kit.hash(),
                 submission.needsReview() ? Status.REVIEW : Status.REFUSED,
                 submission.refusals())
             : compileAndVerify(job);
@@ -135,7 +128,8 @@ public final class SubmissionPreparation {
     if (!job.javac.wasCutShort()) {
       Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
     }
-    return intake(job.submission, Status.GRADED, List.of()); // here, GRADED means runnable
+    return job.submission.intake(
+        kit.hash(), Status.GRADED, List.of()); // here, GRADED means runnable
   }
 
   /** Whether the folder's classes were compiled for these labs and meet the current rules. */
@@ -158,7 +152,7 @@ public final class SubmissionPreparation {
     Path scratch = sandbox.newFolder(); // not in the results, because it may hold supplied code
     try {
       Path sources = scratch.resolve("src");
-      built.withFiles(built.filesToCompile()).writeTo(sources);
+      Submission.write(built.filesToCompile(), sources);
       return compileAndVerify(job, raft, Files.createDirectories(sources));
     } finally {
       FileTree.delete(scratch);
@@ -192,7 +186,8 @@ public final class SubmissionPreparation {
     }
     job.notes.addAll(errors);
     new StoredCode(job.folder).storeSupplied(kit.onRaft(job.submission, raft), classes);
-    VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
+    SandboxedVerifier.Findings verified =
+        new SandboxedVerifier(sandbox).verify(classes, job.allowed);
     job.codeNotes.addAll(job.javac.warnings());
     job.codeNotes.addAll(verified.notes());
     job.notes.addAll(job.codeNotes);
@@ -230,18 +225,9 @@ public final class SubmissionPreparation {
   }
 
   private Optional<IntakeFile> rejectIfAny(Job job, Status status, List<String> why) {
-    return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
-  }
-
-  private IntakeFile intake(Submission submission, Status status, List<String> why) {
-    return new IntakeFile(
-        submission.id(),
-        FileNames.displayPath(submission.origin()),
-        submission.hash(),
-        kit.hash(),
-        status,
-        why,
-        submission.uploadHash());
+    return why.isEmpty()
+        ? Optional.empty()
+        : Optional.of(job.submission.intake(kit.hash(), status, why));
   }
 
   private static List<String> truncated(Collection<String> messages) {

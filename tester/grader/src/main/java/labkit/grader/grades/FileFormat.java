@@ -2,11 +2,9 @@ package labkit.grader.grades;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * Versions the grader's stored files. The format number is the first field of each JSON file and
@@ -40,24 +38,6 @@ public final class FileFormat {
   private static final String FORMAT_FIELD = "format";
   private static final String SKIPPED_FIELD = "skipped";
   private static final String OUTDATED_FIELD = "outdated";
-
-  /** Fields that are left out of a file when they are null. */
-  private static final List<String> OPTIONAL_FIELDS =
-      List.of(
-          "kitVersion",
-          "decision",
-          "scenario",
-          "raft",
-          "settings",
-          "suspectLines",
-          "unusable",
-          "violationKind",
-          "notes",
-          "note",
-          "suspects",
-          "topic",
-          "report",
-          OUTDATED_FIELD);
 
   /** Earlier kits flagged an outdated grade with this exact sentence in {@code why}. */
   private static final JsonPrimitive LEGACY_OUTDATED =
@@ -135,9 +115,10 @@ public final class FileFormat {
     return versioned;
   }
 
+  /** Only missing points are written as null. Earlier kits do not know the optional fields. */
   private static void removeAbsentFields(JsonElement json) {
     if (json instanceof JsonObject object) {
-      OPTIONAL_FIELDS.forEach(name -> object.asMap().remove(name, JsonNull.INSTANCE));
+      object.entrySet().removeIf(it -> it.getValue().isJsonNull() && !it.getKey().equals("points"));
       object.asMap().values().forEach(FileFormat::removeAbsentFields);
     } else if (json instanceof JsonArray array) {
       array.forEach(FileFormat::removeAbsentFields);

@@ -41,16 +41,6 @@ public record IntakeFile(
         why.stream().map(sentence -> PlainText.sanitizeLine(sentence, MAX_REASON_LENGTH)).toList();
   }
 
-  public IntakeFile(
-      String id,
-      String source,
-      String submissionHash,
-      String kitHash,
-      Status status,
-      List<String> why) {
-    this(id, source, submissionHash, kitHash, status, why, null);
-  }
-
   /** Reads the file from a submission's folder; empty if it is missing or corrupt. */
   public static Optional<IntakeFile> read(Path folder) throws IOException {
     return JsonFile.tryRead(folder.resolve(NAME), IntakeFile.class);

@@ -1,5 +1,6 @@
 package labkit.grader.grades;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 
 /** Appends finished test runs to this process's own {@link RunJournal} file. Thread-safe. */
-public final class JournalWriter implements AutoCloseable {
+public final class JournalWriter implements Closeable {
 
   private final Path path;
   private final FileChannel file; // guarded by this

@@ -25,6 +25,7 @@ import labkit.DuplicateKey;
 import labkit.FileTree;
 import labkit.files.AtomicFile;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
+import org.apache.commons.lang3.Strings;
 
 /**
  * Stores records as JSON files with a {@link FileFormat} number. Equal records produce identical
@@ -155,13 +156,13 @@ public final class JsonFile {
 
   /** Returns a file's JSON as one line, with its format number and all of its fields. */
   public static String readAsOneLine(Path file) throws BrokenFileException {
-    return ONE_LINE_GSON.toJson(readJson(file));
+    return ONE_LINE_GSON.toJson(parse(file, readText(file)));
   }
 
   /** Throws if the file has an unsupported format. Ignores a missing or corrupt file. */
   public static void requireSupported(Path file) throws UnknownFormatException {
     try {
-      FileFormat.requireSupported(file.toString(), readJson(file));
+      FileFormat.requireSupported(file.toString(), parse(file, readText(file)));
     } catch (BrokenFileException _) {
       // Then there is no format number to check.
     }
@@ -189,11 +190,7 @@ public final class JsonFile {
   }
 
   public static String withoutByteOrderMark(String text) {
-    return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-  }
-
-  private static JsonElement readJson(Path file) throws BrokenFileException {
-    return parse(file, readText(file));
+    return Strings.CS.removeStart(text, BYTE_ORDER_MARK);
   }
 
   private static JsonElement parse(Path file, String text) throws BrokenFileException {

@@ -34,10 +34,6 @@ public record RunNote(
     GAP
   }
 
-  public RunNote(Severity severity, String text, @Nullable String scenario) {
-    this(severity, text, scenario, /* topic= */ null);
-  }
-
   /** The worst few, each of a different kind. */
   public static List<RunNote> of(List<Notice> notices) {
     return of(notices, UnaryOperator.identity());

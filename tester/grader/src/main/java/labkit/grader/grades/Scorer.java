@@ -41,10 +41,6 @@ public record Scorer(
 
   private static final double ROUNDING_SCALE = 1e4;
 
-  public Scorer(Plan plan, TestList testList, String kitHash, String keyHash) {
-    this(plan, testList, kitHash, keyHash, null);
-  }
-
   /** The identity that a run must have to count for the submission with this hash. */
   public GradingIdentity gradingIdentity(String submissionHash) {
     return new GradingIdentity(submissionHash, plan.runSettingsHash(), kitHash, keyHash);

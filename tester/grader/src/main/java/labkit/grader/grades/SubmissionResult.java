@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import org.apache.commons.lang3.Validate;
@@ -81,6 +82,15 @@ public record SubmissionResult(
               .formatted(PlainText.sanitizeLine(result.id(), 80)));
     }
     return result;
+  }
+
+  /** Empty if the file is missing or corrupt. */
+  public static Optional<SubmissionResult> tryRead(Path folder) throws IOException {
+    try {
+      return Optional.of(read(folder));
+    } catch (BrokenFileException _) {
+      return Optional.empty();
+    }
   }
 
   public void write(Path folder) throws IOException {

@@ -89,11 +89,6 @@ public record TestResult(
       Validate.isTrue(count > 0 && run >= 0, "count is %s, run is %s", count, run);
     }
 
-    public FailureGroup(
-        String kind, String reason, String firstWrong, int count, int run, String hash) {
-      this(kind, reason, firstWrong, null, count, run, hash);
-    }
-
     /** What these runs have in common: their {@link StoredRun#groupingKey()}. */
     public String groupingKey() {
       return StoredRun.groupingKey(kind, firstWrong, reason);

@@ -39,7 +39,7 @@ final class BubblewrapSandbox extends Sandbox {
     this.supportedOptions = supportedOptions;
   }
 
-  static BubblewrapSandbox open(Path bwrap) throws MachineException, IOException {
+  static BubblewrapSandbox open(Path bwrap) throws IOException {
     if (!Files.isExecutable(bwrap)) {
       throw new MachineException(Isolation.BOX, bwrap + " is not installed", DEFAULT_ADVICE);
     }

@@ -2,8 +2,8 @@ package labkit.grader.sandbox;
 
 import labkit.grader.grades.Isolation;
 
-/** Thrown when this machine cannot run submissions, which is never a submission's fault. */
-public final class MachineException extends Exception {
+/** Stops grading when this machine cannot run submissions, which is never a submission's fault. */
+public final class MachineException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 

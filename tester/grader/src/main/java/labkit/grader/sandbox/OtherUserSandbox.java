@@ -42,7 +42,7 @@ final class OtherUserSandbox extends Sandbox {
     }
   }
 
-  static OtherUserSandbox open() throws MachineException, IOException {
+  static OtherUserSandbox open() throws IOException {
     if (!SandboxUser.isRoot()) {
       throw new MachineException(
           Isolation.UID,

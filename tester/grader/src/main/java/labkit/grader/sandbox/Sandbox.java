@@ -100,7 +100,7 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   /** Throws {@link MachineException} if this machine does not support the isolation level. */
-  public static Sandbox open(Isolation isolation) throws MachineException, IOException {
+  public static Sandbox open(Isolation isolation) throws IOException {
     return switch (isolation) {
       case BOX -> probeOrClose(BubblewrapSandbox.open(BubblewrapSandbox.BWRAP));
       case UID -> probeOrClose(OtherUserSandbox.open());
@@ -218,7 +218,7 @@ public abstract sealed class Sandbox implements AutoCloseable
   // ---- Self-test
 
   /** Runs a trivial command in the sandbox, and closes the sandbox if that fails. */
-  static Sandbox probeOrClose(Sandbox sandbox) throws MachineException, IOException {
+  static Sandbox probeOrClose(Sandbox sandbox) throws IOException {
     try {
       sandbox.probe();
       return sandbox;
@@ -228,7 +228,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
   }
 
-  private void probe() throws MachineException, IOException {
+  private void probe() throws IOException {
     List<String> command = List.of("/usr/bin/env", "true");
     Process process = start(command, List.of(newFolder()), List.of(), ProcessLimits.forCompiler());
     try {

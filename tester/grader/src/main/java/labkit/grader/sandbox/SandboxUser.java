@@ -59,7 +59,7 @@ final class SandboxUser implements AutoCloseable {
    * Reserves a free user id until the result is closed or this process exits. Requires root. The
    * isolation level is only for the error message.
    */
-  static SandboxUser acquire(Isolation isolation) throws MachineException, IOException {
+  static SandboxUser acquire(Isolation isolation) throws IOException {
     Files.createDirectories(
         LOCK_FOLDER,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -201,11 +201,7 @@ final class CompiledClass {
    * @param idByLine numbers the lines of all classes in order of appearance
    */
   void addLineGroups(ShortHash hash, Map<String, Integer> idByLine) {
-    String file =
-        model
-            .findAttribute(Attributes.sourceFile())
-            .map(source -> source.sourceFile().stringValue())
-            .orElse("");
+    String file = sourceFile().orElse("");
     StringBuilder groups = new StringBuilder();
     for (MethodModel method : model.methods()) {
       List<LineNumberInfo> lines =

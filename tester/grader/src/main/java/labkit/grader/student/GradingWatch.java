@@ -7,6 +7,7 @@ import labkit.command.HandoutGrader.Request;
 import labkit.command.WatchedFiles;
 import labkit.grader.Signals;
 import labkit.runner.WatchScreen;
+import org.apache.commons.io.IOUtils;
 
 /**
  * {@code make WATCH=1 grade}: grades after each save. A save cancels the round in progress, whose
@@ -27,7 +28,9 @@ final class GradingWatch {
 
   /** Runs until the user ends the process. */
   void run() throws InterruptedException {
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::closeSpare));
+    // If closing fails, its JVM exits with this one, and make clean deletes its folder.
+    Runtime.getRuntime()
+        .addShutdownHook(Thread.ofPlatform().unstarted(() -> IOUtils.closeQuietly(spare)));
     for (boolean isFirst = true; ; isFirst = false) {
       WatchedFiles files = WatchedFiles.start(HandoutCourse.inputsOf(request));
       screen.beginRound();
@@ -42,14 +45,6 @@ final class GradingWatch {
         System.out.println(WAITING);
       }
       files.awaitChange();
-    }
-  }
-
-  private void closeSpare() {
-    try {
-      spare.close();
-    } catch (IOException _) {
-      // Its JVM exits with this one, and make clean deletes its folder.
     }
   }
 

@@ -9,7 +9,6 @@ import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.sandbox.MachineException;
 import labkit.verdict.Search;
 
 /** Makes a student's runs. An exploration first gets a preview: only its likeliest scenarios. */
@@ -28,17 +27,17 @@ record PreviewingStore(
   }
 
   @Override
-  public Optional<StoredRun> runAndAdd(RunRequest whole, RunKey key, SubmissionRunner runner)
-      throws IOException, MachineException {
-    Optional<Search> preview = order.previewOf(key.test());
+  public Optional<StoredRun> runAndAdd(RunRequest whole, SubmissionRunner runner)
+      throws IOException {
+    String test = whole.key().test();
+    Optional<Search> preview = order.previewOf(test);
     RunRequest request = preview.map(whole::searching).orElse(whole);
-    work.onRunStarted(key.test(), preview.isPresent() ? () -> 0 : runner::shareDone);
+    work.onRunStarted(test, preview.isPresent() ? () -> 0 : runner::shareDone);
     StoredRun run =
-        status.whileDoing(
-            () -> runner.activity().orElse(key.test()), () -> runner.run(request, key));
-    work.onRunEnded(key.test());
+        status.whileDoing(() -> runner.activity().orElse(test), () -> runner.run(request));
+    work.onRunEnded(test);
     if (preview.isPresent() && !run.hasFailed()) {
-      order.onPreviewPassed(key.test());
+      order.onPreviewPassed(test);
       return Optional.empty();
     }
     cache.add(run, runner, request.task().search().scope());

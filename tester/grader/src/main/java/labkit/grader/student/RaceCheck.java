@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.events.Notice;
@@ -18,7 +19,6 @@ import labkit.grader.grades.RunNote;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
-import labkit.grader.sandbox.MachineException;
 import labkit.verdict.TaskResult;
 
 /**
@@ -66,11 +66,6 @@ final class RaceCheck {
                       "the search for data races stopped here, because its process died or took too long, so there may be races that it has not found")
                   .about(Notice.Subject.COVERAGE)));
 
-  /** Repeats a run with race detection; empty if its worker dies. */
-  interface Repeater {
-    Optional<TaskResult> repeat(RunKey run) throws MachineException;
-  }
-
   private final TestList testList;
   private final RunCache cache;
   private final Map<RunKey, List<RunNote>> notesByRun = new ConcurrentHashMap<>();
@@ -117,9 +112,10 @@ final class RaceCheck {
     return testList.lab(run.test());
   }
 
-  void check(List<RunKey> runs, Repeater repeater) throws IOException, MachineException {
+  /** {@code repeat} runs with race detection, and returns empty if its worker dies. */
+  void check(List<RunKey> runs, Function<RunKey, Optional<TaskResult>> repeat) throws IOException {
     for (RunKey run : runs) {
-      Optional<List<RunNote>> notes = repeater.repeat(run).map(RaceCheck::notesOn);
+      Optional<List<RunNote>> notes = repeat.apply(run).map(RaceCheck::notesOn);
       if (notes.isEmpty()) {
         notesByRun.put(run, UNFINISHED); // not cached, so the next command tries again
 

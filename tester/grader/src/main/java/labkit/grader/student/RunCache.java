@@ -23,6 +23,7 @@ import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.verdict.Search;
+import org.apache.commons.io.IOUtils;
 
 /**
  * A student's results, filed under the code that they depend on, so that every version with that
@@ -189,13 +190,7 @@ final class RunCache implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    for (JournalWriter writer : writers.values()) {
-      try {
-        writer.close();
-      } catch (IOException _) {
-        // The next command repeats any runs that are lost.
-      }
-    }
+    writers.values().forEach(IOUtils::closeQuietly); // the next command repeats any lost runs
   }
 
   // ---- Reports

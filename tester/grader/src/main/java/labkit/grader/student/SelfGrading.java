@@ -46,7 +46,6 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
@@ -196,8 +195,7 @@ final class SelfGrading {
     return settings
         .newRunner(code.referenceClassPath())
         .resumingAnywhere()
-        .withBareVerdicts()
-        .startingWith(classes -> spare.take(settings, classes));
+        .forStudent(classes -> spare.take(settings, classes));
   }
 
   /** Prints the table, and returns the exit status. */
@@ -275,7 +273,7 @@ final class SelfGrading {
     }
   }
 
-  private void compileAndQueueRuns(SubmissionRunner runner) throws IOException, MachineException {
+  private void compileAndQueueRuns(SubmissionRunner runner) throws IOException {
     build =
         code.compile(error -> {
           live.reportFirstCompileError(error);
@@ -345,7 +343,7 @@ final class SelfGrading {
   }
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */
-  private void report(SubmissionRunner runner) throws IOException, MachineException {
+  private void report(SubmissionRunner runner) throws IOException {
     List<PartProgress> parts = runs.progress();
     List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
     List<PartProgress> unfinished = order.unfinished(parts);
@@ -391,7 +389,7 @@ final class SelfGrading {
   }
 
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */
-  private void addTraces(StoredRun failure, SubmissionRunner runner) throws MachineException {
+  private void addTraces(StoredRun failure, SubmissionRunner runner) {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
       String program = new ReplayCommands(course, request).program(failure.key().raft());

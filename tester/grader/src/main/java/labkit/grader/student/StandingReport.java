@@ -253,16 +253,14 @@ final class StandingReport {
 
   /** As many as fit on one line. */
   private static String names(List<StoredRun> failures) {
-    List<String> names = new ArrayList<>();
-    for (StoredRun run : failures) {
-      String test = run.key().test();
-      if (!names.isEmpty()
-          && String.join(", ", names).length() + test.length() > MAX_NAMES_LENGTH) {
-        return String.join(", ", names) + " and %d more".formatted(failures.size() - names.size());
-      }
-      names.add(test);
+    List<String> names = failures.stream().map(run -> run.key().test()).toList();
+    int count = 1;
+    while (count < names.size()
+        && String.join(", ", names.subList(0, count)).length() + names.get(count).length()
+            <= MAX_NAMES_LENGTH) {
+      count++;
     }
-    return String.join(", ", names);
+    return Plurals.abbreviate(names, count);
   }
 
   private void addFailure(StoredRun run) {

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import labkit.runner.ProgressLine;
 import labkit.workers.AwakeClock;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.lang3.function.FailableSupplier;
 
 /**
  * The progress line of {@code make grade}. A thread of its own redraws it, so it keeps moving
@@ -62,8 +61,7 @@ final class StatusLine implements AutoCloseable {
   }
 
   /** Shows an activity, whose text may change, for as long as the work takes. */
-  <T, E extends Exception> T whileDoing(Supplier<String> activity, FailableSupplier<T, E> work)
-      throws E {
+  <T> T whileDoing(Supplier<String> activity, Supplier<T> work) {
     synchronized (this) {
       activities.add(activity);
     }

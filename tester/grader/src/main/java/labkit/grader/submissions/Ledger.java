@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import labkit.events.Plurals;
 import labkit.grader.submissions.UploadHistory.Arrival;
 import org.apache.commons.lang3.StringUtils;
 
@@ -17,17 +18,9 @@ import org.apache.commons.lang3.StringUtils;
  * Accounts for every source file in a student's uploads. The notes are derived from the files'
  * fates, so no file can be left out of grading without one.
  */
-public final class Ledger {
+public record Ledger(List<Arrival> uploads) {
 
   private static final int MAX_LISTED = 8;
-
-  private final List<Arrival> uploads;
-  private final boolean hasSeveralBatches;
-
-  Ledger(List<Arrival> uploads) {
-    this.uploads = uploads;
-    hasSeveralBatches = uploads.stream().map(Arrival::batch).distinct().count() > 1;
-  }
 
   /** Every file's fate, by its label. */
   Map<String, Fate> fates(List<Version> versions, Function<Version, Fate> fateOf) {
@@ -113,6 +106,7 @@ public final class Ledger {
 
   public String label(Arrival upload) {
     String name = upload.contents().name();
+    boolean hasSeveralBatches = uploads.stream().anyMatch(it -> !it.batch().equals(upload.batch()));
     return hasSeveralBatches ? batchLabel(upload) + "/" + name : name;
   }
 
@@ -132,8 +126,6 @@ public final class Ledger {
   }
 
   public static String list(List<String> names) {
-    return names.size() > MAX_LISTED
-        ? "%s and %d more".formatted(list(names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED)
-        : String.join(", ", names);
+    return Plurals.abbreviate(names, MAX_LISTED);
   }
 }

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import labkit.FileTree;
 import labkit.files.Sha256;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.StudentsFile.Student;
+import labkit.grader.grades.SubmissionResult.Status;
 
 /**
  * The source files that a student or group submitted.
@@ -110,24 +112,14 @@ public record Submission(
         id, name, origin, files, refusals, needsReview, all, students, uploadHash, supplied);
   }
 
-  public Submission withFiles(SortedMap<String, byte[]> otherFiles) {
-    return new Submission(
-        id, name, origin, otherFiles, refusals, needsReview, notes, students, uploadHash, supplied);
-  }
-
   /** A copy in which the reference solution's packages with these names replace the student's. */
   public Submission withSupplied(Submission reference, Collection<String> packages) {
     SortedMap<String, byte[]> all = new TreeMap<>(supplied);
     packages.forEach(packageName -> all.putAll(FileNames.filesUnder(packageName, reference.files)));
-    SortedMap<String, byte[]> own = withoutPackages(packages).files;
+    SortedMap<String, byte[]> own = new TreeMap<>(files);
+    packages.forEach(packageName -> FileNames.filesUnder(packageName, own).clear());
     return new Submission(
         id, name, origin, own, refusals, needsReview, notes, students, uploadHash, all);
-  }
-
-  public Submission withoutPackages(Collection<String> packages) {
-    SortedMap<String, byte[]> rest = new TreeMap<>(files);
-    packages.forEach(packageName -> FileNames.filesUnder(packageName, rest).clear());
-    return withFiles(rest);
   }
 
   /**
@@ -139,6 +131,11 @@ public record Submission(
         && about.notes().containsAll(current.notes())
         && about.earlierUploadNote().equals(current.earlierUploadNote())
         && about.notes().contains(LATE_NOTE) == notes.contains(LATE_NOTE);
+  }
+
+  public IntakeFile intake(String kitHash, Status status, List<String> why) {
+    return new IntakeFile(
+        id, FileNames.displayPath(origin), hash(), kitHash, status, why, uploadHash);
   }
 
   // ---- Files
@@ -201,11 +198,11 @@ public record Submission(
     return placed;
   }
 
-  /** Writes the files to a folder, replacing its contents. */
-  public void writeTo(Path folder) throws IOException {
+  /** Writes files to a folder, replacing its contents. */
+  public static void write(Map<String, byte[]> files, Path folder) throws IOException {
     FileTree.delete(folder);
-    for (Map.Entry<Path, byte[]> file : filesAt(folder).entrySet()) {
-      Files.write(FileTree.withParents(file.getKey()), file.getValue());
+    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+      Files.write(FileTree.withParents(FileNames.resolve(folder, file.getKey())), file.getValue());
     }
   }
 }

@@ -65,7 +65,7 @@ class PartProgressTest {
   }
 
   private static Scorer scorer(Plan plan) throws IOException {
-    return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key");
+    return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key", null);
   }
 
   private static RunJournal journalOf(List<StoredRun> runs) {

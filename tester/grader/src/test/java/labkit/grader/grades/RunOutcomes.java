@@ -69,8 +69,8 @@ public final class RunOutcomes {
 
   public SubmissionResult score(Plan plan) throws IOException {
     IntakeFile intake =
-        new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of());
-    return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key")
+        new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of(), null);
+    return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key", null)
         .score(intake, journal);
   }
 }

@@ -131,7 +131,7 @@ public final class SampleClass {
               .filter(each -> each.test().equals(words[0]))
               .map(each ->
                   new FailureGroup(
-                      "FATAL", each.reason(), each.firstWrong(), each.count(), 17, "ab12"))
+                      "FATAL", each.reason(), each.firstWrong(), null, each.count(), 17, "ab12"))
               .toList();
       int passed = 100 - failures.stream().mapToInt(FailureGroup::count).sum();
       double credit = passed == 100 ? 1 : 0.9 * passed / 100;

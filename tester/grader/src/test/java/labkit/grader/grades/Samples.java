@@ -23,7 +23,8 @@ public final class Samples {
   }
 
   static FailureGroup failure(int count, int run) {
-    return new FailureGroup("check", "expected 7, found 8", "S1 votes twice", count, run, "ab12");
+    return new FailureGroup(
+        "check", "expected 7, found 8", "S1 votes twice", null, count, run, "ab12");
   }
 
   static TestResult test(FailureGroup... failures) {

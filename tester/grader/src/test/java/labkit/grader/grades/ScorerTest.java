@@ -78,8 +78,8 @@ class ScorerTest {
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .containsExactly(
-            new FailureGroup("FATAL", "server 3 is no leader", "", 2, 1, "f1"),
-            new FailureGroup("FATAL", "two leaders", "", 1, 3, "f3"));
+            new FailureGroup("FATAL", "server 3 is no leader", "", null, 2, 1, "f1"),
+            new FailureGroup("FATAL", "two leaders", "", null, 1, 3, "f3"));
   }
 
   @Test
@@ -91,9 +91,11 @@ class ScorerTest {
     run(journal, RaftImplementation.OWN, RAFT_TEST, SEEDS);
     journal.add(RunFixtures.passed("TestManyElections3A", 1));
     run(journal, RaftImplementation.OWN, RSM_TEST, SEEDS);
-    IntakeFile intake = new IntakeFile("ada", "ada", "files", "kit", Status.GRADED, List.of());
+    IntakeFile intake =
+        new IntakeFile("ada", "ada", "files", "kit", Status.GRADED, List.of(), null);
 
-    SubmissionResult result = new Scorer(plan, testList, "kit", "key").scoreSoFar(intake, journal);
+    SubmissionResult result =
+        new Scorer(plan, testList, "kit", "key", null).scoreSoFar(intake, journal);
 
     assertThat(result.parts().getFirst().points())
         .as("no penalty, and only the 2 free points that were earned are deducted")
@@ -322,7 +324,7 @@ class ScorerTest {
   }
 
   private static SubmissionResult result(Plan plan, RunJournal runs, Status status) {
-    IntakeFile intake = new IntakeFile("ada", "class/ada", "files", "kit", status, List.of());
-    return new Scorer(plan, testList, "kit", "key").score(intake, runs);
+    IntakeFile intake = new IntakeFile("ada", "class/ada", "files", "kit", status, List.of(), null);
+    return new Scorer(plan, testList, "kit", "key", null).score(intake, runs);
   }
 }

@@ -257,6 +257,6 @@ class LiveReportTest {
   }
 
   private List<PartProgress> parts() {
-    return PartProgress.of(new Scorer(SampleHandout.PLAN, tests, "kit", "key"), journal);
+    return PartProgress.of(new Scorer(SampleHandout.PLAN, tests, "kit", "key", null), journal);
   }
 }

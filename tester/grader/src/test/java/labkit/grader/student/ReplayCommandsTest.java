@@ -26,8 +26,9 @@ class ReplayCommandsTest {
             List.of(
                 replays.forRun(key),
                 replays.forScenario(key, scenario),
-                replays.forNote(key, new RunNote(Severity.NOTE, "odd", null)),
-                replays.forNote(exploration, new RunNote(Severity.NOTE, "odd", "calls-7-stall-2")),
+                replays.forNote(key, new RunNote(Severity.NOTE, "odd", null, null)),
+                replays.forNote(
+                    exploration, new RunNote(Severity.NOTE, "odd", "calls-7-stall-2", null)),
                 replays.forRaceDetection(key),
                 replays.forAudit(key.test(), key.raft())))
         .map(it -> it.replace("./lab RULES=1.2.0 SOLUTION=mine RAFT=lib/raft.jar ", "... "))

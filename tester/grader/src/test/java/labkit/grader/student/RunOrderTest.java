@@ -243,7 +243,7 @@ class RunOrderTest {
   }
 
   private static Scorer scorer() throws IOException {
-    return new Scorer(PLAN, TestList.read(ProjectLayout.CURRENT), "kit", "key");
+    return new Scorer(PLAN, TestList.read(ProjectLayout.CURRENT), "kit", "key", null);
   }
 
   /** The tests that one thread would run, in order. A preview is in parentheses. */
