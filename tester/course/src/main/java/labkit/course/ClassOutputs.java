@@ -49,11 +49,10 @@ record ClassOutputs(ResultsFolder results) {
     }
   }
 
-  /** Every command that hands out grades prints these warnings about points without an audit. */
-  List<String> auditWarnings(TestList testList) throws IOException {
-    return AuditGaps.find(ClassResults.read(results.path()), testList).stream()
-        .map(AuditGaps.Gap::warning)
-        .toList();
+  /** Every command that hands out grades warns about points without an audit. */
+  void printAuditWarnings(TestList testList) throws IOException {
+    AuditGaps.find(ClassResults.read(results.path()), testList)
+        .forEach(gap -> System.err.println(gap.warning()));
   }
 
   /** Recomputes every stored result, and returns the exit status. */
@@ -86,7 +85,7 @@ record ClassOutputs(ResultsFolder results) {
     }
     results.writeManifest();
     writeReports(testList);
-    auditWarnings(testList).forEach(System.err::println);
+    printAuditWarnings(testList);
     System.out.println(summary.totalsLine());
     return summary.exitStatus();
   }

@@ -61,7 +61,7 @@ final class GradebookCommand extends GraderCommand.Subcommand {
     GradebookOptions options = new GradebookOptions(column, idColumn, points);
     GradebookFindings findings = GradebookExport.write(results.path(), file, options, testList);
     System.out.print(findings.text());
-    new ClassOutputs(results).auditWarnings(testList).forEach(System.err::println);
+    new ClassOutputs(results).printAuditWarnings(testList);
     return findings.isComplete() ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
   }
 }

@@ -258,7 +258,7 @@ public final class GraderCommand {
     new EditGuard(results).adoptEarlierFiles();
     Exports.write(format, results.path(), visibility.get(format == Exports.Format.GRADESCOPE))
         .forEach(System.err::println);
-    new ClassOutputs(results).auditWarnings(TestList.read(project)).forEach(System.err::println);
+    new ClassOutputs(results).printAuditWarnings(TestList.read(project));
     System.err.println("the exports are in " + Exports.describeLocation(format, out));
     return EXIT_OK;
   }

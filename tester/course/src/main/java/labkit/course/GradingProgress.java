@@ -1,7 +1,9 @@
 package labkit.course;
 
+import java.time.Duration;
 import labkit.events.Plurals;
 import labkit.grader.grades.PlainText;
+import labkit.runner.ProgressLine;
 
 /**
  * Reports progress: on a terminal as one line that updates in place, and otherwise as an occasional
@@ -11,7 +13,6 @@ final class GradingProgress implements AutoCloseable {
 
   private static final long TERMINAL_INTERVAL_MS = 500;
   private static final long LOG_INTERVAL_MS = 30_000;
-  private static final String ERASE_LINE = "\r\u001b[K";
 
   // Set by build/grade. System.console() is no substitute, because it exists only if both input and
   // output are terminals.
@@ -24,7 +25,7 @@ final class GradingProgress implements AutoCloseable {
   private String label;
   private int total;
   private long startNanos = System.nanoTime();
-  private boolean isOnScreen;
+  private final ProgressLine screen = new ProgressLine(System.err, isTerminal, Duration.ZERO);
   private int runs;
   private int finishedCount;
 
@@ -61,9 +62,7 @@ final class GradingProgress implements AutoCloseable {
       while (true) {
         Thread.sleep(isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS);
         synchronized (this) {
-          isOnScreen = isTerminal;
-          System.err.print(isTerminal ? ERASE_LINE + line() : line() + "\n");
-          System.err.flush();
+          screen.showNow(line());
         }
       }
     } catch (InterruptedException _) {
@@ -95,11 +94,7 @@ final class GradingProgress implements AutoCloseable {
 
   /** Erases the progress line. Call this before printing anything else. */
   synchronized void clear() {
-    if (isOnScreen) {
-      System.err.print(ERASE_LINE);
-      System.err.flush();
-      isOnScreen = false;
-    }
+    screen.clear();
   }
 
   @Override

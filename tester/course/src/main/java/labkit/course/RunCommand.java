@@ -146,7 +146,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     }
     new IdentityNotes(results).possibleDuplicates(ids).forEach(System.err::println);
     new ClassOutputs(results).unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
-    new ClassOutputs(results).auditWarnings(settings.testList()).forEach(System.err::println);
+    new ClassOutputs(results).printAuditWarnings(settings.testList());
     System.out.println(summary.get().totalsLine());
     System.out.println("report: " + out.resolve(ClassReport.NAME).toAbsolutePath().normalize());
     return status;

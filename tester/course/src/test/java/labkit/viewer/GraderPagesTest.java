@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.course.reports.ClassReport;
@@ -23,7 +24,7 @@ class GraderPagesTest extends BrowserTest {
   @BeforeAll
   static void writePages() throws IOException {
     SampleClass.write(out);
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
   }
 
   @ParameterizedTest

@@ -6,11 +6,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import labkit.files.GeneratedFolder;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation;
-import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.sandbox.Sandbox;
@@ -23,32 +21,19 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
     return settings.resultsFolder().submissionFolder(submission.id());
   }
 
-  /** Whether the folder already has runnable classes for these files. */
-  boolean isUpToDate() throws IOException {
-    return !submission.isRefused() && reusableIntake().isPresent() && isCompiled();
-  }
-
   /**
-   * The stored outcome of compiling and verifying the same files with the same kit and allowed
-   * classes; empty if it may be stale.
+   * Whether the folder already has runnable classes for these files. If anything else has changed,
+   * such as the labs or the allowed classes, the intake has been replaced with a pending one; see
+   * {@link ResultsFolder#INPUTS}.
    */
-  private Optional<IntakeFile> reusableIntake() throws IOException {
-    Optional<AboutFile> about = AboutFile.read(folder());
-    List<String> previouslyAllowed = about.map(AboutFile::allowedCode).orElse(List.of());
+  boolean isUpToDate() throws IOException {
     return IntakeFile.read(folder())
-        .filter(stored -> stored.submissionHash().equals(submission.hash()))
-        .filter(stored -> submission.uploadHash().equals(stored.upload())) // or the notes differ
-        .filter(_ -> about.map(submission::isDescribedBy).orElse(true))
-        .filter(stored ->
-            stored.kitHash().equals(settings.kit().hash())
-                && previouslyAllowed.equals(allowedCode()))
-        // A rejection may no longer hold under the current plan or list of allowed classes.
-        .filter(IntakeFile::isRunnable);
-  }
-
-  private boolean isCompiled() throws IOException {
-    return !settings.classPaths(submission.id()).isEmpty()
-        && SubmissionPreparation.isUpToDate(folder(), settings.labs())
+            .filter(IntakeFile::isRunnable)
+            .filter(stored -> stored.submissionHash().equals(submission.hash()))
+            .filter(stored -> stored.kitHash().equals(settings.kit().hash()))
+            .isPresent()
+        && !settings.classPaths(submission.id()).isEmpty()
+        && SubmissionPreparation.isComplete(folder())
         // Someone may have removed a source, as a refusal tells them to.
         && sourceFiles().keySet().stream().allMatch(Files::exists);
   }
@@ -62,13 +47,13 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
     }
     IntakeFile intake =
         new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
-            .prepare(submission, folder(), allowedCode(), settings.labs());
+            .prepare(
+                submission,
+                folder(),
+                settings.plan().allowedCode(submission.id()),
+                settings.labs());
     intake.write(folder());
     return intake;
-  }
-
-  private List<String> allowedCode() {
-    return settings.plan().allowedCode(submission.id());
   }
 
   // ---- The stored sources, which someone may edit

@@ -46,12 +46,11 @@ final class PrivateScripts {
         sources.add(SimpleJavaFileObject.forSource(file.toUri(), SourceText.of(file).text()));
       }
     }
-    Set<Path> scripts = new TreeSet<>();
+    Collector collector = new Collector();
     if (!sources.isEmpty()) {
       JavaCompiler.CompilationTask task =
           ToolProvider.getSystemJavaCompiler()
               .getTask(Writer.nullWriter(), null, _ -> {}, List.of("-proc:only"), null, sources);
-      Collector collector = new Collector(scripts);
       task.setProcessors(List.of(collector));
       Boolean _ = task.call(); // fails, because the solution is missing
       if (!collector.hasRun) {
@@ -61,17 +60,13 @@ final class PrivateScripts {
                 + " have errors, so check the handout's scripts for private ones");
       }
     }
-    return scripts;
+    return collector.scripts;
   }
 
   @SupportedAnnotationTypes("*")
   private static final class Collector extends AbstractProcessor {
-    private final Set<Path> scripts;
+    private final Set<Path> scripts = new TreeSet<>();
     private boolean hasRun;
-
-    Collector(Set<Path> scripts) {
-      this.scripts = scripts;
-    }
 
     @Override
     public SourceVersion getSupportedSourceVersion() {

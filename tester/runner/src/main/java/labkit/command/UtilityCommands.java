@@ -23,26 +23,22 @@ record UtilityCommands(
 
   /** Leaves any other target to the Makefile. Returns the exit status. */
   int run(String target) throws IOException, InterruptedException, SolutionRejectedException {
-    switch (target) {
-      case "help" -> printHelp();
-      case "check-submission" -> {
-        return checkSubmission() ? 0 : EXIT_REJECTED;
+    return switch (target) {
+      case "help" -> {
+        printHelp();
+        yield 0;
       }
-      case "check" -> {
-        return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
+      case "check-submission" -> checkSubmission() ? 0 : EXIT_REJECTED;
+      case "check" -> CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
+      case "clean" -> CleanCommand.run(project, System.err);
+      case "record-caches" -> {
+        new JvmCaches(project).recordAll();
+        yield 0;
       }
-      case "clean" -> {
-        return CleanCommand.run(project, System.err);
-      }
-      case "record-caches" -> new JvmCaches(project).recordAll();
-      case "train" -> { // the workload that record-caches runs in a child JVM
-        return new JvmCaches(project).runTrainingWorkload();
-      }
-      default -> {
-        return new MultiTargetRun(project, args, variables).runMake(target);
-      }
-    }
-    return 0;
+      // The workload that record-caches runs in a child JVM.
+      case "train" -> new JvmCaches(project).runTrainingWorkload();
+      default -> new MultiTargetRun(project, args, variables).runMake(target);
+    };
   }
 
   /** Prints build/usage, with a row for each lab in place of the row for {@code LAB}. */

@@ -1,8 +1,6 @@
 package labkit.runner;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +17,8 @@ import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import labkit.verdict.WorkerSetup;
 import labkit.viewer.PlaygroundPage;
+import labkit.workers.Jvm;
 import labkit.workers.Worker;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * Runs scripts (scenarios of faults and client requests) on a compiled solution, for the playground
@@ -87,12 +85,8 @@ public final class ScriptPlayer implements AutoCloseable {
   }
 
   private Grammar loadGrammar() throws IOException {
-    List<URL> urls = new ArrayList<>();
-    for (String entry : StringUtils.split(flags.launch.classPath(), File.pathSeparator)) {
-      urls.add(Path.of(entry).toUri().toURL());
-    }
     // The test class is trusted, and is not initialized, so no solution code runs here.
-    try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
+    try (URLClassLoader loader = Jvm.classLoader(flags.launch.classPath())) {
       return ScriptSupport.grammarOf(Class.forName(flags.testClass, false, loader));
     } catch (ClassNotFoundException e) {
       throw new IOException(flags.testClass + " was not compiled", e);

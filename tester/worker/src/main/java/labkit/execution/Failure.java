@@ -51,8 +51,6 @@ public record Failure(
     RACE(""),
     /** Every check passed, but the solution bypassed the network. */
     NOTHING_HAPPENED("Fatal: "),
-    /** The run was marked as not applicable, but its test must apply to every solution. */
-    SKIPPED("Fatal: "),
     /** A user or another program stopped the run. */
     STOPPED("");
 
@@ -184,7 +182,7 @@ public record Failure(
   private String summary(int maxLength) {
     UnaryOperator<String> shorten = text -> StringUtils.abbreviate(text, maxLength);
     return switch (kind) {
-      case FATAL, RACE, STANDSTILL, STOPPED, NOTHING_HAPPENED, SKIPPED ->
+      case FATAL, RACE, STANDSTILL, STOPPED, NOTHING_HAPPENED ->
           shorten.apply(kind.prefix + reason);
       case ASSERTION -> shorten.apply(location.isEmpty() ? reason : location + ": " + reason);
       case PANIC ->

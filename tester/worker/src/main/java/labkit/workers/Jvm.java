@@ -1,6 +1,9 @@
 package labkit.workers;
 
 import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.KitJar;
+import org.apache.commons.lang3.StringUtils;
 
 /** Builds the command line of every JVM that the runner starts, using the current JDK. */
 public final class Jvm {
@@ -64,5 +68,14 @@ public final class Jvm {
 
   public static String classPath(List<Path> entries) {
     return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Loads the classes on a class path, except for those that this JVM already has. */
+  public static URLClassLoader classLoader(String classPath) throws IOException {
+    List<URL> urls = new ArrayList<>();
+    for (String entry : StringUtils.split(classPath, File.pathSeparator)) {
+      urls.add(Path.of(entry).toUri().toURL());
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new));
   }
 }

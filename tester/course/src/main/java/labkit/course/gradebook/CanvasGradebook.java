@@ -1,6 +1,5 @@
 package labkit.course.gradebook;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,43 +11,37 @@ import org.jspecify.annotations.Nullable;
  * A gradebook that Canvas exported. The rules come from its {@code lib/gradebook_importer.rb}, and
  * for feedback from {@code app/models/abstract_assignment.rb}.
  */
-final class CanvasGradebook implements Layout {
+final class CanvasGradebook extends Layout {
 
   /** An assignment's heading is its title and its number. */
   private static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
 
   private static final String POINTS_POSSIBLE = "Points Possible";
 
-  private final Sheet sheet;
   private final int userColumn;
-  private final List<Row> students;
   private final IdIndex users;
-  private final AuthorIndex authors;
-  private final StudentNames names;
-  private final GradeColumn gradeColumn;
 
   CanvasGradebook(
       Sheet sheet,
       List<Integer> idColumns,
       List<StoredSubmission> submissions,
       GradebookOptions options) {
-    this.sheet = sheet;
-    userColumn = sheet.column("ID").orElseThrow();
-    names = StudentNames.in(sheet);
+    int userColumn = sheet.column("ID").orElseThrow();
+    StudentNames names = StudentNames.in(sheet);
     if (!names.columns().contains(0) || userColumn != (names.columns().contains(1) ? 2 : 1)) {
       throw sheet.error("Canvas needs the name and ID columns first; export the gradebook again");
     }
     // The row that says "Manual Posting" has neither a name nor an ID.
-    students =
+    List<Row> students =
         sheet.body().stream()
             .filter(row -> !isPointsRow(row) && !(names.of(row) + row.get(userColumn)).isEmpty())
             .toList();
-    users = IdIndex.unique(sheet, students, row -> row.get(userColumn));
+    IdIndex users = IdIndex.unique(sheet, students, row -> row.get(userColumn));
     // One student's number at the university can be another's user number in Canvas.
     boolean isIdChosen = options.idColumn() != null;
     List<Integer> columns =
         idColumns.stream().filter(it -> it != userColumn || isIdChosen).toList();
-    authors =
+    AuthorIndex authors =
         new AuthorIndex(
             IdIndex.of(sheet, students, columns),
             isIdChosen ? IdIndex.empty() : users,
@@ -57,7 +50,9 @@ final class CanvasGradebook implements Layout {
     Optional<Row> points = sheet.body().stream().filter(CanvasGradebook::isPointsRow).findFirst();
     int column = findAssignment(sheet, options.column());
     String maximum = points.map(row -> row.get(column)).orElse("");
-    gradeColumn = GradeColumn.outOf(maximum, sheet, column, options);
+    super(sheet, students, names, authors, GradeColumn.outOf(maximum, sheet, column, options));
+    this.userColumn = userColumn;
+    this.users = users;
   }
 
   static boolean recognizes(Sheet sheet) {
@@ -92,37 +87,17 @@ final class CanvasGradebook implements Layout {
   }
 
   @Override
-  public String description() {
+  String description() {
     return "a Canvas gradebook";
   }
 
   @Override
-  public List<Row> students() {
-    return students;
-  }
-
-  @Override
-  public String id(Row student) {
+  String id(Row student) {
     return student.get(userColumn);
   }
 
   @Override
-  public StudentNames names() {
-    return names;
-  }
-
-  @Override
-  public GradeColumn gradeColumn() {
-    return gradeColumn;
-  }
-
-  @Override
-  public AuthorIndex authors() {
-    return authors;
-  }
-
-  @Override
-  public Match match(String submissionId, LmsUpload upload) {
+  Match match(String submissionId, LmsUpload upload) {
     Match byNumber = users.match(List.of(upload.number()));
     return switch (upload.source()) {
       case CANVAS -> names.confirmCanvasUser(byNumber, upload.number(), upload.name());
@@ -139,7 +114,7 @@ final class CanvasGradebook implements Layout {
    * the submitted file's name, so it has to be the same kind of archive.
    */
   @Override
-  public Optional<String> feedbackName(Row student, StoredSubmission submission) {
+  Optional<String> feedbackName(Row student, StoredSubmission submission) {
     return submission
         .upload()
         .filter(upload -> !upload.fileNumber().isEmpty())
@@ -149,10 +124,5 @@ final class CanvasGradebook implements Layout {
                     upload.number(),
                     upload.fileNumber(),
                     FeedbackZip.extensionLike(upload.file())));
-  }
-
-  @Override
-  public byte[] toCsv() throws IOException {
-    return sheet.toImportFormat();
   }
 }

@@ -41,7 +41,6 @@ public final class GradebookExport {
   /** A grade that this command wrote may exceed the plan's total by this much. */
   private static final double ROUNDING = 0.005;
 
-  private final Sheet sheet;
   private final Layout layout;
   private final IOFunction<SubmissionResult, String> feedbackPages;
   private final GradebookFindings findings = new GradebookFindings();
@@ -51,14 +50,12 @@ public final class GradebookExport {
   private final double highestEarlierGrade;
   private int gradeCount;
 
-  private GradebookExport(
-      Sheet sheet, Layout layout, IOFunction<SubmissionResult, String> feedbackPages) {
-    this.sheet = sheet;
+  private GradebookExport(Layout layout, IOFunction<SubmissionResult, String> feedbackPages) {
     this.layout = layout;
     this.feedbackPages = feedbackPages;
     highestEarlierGrade =
-        layout.students().stream()
-            .flatMap(row -> GradeColumn.parse(row.get(layout.gradeColumn().index())).stream())
+        layout.students.stream()
+            .flatMap(row -> GradeColumn.parse(row.get(layout.gradeColumn.index())).stream())
             .mapToDouble(BigDecimal::doubleValue)
             .max()
             .orElse(0);
@@ -86,9 +83,9 @@ public final class GradebookExport {
     }
     Layout layout = Layout.of(sheet, sheet.columns(isIdHeading), submissions, options);
     GradebookExport export =
-        new GradebookExport(sheet, layout, ClassReport.feedbackWithPublicSeeds(all, testList));
+        new GradebookExport(layout, ClassReport.feedbackWithPublicSeeds(all, testList));
     Map<Row, List<StoredSubmission>> byStudent = export.match(submissions);
-    for (Row student : layout.students()) {
+    for (Row student : layout.students) {
       export.addStudent(student, byStudent.getOrDefault(student, List.of()));
     }
     export.listDoubts(all);
@@ -104,7 +101,7 @@ public final class GradebookExport {
           submission
               .upload()
               .map(upload -> layout.match(submission.id(), upload))
-              .orElseGet(() -> layout.authors().match(submission));
+              .orElseGet(() -> layout.authors.match(submission));
       match.doubts().forEach(doubt -> addDoubt(submission, doubt));
       match
           .students()
@@ -114,7 +111,7 @@ public final class GradebookExport {
           .forEach(problem -> findings.add(Kind.NO_STUDENT, submission.id() + ": " + problem));
     }
     if (byStudent.isEmpty()) {
-      throw sheet.error(
+      throw layout.sheet.error(
           "no submission matches a student (%s); check that this is the right file, or use --id-column"
               .formatted(findings.lines(Kind.NO_STUDENT).getFirst()));
     }
@@ -141,7 +138,7 @@ public final class GradebookExport {
       return;
     }
     if (result.status() == Status.GRADED) {
-      fillIn(student, layout.gradeColumn().scale(result));
+      fillIn(student, layout.gradeColumn.scale(result));
       if (!result.isDecided()) {
         submission.earlierUploadNote().ifPresent(note -> addDoubt(submission, note));
       }
@@ -157,7 +154,7 @@ public final class GradebookExport {
   }
 
   private void fillIn(Row student, BigDecimal grade) {
-    GradeColumn column = layout.gradeColumn();
+    GradeColumn column = layout.gradeColumn;
     String cell = student.get(column.index());
     String before = GradeColumn.withoutPlaceholder(cell);
     String after = column.format(grade);
@@ -196,7 +193,7 @@ public final class GradebookExport {
   }
 
   private void listDoubts(ClassResults all) {
-    GradeColumn column = layout.gradeColumn();
+    GradeColumn column = layout.gradeColumn;
     column.doubts().forEach(doubt -> findings.add(Kind.UNCERTAIN, doubt));
     double total = all.results().stream().mapToDouble(SubmissionResult::maxPoints).max().orElse(0);
     if (column.maxPoints().isEmpty() && total > 0 && highestEarlierGrade > total + ROUNDING) {
@@ -222,26 +219,26 @@ public final class GradebookExport {
 
   private String describe(Row student) {
     String id = StringUtils.defaultIfEmpty(layout.id(student), "no ID");
-    String name = layout.names().of(student);
+    String name = layout.names.of(student);
     return "row %d, %s".formatted(student.number(), name.isEmpty() ? id : name + " (" + id + ")");
   }
 
   private void save(OutputFiles files) throws IOException {
-    GradeColumn column = layout.gradeColumn();
+    GradeColumn column = layout.gradeColumn;
     Map<Output, byte[]> contents = new EnumMap<>(Output.class);
     contents.put(Output.GRADES, layout.toCsv());
     findings.addSummary(
         "Read %s. Filled in %s for %d of %s, %s."
             .formatted(
                 layout.description(),
-                Sheet.quote(sheet.heading(column.index())),
+                Sheet.quote(layout.sheet.heading(column.index())),
                 gradeCount,
-                Plurals.of(layout.students().size(), "student", "students"),
+                Plurals.of(layout.students.size(), "student", "students"),
                 column
                     .maxPoints()
                     .map(max -> "scaled to " + column.format(max) + " points")
                     .orElse("without scaling")));
-    for (String prefix : layout.authors().prefixes()) {
+    for (String prefix : layout.authors.prefixes()) {
       findings.addSummary(
           "Matched submissions by what follows %s in their names.".formatted(Sheet.quote(prefix)));
     }

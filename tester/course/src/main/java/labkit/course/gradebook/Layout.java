@@ -8,7 +8,26 @@ import labkit.course.intake.LmsUpload;
 import org.apache.commons.lang3.StringUtils;
 
 /** What a sheet's rows and columns mean, and what the system that it came from can import. */
-sealed interface Layout permits CanvasGradebook, MoodleWorksheet, PlainRoster {
+abstract sealed class Layout permits CanvasGradebook, MoodleWorksheet, PlainRoster {
+
+  final Sheet sheet;
+  final List<Row> students;
+  final StudentNames names;
+  final AuthorIndex authors;
+  final GradeColumn gradeColumn;
+
+  Layout(
+      Sheet sheet,
+      List<Row> students,
+      StudentNames names,
+      AuthorIndex authors,
+      GradeColumn gradeColumn) {
+    this.sheet = sheet;
+    this.students = students;
+    this.names = names;
+    this.authors = authors;
+    this.gradeColumn = gradeColumn;
+  }
 
   /** Recognizes a sheet. The ID columns are those with a fitting heading, or the chosen one. */
   static Layout of(
@@ -25,24 +44,16 @@ sealed interface Layout permits CanvasGradebook, MoodleWorksheet, PlainRoster {
   }
 
   /** Such as "a Canvas gradebook". */
-  String description();
-
-  List<Row> students();
+  abstract String description();
 
   /** The student's ID as the sheet shows it; may be empty. */
-  String id(Row student);
-
-  StudentNames names();
-
-  AuthorIndex authors();
+  abstract String id(Row student);
 
   /** Finds the students of an upload that an LMS has numbered. */
-  Match match(String submissionId, LmsUpload upload);
-
-  GradeColumn gradeColumn();
+  abstract Match match(String submissionId, LmsUpload upload);
 
   /** Whether the LMS would ignore a new grade for this student. */
-  default boolean isLocked(Row student) {
+  boolean isLocked(Row student) {
     return false;
   }
 
@@ -50,13 +61,15 @@ sealed interface Layout permits CanvasGradebook, MoodleWorksheet, PlainRoster {
    * The name under which a bulk upload delivers a file to this student; empty if there is none. The
    * members of a group may share a name.
    */
-  Optional<String> feedbackName(Row student, StoredSubmission submission);
+  abstract Optional<String> feedbackName(Row student, StoredSubmission submission);
 
   /** A file name that tells a person whom to send the feedback to. It is unique in the sheet. */
-  default String manualFeedbackName(Row student) {
+  String manualFeedbackName(Row student) {
     String id = StringUtils.left(id(student).replaceAll("[^\\w@.+-]+|^[.-]", "_"), 80);
     return "%s_row%d.html".formatted(id, student.number());
   }
 
-  byte[] toCsv() throws IOException;
+  byte[] toCsv() throws IOException {
+    return sheet.toImportFormat();
+  }
 }

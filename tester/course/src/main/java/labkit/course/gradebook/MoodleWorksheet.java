@@ -1,6 +1,5 @@
 package labkit.course.gradebook;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +22,7 @@ import org.apache.commons.lang3.StringUtils;
  * <p>A download names a participant and a group alike, by name and number, and their numbers can
  * coincide. The worksheet has only the participants' numbers and the groups' names.
  */
-final class MoodleWorksheet implements Layout {
+final class MoodleWorksheet extends Layout {
 
   /** Such as {@code Participant 123}. */
   private static final Pattern IDENTIFIER = Pattern.compile("(\\D{3,})(\\d+)");
@@ -34,13 +33,8 @@ final class MoodleWorksheet implements Layout {
   /** The identifier, status, grade, maximum, lock and modification time are always there. */
   private static final int MIN_COLUMNS = 6;
 
-  private final Sheet sheet;
   private final int identifierColumn;
-  private final List<Row> students;
   private final IdIndex participants;
-  private final AuthorIndex authors;
-  private final StudentNames names;
-  private final GradeColumn gradeColumn;
   private final MoodleLocks locks;
   private final Optional<Integer> groupColumn;
   private final Map<String, List<Row>> membersByGroup;
@@ -50,21 +44,25 @@ final class MoodleWorksheet implements Layout {
       List<Integer> idColumns,
       List<StoredSubmission> submissions,
       GradebookOptions options) {
-    this.sheet = sheet;
-    identifierColumn = sheet.column("Identifier").orElse(0);
-    students = sheet.body();
-    participants = IdIndex.unique(sheet, students, this::number);
+    int identifierColumn = sheet.column("Identifier").orElse(0);
+    List<Row> students = sheet.body();
+    IdIndex participants =
+        IdIndex.unique(sheet, students, row -> numberIn(row.get(identifierColumn)));
     boolean isEnglish = sheet.column("Identifier").isPresent();
-    names = isEnglish ? StudentNames.in(sheet) : new StudentNames(List.of(1), students);
-    authors =
+    StudentNames names =
+        isEnglish ? StudentNames.in(sheet) : new StudentNames(List.of(1), students);
+    AuthorIndex authors =
         new AuthorIndex(
             IdIndex.of(sheet, students, idColumns),
             options.idColumn() == null ? participants : IdIndex.empty(),
             names,
             submissions);
     GradeColumn found = findGradeColumn(sheet, options);
-    locks = new MoodleLocks(sheet, found.index());
-    gradeColumn = locks.doubt().map(found::withDoubt).orElse(found);
+    MoodleLocks locks = new MoodleLocks(sheet, found.index());
+    super(sheet, students, names, authors, locks.doubt().map(found::withDoubt).orElse(found));
+    this.identifierColumn = identifierColumn;
+    this.participants = participants;
+    this.locks = locks;
     groupColumn =
         isEnglish
             ? sheet.column("Group")
@@ -127,9 +125,9 @@ final class MoodleWorksheet implements Layout {
     return StringUtils.stripEnd(identifier, "0123456789");
   }
 
-  /** Empty if the row's identifier is not one of Moodle's. */
-  private String number(Row student) {
-    Matcher identifier = IDENTIFIER.matcher(id(student));
+  /** Empty if the identifier is not one of Moodle's. */
+  private static String numberIn(String id) {
+    Matcher identifier = IDENTIFIER.matcher(id);
     return identifier.matches() ? identifier.group(2) : "";
   }
 
@@ -138,42 +136,22 @@ final class MoodleWorksheet implements Layout {
   }
 
   @Override
-  public String description() {
+  String description() {
     return "a Moodle grading worksheet";
   }
 
   @Override
-  public List<Row> students() {
-    return students;
-  }
-
-  @Override
-  public String id(Row student) {
+  String id(Row student) {
     return student.get(identifierColumn);
   }
 
   @Override
-  public StudentNames names() {
-    return names;
-  }
-
-  @Override
-  public GradeColumn gradeColumn() {
-    return gradeColumn;
-  }
-
-  @Override
-  public boolean isLocked(Row student) {
+  boolean isLocked(Row student) {
     return locks.isLocked(student);
   }
 
   @Override
-  public AuthorIndex authors() {
-    return authors;
-  }
-
-  @Override
-  public Match match(String submissionId, LmsUpload upload) {
+  Match match(String submissionId, LmsUpload upload) {
     if (!mayBeFromMoodle(upload)) {
       return Match.none("it was not downloaded from Moodle");
     }
@@ -218,9 +196,9 @@ final class MoodleWorksheet implements Layout {
 
   /** In a group assignment, only a number that Moodle itself used for the group is safe. */
   @Override
-  public Optional<String> feedbackName(Row student, StoredSubmission submission) {
+  Optional<String> feedbackName(Row student, StoredSubmission submission) {
     if (groupColumn.isEmpty()) {
-      return Optional.of(number(student))
+      return Optional.of(numberIn(id(student)))
           .filter(it -> !it.isEmpty())
           .map(number -> feedbackName(names.of(student), number));
     }
@@ -237,10 +215,5 @@ final class MoodleWorksheet implements Layout {
     String name = StringUtils.stripAccents(owner).replaceAll("[^A-Za-z0-9]+", " ").strip();
     return "%s_%s_assignsubmission_file_feedback.html"
         .formatted(name.isEmpty() ? "Participant" : StringUtils.left(name, 80), number);
-  }
-
-  @Override
-  public byte[] toCsv() throws IOException {
-    return sheet.toImportFormat();
   }
 }

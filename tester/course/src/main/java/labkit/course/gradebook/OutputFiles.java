@@ -10,7 +10,7 @@ import labkit.files.GeneratedFolder;
 import org.apache.commons.io.FilenameUtils;
 
 /** The files that go beside the instructor's file. None replaces a file that a person changed. */
-final class OutputFiles {
+record OutputFiles(Path resultsFolder, Path input) {
 
   enum Output {
     GRADES("-graded.csv"),
@@ -26,14 +26,6 @@ final class OutputFiles {
 
   /** In the results folder, so that no hidden file is left among the instructor's downloads. */
   private static final String CHECKSUM_FOLDER = ".gradebook";
-
-  private final Path resultsFolder;
-  private final Path input;
-
-  OutputFiles(Path resultsFolder, Path input) {
-    this.resultsFolder = resultsFolder;
-    this.input = input;
-  }
 
   Path path(Output output) {
     return input.resolveSibling(

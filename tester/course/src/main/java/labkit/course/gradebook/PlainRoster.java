@@ -13,15 +13,10 @@ import org.apache.commons.lang3.Strings;
  * Any other table with a row per student, including the exports of Blackboard, Brightspace and
  * GitHub Classroom. It goes back to where it came from, so it keeps its format.
  */
-final class PlainRoster implements Layout {
+final class PlainRoster extends Layout {
 
-  private final Sheet sheet;
   private final List<Integer> idColumns;
-  private final List<Row> students;
   private final IdIndex ids;
-  private final StudentNames names;
-  private final AuthorIndex authors;
-  private final GradeColumn gradeColumn;
 
   /** The columns whose headings say that they hold Canvas's user numbers. */
   private final IdIndex canvasUsers;
@@ -31,14 +26,17 @@ final class PlainRoster implements Layout {
       List<Integer> idColumns,
       List<StoredSubmission> submissions,
       GradebookOptions options) {
-    this.sheet = sheet;
-    this.idColumns = idColumns;
-    students =
+    List<Row> students =
         sheet.body().stream().filter(row -> !RosterColumns.isMaximumRow(sheet, row)).toList();
     for (int column : idColumns) {
       IdIndex.unique(sheet, students, row -> row.get(column));
     }
-    ids = IdIndex.of(sheet, students, idColumns);
+    IdIndex ids = IdIndex.of(sheet, students, idColumns);
+    StudentNames names = StudentNames.in(sheet);
+    AuthorIndex authors = new AuthorIndex(ids, IdIndex.empty(), names, submissions);
+    super(sheet, students, names, authors, RosterColumns.findGradeColumn(sheet, options));
+    this.idColumns = idColumns;
+    this.ids = ids;
     canvasUsers =
         IdIndex.of(
             sheet,
@@ -46,9 +44,6 @@ final class PlainRoster implements Layout {
             idColumns.stream()
                 .filter(column -> Strings.CI.contains(sheet.heading(column), "canvas"))
                 .toList());
-    names = StudentNames.in(sheet);
-    authors = new AuthorIndex(ids, IdIndex.empty(), names, submissions);
-    gradeColumn = RosterColumns.findGradeColumn(sheet, options);
     int column = gradeColumn.index();
     if (idColumns.contains(column) || names.columns().contains(column)) {
       throw sheet.error(
@@ -58,7 +53,7 @@ final class PlainRoster implements Layout {
   }
 
   @Override
-  public String description() {
+  String description() {
     return idColumns.stream()
         .map(sheet::heading)
         .map(Sheet::quote)
@@ -66,12 +61,7 @@ final class PlainRoster implements Layout {
   }
 
   @Override
-  public List<Row> students() {
-    return students;
-  }
-
-  @Override
-  public String id(Row student) {
+  String id(Row student) {
     return idColumns.stream()
         .map(student::get)
         .map(IdIndex::withoutTextMark)
@@ -81,22 +71,7 @@ final class PlainRoster implements Layout {
   }
 
   @Override
-  public StudentNames names() {
-    return names;
-  }
-
-  @Override
-  public GradeColumn gradeColumn() {
-    return gradeColumn;
-  }
-
-  @Override
-  public AuthorIndex authors() {
-    return authors;
-  }
-
-  @Override
-  public Match match(String submissionId, LmsUpload upload) {
+  Match match(String submissionId, LmsUpload upload) {
     Match bySubmissionId = ids.match(List.of(submissionId));
     if (bySubmissionId.isFound()) {
       return bySubmissionId;
@@ -160,12 +135,12 @@ final class PlainRoster implements Layout {
   }
 
   @Override
-  public Optional<String> feedbackName(Row student, StoredSubmission submission) {
+  Optional<String> feedbackName(Row student, StoredSubmission submission) {
     return Optional.of(manualFeedbackName(student));
   }
 
   @Override
-  public byte[] toCsv() throws IOException {
+  byte[] toCsv() throws IOException {
     return sheet.toOriginalFormat();
   }
 }

@@ -63,7 +63,7 @@ public record Roster(
   public Batch assign(ProjectLayout project, Path source) throws IOException {
     try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
       List<Submitter> everyone = Batches.submittersIn(export);
-      Assignment assignment = new Assignment(this, everyone, export.labPackages());
+      Assignment assignment = new Assignment(everyone, export.labPackages());
       assignment.restoreRecordedRows();
       assignment.adoptUnrecordedRows();
       assignment.createRows();
@@ -85,16 +85,14 @@ public record Roster(
     }
   }
 
-  private static final class Assignment {
+  private final class Assignment {
 
-    private final Roster roster;
     private final List<Submitter> everyone;
     private final Set<String> labPackages;
     private final Map<String, Submitter> unassigned = new TreeMap<>(); // by ID
     private final Batch batch = new Batch(new TreeMap<>(), new TreeSet<>());
 
-    Assignment(Roster roster, List<Submitter> everyone, Set<String> labPackages) {
-      this.roster = roster;
+    Assignment(List<Submitter> everyone, Set<String> labPackages) {
       this.everyone = everyone;
       this.labPackages = labPackages;
       everyone.forEach(each -> unassigned.put(each.id(), each));
@@ -109,7 +107,7 @@ public record Roster(
     void restoreRecordedRows() throws IOException {
       Map<String, String> rowById = new HashMap<>();
       Map<String, List<String>> rowsByAccount = new HashMap<>();
-      roster.owners.forEach((row, owner) -> {
+      owners.forEach((row, owner) -> {
         rowById.put(owner.id(), row);
         rowsByAccount.computeIfAbsent(owner.account(), _ -> new ArrayList<>()).add(row);
       });
@@ -137,7 +135,7 @@ public record Roster(
 
     /** A Moodle number alone proves nothing, because a group may have a participant's number. */
     private boolean isSameMoodleUser(String row, Submitter submitter) throws IOException {
-      Path folder = roster.folders.get(row);
+      Path folder = folders.get(row);
       if (folder == null) {
         return false;
       }
@@ -149,7 +147,7 @@ public record Roster(
     }
 
     private boolean wasGradedFrom(String row, Submitter submitter) throws IOException {
-      Path folder = roster.folders.get(row);
+      Path folder = folders.get(row);
       if (folder == null) {
         return false;
       }
@@ -165,9 +163,9 @@ public record Roster(
     }
 
     void createRows() {
-      Set<String> taken = new TreeSet<>(roster.rowOrder);
-      taken.addAll(roster.folders.keySet());
-      taken.addAll(roster.owners.keySet());
+      Set<String> taken = new TreeSet<>(rowOrder);
+      taken.addAll(folders.keySet());
+      taken.addAll(owners.keySet());
       taken.addAll(batch.owners.keySet());
       for (Submitter submitter : List.copyOf(unassigned.values())) {
         String row = submitter.id();
@@ -188,10 +186,10 @@ public record Roster(
             .forEach(row -> byRow.computeIfAbsent(row, _ -> new ArrayList<>()).add(claim));
       }
       // The export is the class itself if it also accounts for most of the other rows.
-      boolean isWholeClass = 2 * (byRow.size() - 1) > roster.folders.size() - 1;
+      boolean isWholeClass = 2 * (byRow.size() - 1) > folders.size() - 1;
       for (Claim claim : all) {
         for (String row : storedRows(claim)) {
-          if (!roster.owners.containsKey(row)
+          if (!owners.containsKey(row)
               && findOwner(row, Objects.requireNonNull(byRow.get(row)), isWholeClass)
                   .equals(Optional.of(claim))) {
             adopt(row, claim);
@@ -203,8 +201,8 @@ public record Roster(
     private List<String> storedRows(Claim claim) {
       return claim
           .rows()
-          .filter(roster.folders::containsKey)
-          .sorted(Comparator.comparing(roster.setAside::contains))
+          .filter(folders::containsKey)
+          .sorted(Comparator.comparing(setAside::contains))
           .toList();
     }
 
@@ -220,7 +218,7 @@ public record Roster(
     /** Goes by the name of the upload that was graded, and failing that by its files. */
     private Optional<Claim> findOwner(String row, List<Claim> claims, boolean isWholeClass)
         throws IOException {
-      Path folder = Objects.requireNonNull(roster.folders.get(row));
+      Path folder = Objects.requireNonNull(folders.get(row));
       String source =
           IntakeFile.read(folder).map(it -> it.source().replaceFirst("(?s).*/", "")).orElse("");
       LmsFileName graded =

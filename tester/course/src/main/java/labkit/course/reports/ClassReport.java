@@ -50,11 +50,7 @@ public final class ClassReport {
     return templates;
   }
 
-  public static void write(Path resultsFolder, TestList testList) throws IOException {
-    write(resultsFolder, testList, List.of());
-  }
-
-  /** Also shows notes about the waivers that match no submission. */
+  /** The report shows the notes, which are about waivers that match no submission. */
   public static void write(Path resultsFolder, TestList testList, List<String> waiverNotes)
       throws IOException {
     ClassResults all = ClassResults.read(resultsFolder);

@@ -1,5 +1,6 @@
 package labkit.course.reports;
 
+import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
@@ -23,8 +24,12 @@ import org.apache.commons.lang3.function.FailableFunction;
 /** Exports results in the formats that other programs read. */
 public final class Exports {
 
-  /** Omits null fields. */
-  static final Gson PRETTY_JSON = new GsonBuilder().setPrettyPrinting().create();
+  /** Writes {@code maxScore} as {@code max_score}, and omits null fields. */
+  static final Gson PRETTY_JSON =
+      new GsonBuilder()
+          .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
+          .setPrettyPrinting()
+          .create();
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 

@@ -1,6 +1,5 @@
 package labkit.course.reports;
 
-import com.google.gson.annotations.SerializedName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,22 +17,22 @@ final class GradescopeOutput {
 
   private record Results(
       double score,
-      @SerializedName("execution_time") long executionTime,
+      long executionTime,
       String output,
-      @SerializedName("output_format") String outputFormat,
+      String outputFormat,
       String visibility,
-      @SerializedName("stdout_visibility") String stdoutVisibility,
-      @SerializedName("extra_data") Map<String, String> extraData,
+      String stdoutVisibility,
+      Map<String, String> extraData,
       List<Test> tests) {}
 
   private record Test(
       String name,
       String number,
       double score,
-      @SerializedName("max_score") double maxScore,
+      double maxScore,
       String status,
       String output,
-      @SerializedName("output_format") String outputFormat,
+      String outputFormat,
       String visibility) {}
 
   /**

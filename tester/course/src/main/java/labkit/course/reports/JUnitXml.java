@@ -14,13 +14,7 @@ import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult;
 
 /** Formats a submission's result as a JUnit suite. A test case covers all runs of one test. */
-final class JUnitXml {
-
-  private final XMLStreamWriter out;
-
-  private JUnitXml(XMLStreamWriter out) {
-    this.out = out;
-  }
+record JUnitXml(XMLStreamWriter out) {
 
   static String format(SubmissionResult result, ReplaysFile replays) {
     StringWriter text = new StringWriter();

@@ -1,6 +1,5 @@
 package labkit.course.reports;
 
-import com.google.gson.annotations.SerializedName;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,15 +22,11 @@ final class PrairieLearnOutput {
       double score,
       String message,
       String output,
-      @SerializedName("format_errors") List<String> formatErrors,
+      List<String> formatErrors,
       List<Test> tests) {}
 
   private record Test(
-      String name,
-      @SerializedName("max_points") double maxPoints,
-      double points,
-      String message,
-      String output) {}
+      String name, double maxPoints, double points, String message, String output) {}
 
   /** A result without a grade is reported as not gradable, so the student loses no attempt. */
   static String format(SubmissionResult result, ReplaysFile replays) {

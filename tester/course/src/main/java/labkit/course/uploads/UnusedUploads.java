@@ -20,7 +20,7 @@ import org.apache.commons.io.FilenameUtils;
  * Keeps an older attempt from counting silently. {@link FileSelection} sees only the files that
  * could be read, so this class compares its choice with everything else that the student uploaded.
  */
-final class UnusedUploads {
+record UnusedUploads(List<Arrival> uploads, FileSelection selection, Ledger ledger) {
 
   private static final String NO_JAVA_FILES = "has no Java files";
 
@@ -30,16 +30,6 @@ final class UnusedUploads {
    * @param mayReplace tests the path of a graded file
    */
   private record Unread(Arrival upload, String label, String why, Predicate<String> mayReplace) {}
-
-  private final List<Arrival> uploads;
-  private final FileSelection selection;
-  private final Ledger ledger;
-
-  UnusedUploads(List<Arrival> uploads, FileSelection selection, Ledger ledger) {
-    this.uploads = uploads;
-    this.selection = selection;
-    this.ledger = ledger;
-  }
 
   /** The reason for a review, if something unusable is not known to be older than what counts. */
   Optional<String> doubt() {

@@ -65,7 +65,7 @@ class CopiesTest {
     submit("idle2", CURRENT.skeletons());
     assertThat(copies()).containsExactly(new Copies("", List.of("raft"), List.of("ada", "bob")));
 
-    ClassReport.write(out, testList);
+    ClassReport.write(out, testList, List.of());
     String report = Files.readString(out.resolve(ClassReport.NAME));
     assertThat(StringUtils.substringBetween(report, "id=\"copies\"", "</section>"))
         .contains(">ada<", ">bob<")

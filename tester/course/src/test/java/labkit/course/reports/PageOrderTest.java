@@ -258,7 +258,7 @@ class PageOrderTest {
     for (SubmissionResult result : results) {
       result.write(out.resolve(result.id()));
     }
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
     return Files.readString(out.resolve(ClassReport.NAME));
   }
 

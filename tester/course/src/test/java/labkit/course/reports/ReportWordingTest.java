@@ -30,7 +30,7 @@ class ReportWordingTest {
     for (SubmissionResult result : results()) {
       result.write(out.resolve(result.id()));
     }
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
     StringBuilder all = new StringBuilder(text(out.resolve("report.html")));
     for (String id : IDS) {
       all.append("\n\n").append(text(out.resolve(id).resolve("feedback/index.html")));

@@ -91,7 +91,7 @@ class RunNotesTest {
     String key = NoteGroup.shownFor(result).getFirst().note().groupingKey();
     Replay replay = new Replay(COMMITS, 2, SeedSource.PUBLIC, "make SEED=17 raft1", key);
     new ReplaysFile(result.submissionHash(), List.of(replay)).write(folder);
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
     Exports.write(Exports.Format.GRADESCOPE, out);
 
     assertThat(SubmissionResult.read(folder)).isEqualTo(result);

@@ -118,7 +118,7 @@ class SkippedRunsTest {
     Path folder = out.resolve("ada");
 
     result.write(folder);
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
     Exports.write(Exports.Format.CSV, out);
     Exports.write(Exports.Format.GRADESCOPE, out);
 

@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.FileTree;
-import labkit.KitJar;
 import labkit.Lab;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.Sandbox;
@@ -38,7 +36,7 @@ public record SubmissionPreparation(
   private static final int MAX_MESSAGES = 20;
   private static final String RAFT = "raft";
 
-  /** Holds a hash of the lab names and the list of allowed classes that a compilation used. */
+  /** An empty file that is written last. */
   private static final Path STAMP = Path.of("classes", "stamp");
 
   private record Job(
@@ -126,23 +124,15 @@ public record SubmissionPreparation(
       }
     }
     if (!job.javac.wasCutShort()) {
-      Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
+      Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), "");
     }
     return job.submission.intake(
         kit.hash(), Status.GRADED, List.of()); // here, GRADED means runnable
   }
 
-  /** Whether the folder's classes were compiled for these labs and meet the current rules. */
-  public static boolean isUpToDate(Path folder, List<Lab> labs) throws IOException {
-    Path file = folder.resolve(STAMP);
-    return Files.exists(file) && Files.readString(file).equals(stamp(labs));
-  }
-
-  private static String stamp(List<Lab> labs) throws IOException {
-    // The sandboxed verifier runs in the kit's home, so that is the list it reads.
-    ShortHash hash = new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed")));
-    labs.stream().map(Lab::name).sorted().forEach(hash::add);
-    return hash.toString();
+  /** False if the compiler has crashed or reached a limit, so that it should be tried again. */
+  public static boolean isComplete(Path folder) {
+    return Files.exists(folder.resolve(STAMP));
   }
 
   /** Builds against the OWN (student's) or GIVEN (kit's) Raft. Returns the rejection, if any. */

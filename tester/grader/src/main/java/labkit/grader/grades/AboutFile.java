@@ -42,13 +42,8 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
     return notes.stream().filter(note -> note.startsWith(EARLIER_UPLOAD_PREFIX)).findFirst();
   }
 
-  /** The classes and members that this submission may use despite the submission policy. */
-  public List<String> allowedCode() {
-    return allowed.stream().filter(item -> !Plan.isTestName(item)).toList();
-  }
-
   public AboutFile withWaivedTests(List<String> tests) {
-    List<String> all = Stream.concat(allowedCode().stream(), tests.stream()).toList();
-    return new AboutFile(id, name, all, notes);
+    Stream<String> code = allowed.stream().filter(item -> !Plan.isTestName(item));
+    return new AboutFile(id, name, Stream.concat(code, tests.stream()).toList(), notes);
   }
 }

@@ -1,9 +1,8 @@
 package labkit.grader.grades;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.events.Plurals;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
@@ -65,14 +65,10 @@ public final class RunJournal {
   }
 
   private static List<Path> files(Path folder) throws IOException {
-    List<Path> sorted = new ArrayList<>();
-    if (Files.isDirectory(folder)) {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, FILE_GLOB)) {
-        files.forEach(sorted::add);
-      }
-    }
-    sorted.sort(Comparator.comparing(Path::toString));
-    return sorted;
+    PathMatcher isJournal = folder.getFileSystem().getPathMatcher("glob:" + FILE_GLOB);
+    return FileTree.entries(folder).stream()
+        .filter(it -> isJournal.matches(it.getFileName()))
+        .toList();
   }
 
   private void readFile(Path file, GradingIdentity identity, Isolation minIsolation)

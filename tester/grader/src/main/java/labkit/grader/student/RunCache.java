@@ -1,7 +1,7 @@
 package labkit.grader.student;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +89,7 @@ final class RunCache implements AutoCloseable {
     CacheFolder.markUsed(folder);
     try {
       return RunJournal.read(folder, identity, Isolation.NONE).all();
-    } catch (IOException | DirectoryIteratorException _) {
+    } catch (IOException | UncheckedIOException _) {
       CacheFolder.discard(folder);
       return Stream.empty();
     }

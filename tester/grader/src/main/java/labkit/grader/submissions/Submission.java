@@ -13,7 +13,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.FileTree;
 import labkit.files.Sha256;
-import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -120,17 +119,6 @@ public record Submission(
     packages.forEach(packageName -> FileNames.filesUnder(packageName, own).clear());
     return new Submission(
         id, name, origin, own, refusals, needsReview, notes, students, uploadHash, all);
-  }
-
-  /**
-   * Whether stored details still give this submission's name and notes, and whether it was late.
-   */
-  public boolean isDescribedBy(AboutFile about) {
-    AboutFile current = new AboutFile(id, name, List.of(), notes);
-    return about.name().equals(name)
-        && about.notes().containsAll(current.notes())
-        && about.earlierUploadNote().equals(current.earlierUploadNote())
-        && about.notes().contains(LATE_NOTE) == notes.contains(LATE_NOTE);
   }
 
   public IntakeFile intake(String kitHash, Status status, List<String> why) {

@@ -44,7 +44,7 @@ class ClassReportTest {
 
   /** Writes all pages, and returns one of them. */
   private String page(String file) throws IOException {
-    ClassReport.write(out, TestList.read(CURRENT));
+    ClassReport.write(out, TestList.read(CURRENT), List.of());
     return Files.readString(out.resolve(file));
   }
 
@@ -217,7 +217,7 @@ class ClassReportTest {
   void writesAReportForAnEmptyClass() throws IOException {
     Path empty = out.resolve("perfect-0").resolve("src");
     Files.createDirectories(empty);
-    ClassReport.write(empty, TestList.read(CURRENT));
+    ClassReport.write(empty, TestList.read(CURRENT), List.of());
     assertThat(Files.readString(empty.resolve("report.html")))
         .contains("id=\"bugs\"")
         .contains("There are no submissions.")
