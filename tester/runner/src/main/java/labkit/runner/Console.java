@@ -25,12 +25,14 @@ final class Console {
 
   // Guarded by this.
   private final OutputStream out;
+  private String testedPackages;
   private @Nullable String currentTest;
   private @Nullable Thread onlyPrintingThread;
 
   Console(OutputStream out, String packageName, Format format) {
     this.out = out;
     this.packageName = packageName;
+    testedPackages = packageName;
     this.gson = format == Format.JSON ? new GsonBuilder().disableHtmlEscaping().create() : null;
   }
 
@@ -58,6 +60,11 @@ final class Console {
 
   synchronized void commandStarted() {
     writeEvent("start", null, null);
+  }
+
+  /** A lab may include other packages' tests, and its own package would get their blame. */
+  synchronized void nameInSummary(List<String> packages) {
+    testedPackages = String.join(",", packages);
   }
 
   /** Attributes further output to this test. Only -json shows the start and end of a test. */
@@ -98,10 +105,11 @@ final class Console {
     printSummary(result, elapsedSeconds);
   }
 
-  /** Prints the last line, which has the package and the time. */
+  /** Prints the last line, which has the packages and the time. */
   synchronized void printSummary(Result result, double elapsedSeconds) {
     println(
-        String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
+        String.format(
+            Locale.ROOT, "%s\t%s\t%.3fs", result.summary, testedPackages, elapsedSeconds));
     currentTest = null;
     writeEvent(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
   }

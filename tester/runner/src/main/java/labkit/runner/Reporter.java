@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import labkit.events.Screen;
 import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
 import labkit.workers.Worker;
@@ -51,6 +52,9 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     if (suite.selected().isEmpty()) {
       hasFailed = true;
       println(suite.noTestsMessage(flags));
+    } else {
+      console.nameInSummary(
+          suite.selected().stream().map(TestMethod::packageName).distinct().toList());
     }
   }
 

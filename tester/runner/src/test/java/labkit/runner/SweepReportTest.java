@@ -35,6 +35,17 @@ class SweepReportTest {
   }
 
   @Test
+  void namesEveryTestedPackageInTheLastLine() {
+    begin(
+        List.of(
+            new TestMethod("kvraft", "TestX", null),
+            new TestMethod("rsm", "TestY", null),
+            new TestMethod("rsm", "TestZ", null)));
+
+    assertThat(end()).contains("\nFAIL\tkvraft,rsm\t");
+  }
+
+  @Test
   void failsIfAllIsSkipped() {
     begin(List.of(new TestMethod("", "TestX", "not yet")));
 
