@@ -8,7 +8,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +25,11 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
   /** Searches at any depth, up to the first syntax error. */
   public static List<DuplicateKey> findAll(String json) {
     List<DuplicateKey> found = new ArrayList<>();
-    JsonReader reader = new JsonReader(Reader.of(json));
+    Lines lines = new Lines(json);
+    JsonReader reader = new JsonReader(lines);
     reader.setStrictness(Strictness.LENIENT);
     try {
-      JsonElement _ = read(reader, found);
+      JsonElement _ = read(reader, lines, found);
     } catch (IOException | JsonParseException _) {
       // The caller's own parser reports that.
     }
@@ -40,14 +41,15 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
     return findAll(json).stream().filter(key -> !key.isRedundant).findFirst();
   }
 
-  private static JsonElement read(JsonReader reader, List<DuplicateKey> found) throws IOException {
+  private static JsonElement read(JsonReader reader, Lines lines, List<DuplicateKey> found)
+      throws IOException {
     return switch (reader.peek()) {
-      case BEGIN_OBJECT -> readObject(reader, found);
+      case BEGIN_OBJECT -> readObject(reader, lines, found);
       case BEGIN_ARRAY -> {
         JsonArray array = new JsonArray();
         reader.beginArray();
         while (reader.hasNext()) {
-          array.add(read(reader, found));
+          array.add(read(reader, lines, found));
         }
         reader.endArray();
         yield array;
@@ -56,7 +58,7 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
     };
   }
 
-  private static JsonObject readObject(JsonReader reader, List<DuplicateKey> found)
+  private static JsonObject readObject(JsonReader reader, Lines lines, List<DuplicateKey> found)
       throws IOException {
     JsonObject object = new JsonObject();
     reader.beginObject();
@@ -64,12 +66,11 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
       String key = reader.nextName();
       JsonElement earlier = object.get(key);
       if (earlier == null) {
-        object.add(key, read(reader, found));
+        object.add(key, read(reader, lines, found));
       } else {
         String path = reader.getPath().replaceFirst("^\\$\\.?", "");
-        // Gson has no getter for the line.
-        int line = Integer.parseInt(reader.toString().replaceFirst("(?s).*? line (\\d+).*", "$1"));
-        found.add(new DuplicateKey(path, line, earlier.equals(read(reader, found))));
+        int line = lines.number;
+        found.add(new DuplicateKey(path, line, earlier.equals(read(reader, lines, found))));
       }
     }
     reader.endObject();
@@ -85,5 +86,29 @@ public record DuplicateKey(String path, int line, boolean isRedundant) {
   /** The problem, preceded by its location. */
   public String describe(Object file) {
     return "%s, line %d: %s".formatted(file, line, problem());
+  }
+
+  /** Hands out at most one line at a time, because Gson has no getter for its own line. */
+  private static final class Lines extends StringReader {
+    private final String text;
+    private int position;
+    private int number = 1;
+
+    Lines(String text) {
+      super(text);
+      this.text = text;
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+      int limit = Math.min(text.length(), position + length);
+      int lineEnd = text.indexOf('\n', Math.min(position + 1, limit), limit);
+      if (text.startsWith("\n", position)) {
+        number++;
+      }
+      int count = super.read(buffer, offset, lineEnd < 0 ? length : lineEnd - position);
+      position += Math.max(0, count);
+      return count;
+    }
   }
 }
