@@ -47,7 +47,7 @@ class SweepReportTest {
 
   @Test
   void failsIfAllIsSkipped() {
-    begin(List.of(new TestMethod("", "TestX", "not yet")));
+    begin(List.of(new TestMethod("some", "TestX", "not yet")));
 
     assertThat(end()).startsWith("TestX  skipped: not yet\nFAIL\n");
   }
@@ -70,7 +70,7 @@ class SweepReportTest {
     begin("TestX");
     run("TestX", 1, PASSED);
     run("TestX", 2, PASSED);
-    List<TestMethod> unknown = List.of(new TestMethod("", "TestZ", null));
+    List<TestMethod> unknown = List.of(new TestMethod("some", "TestZ", null));
     new WorkerPool(flags, List.of(), report)
         .runAll(new Suite("some.Tests", unknown, unknown, List.of()));
 
@@ -146,7 +146,7 @@ class SweepReportTest {
   }
 
   private void begin(String... tests) {
-    begin(Stream.of(tests).map(name -> new TestMethod("", name, null)).toList());
+    begin(Stream.of(tests).map(name -> new TestMethod("some", name, null)).toList());
   }
 
   private void begin(List<TestMethod> tests) {
