@@ -37,7 +37,8 @@ class AdvisorTest {
     run.step("S0 asks S1 t1 0: granted; S0 sends S1 t1 0+1: ok; S0 sends S2 t1 0+1: ok");
     run.step("S1 applies 1; S2 applies 1");
     run.step(HEARTBEATS);
-    return run.run().monitors().account(run.run().nowNanos(), null, List.of(threads)).orElseThrow();
+    long now = run.run().nowNanos();
+    return run.run().monitors().ask(it -> it.account(now, null, List.of(threads))).orElseThrow();
   }
 
   @Test
@@ -70,11 +71,12 @@ class AdvisorTest {
     EventListener advisor = SyntheticRun.newMonitors(Pace.STEADY);
     run.run().replayTo(new WakesBeforeReplies(advisor));
 
-    Violation account = advisor.account(run.run().nowNanos(), Harm.TIME, List.of()).orElseThrow();
+    long now = run.run().nowNanos();
+    Violation account = advisor.ask(it -> it.account(now, Harm.TIME, List.of())).orElseThrow();
 
     assertThat(account.headline()).matches(".* 10\\d ms between the service's receipt .* reply");
     assertThat(account.moreEvidence().getFirst()).endsWith("100 ms times out in Rsm.submit");
-    assertThat(advisor.account(run.run().nowNanos(), null, List.of())).isEmpty();
+    assertThat(advisor.ask(it -> it.account(now, null, List.of())).isEmpty()).isTrue();
   }
 
   /** Raft's ticker happens to wake at the same moments, but cannot end that stage. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
+import labkit.events.Analysis;
 import labkit.events.Caller;
 import labkit.events.EventListener;
 import labkit.events.Notice;
@@ -58,6 +59,6 @@ class HabitsTest {
   }
 
   private static List<String> texts(EventListener advisor) {
-    return advisor.notices().stream().map(Notice::text).toList();
+    return advisor.ask(Analysis::notices).stream().map(Notice::text).toList();
   }
 }

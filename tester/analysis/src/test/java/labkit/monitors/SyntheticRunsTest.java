@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.events.Analysis;
 import labkit.events.Assumption;
 import labkit.events.EventListener;
 import labkit.events.RuleId;
@@ -153,7 +154,8 @@ class SyntheticRunsTest {
           List.of(
               new EventFormatter(timeline)
                   .describe(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
-      case "who waits?" -> List.of(synthetic.monitors().describeBlockedClient().orElse("nobody"));
+      case "who waits?" ->
+          List.of(synthetic.monitors().ask(Analysis::describeBlockedClient).orElse("nobody"));
       case "what is unread?" ->
           List.of(
               UnrecognizedMessages.note(timeline)
@@ -179,7 +181,7 @@ class SyntheticRunsTest {
 
   private static List<String> account(SyntheticRun run, Pace pace) {
     return run.replayTo(SyntheticRun.newMonitors(pace))
-        .account(run.nowNanos(), null, List.of())
+        .ask(it -> it.account(run.nowNanos(), null, List.of()))
         .map(it ->
             Stream.concat(Stream.of("[" + it.kind() + "] " + it.text()), it.moreEvidence().stream())
                 .toList())
@@ -188,9 +190,9 @@ class SyntheticRunsTest {
 
   private static List<String> explanations(EventListener advisor) {
     return advisor
-        .describeDivergence()
+        .ask(Analysis::describeDivergence)
         .map(List::of)
-        .orElseGet(() -> describe(advisor.explanatoryViolations()));
+        .orElseGet(() -> describe(advisor.ask(Analysis::explanatoryViolations)));
   }
 
   private static List<String> violations(EventListener monitors) {

@@ -14,17 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Diagnosis {
 
-  private static final EventListener NO_LISTENER =
-      new EventListener() {
-        @Override
-        public void onEvent(RecordedEvent entry) {}
-
-        @Override
-        public List<Violation> violations() {
-          return List.of();
-        }
-      };
-
   private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
   private final LongSupplier clock;
@@ -44,7 +33,7 @@ public final class Diagnosis {
     this.clock = clock;
     subjects = new SubjectTracker(clock);
     ranker = new CauseRanker(subjects);
-    this.listener = listener == null ? NO_LISTENER : listener;
+    this.listener = listener == null ? _ -> {} : listener;
     hasListener = listener != null;
   }
 
@@ -137,23 +126,23 @@ public final class Diagnosis {
     return violations().stream().filter(listener::isFounded).toList();
   }
 
-  /** See {@link EventListener#describeUnknownSenders}. */
+  /** See {@link Analysis#describeUnknownSenders}. */
   public Optional<String> describeUnknownSenders() {
-    return listener.describeUnknownSenders();
+    return listener.ask(Analysis::describeUnknownSenders);
   }
 
-  /** See {@link EventListener#notices}. */
+  /** See {@link Analysis#notices}. */
   public List<Notice> notices() {
-    return listener.notices();
+    return listener.ask(Analysis::notices);
   }
 
   /** The violations that may have caused the test's failure, most likely first. */
   public List<Violation> explanation() {
     List<Violation> all = new ArrayList<>(violations());
-    all.addAll(listener.explanatoryViolations());
+    all.addAll(listener.ask(Analysis::explanatoryViolations));
     List<ThreadPosition> threads = threadsAtFailure;
     if (threads != null) {
-      listener.account(failureNanos, ranker.failureHarm(), threads).ifPresent(all::add);
+      account(failureNanos, threads).ifPresent(all::add);
     }
     all.removeIf(it -> !listener.isFounded(it));
     return describeBlockedClient().isPresent()
@@ -177,7 +166,7 @@ public final class Diagnosis {
     }
     Optional<Violation> violation = violationInQuestion();
     if (violation.isPresent()) {
-      return listener.questionAbout(violation.get());
+      return listener.ask(it -> it.questionAbout(violation.get()));
     }
     Harm harm = ranker.failureHarm();
     return threadsAtFailure != null && (harm == null || harm == Harm.PROGRESS || harm == Harm.TIME)
@@ -185,26 +174,28 @@ public final class Diagnosis {
         : Optional.empty();
   }
 
-  /** If the failure is a wrong result, see {@link EventListener#describeDivergence}. */
+  /** If the failure is a wrong result, see {@link Analysis#describeDivergence}. */
   public Optional<String> describeDivergence() {
-    return ranker.failureDemonstrates(Harm.DATA) ? listener.describeDivergence() : Optional.empty();
+    return ranker.failureDemonstrates(Harm.DATA)
+        ? listener.ask(Analysis::describeDivergence)
+        : Optional.empty();
   }
 
   /** Says which client has been blocked longest and why; empty if none has waited long. */
   public Optional<String> describeBlockedClient() {
-    return listener.describeBlockedClient();
+    return listener.ask(Analysis::describeBlockedClient);
   }
 
-  /**
-   * Where work has stopped by now, given the threads' positions. See {@link EventListener#account}.
-   */
+  /** Where work has stopped by now, given the threads' positions. See {@link Analysis#account}. */
   public Optional<Violation> account(List<ThreadPosition> threads) {
     return account(clock.getAsLong(), threads);
   }
 
   /** The same for a run whose clock has stopped. The time must not precede its last event. */
   public Optional<Violation> account(long nanos, List<ThreadPosition> threads) {
-    return listener.account(nanos, ranker.failureHarm(), threads).filter(listener::isFounded);
+    return listener
+        .ask(it -> it.account(nanos, ranker.failureHarm(), threads))
+        .filter(listener::isFounded);
   }
 
   /** When {@link #setThreadsAtFailure} was called. */

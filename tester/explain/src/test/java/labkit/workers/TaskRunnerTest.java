@@ -63,7 +63,7 @@ class TaskRunnerTest {
   void restoreOutput() { // running a task redirects all output
     System.setOut(out);
     System.setErr(err);
-    TestOutput.setKitStream(null);
+    TestOutput.setStreams(null, null);
     TestOutput.begin();
   }
 

@@ -34,7 +34,7 @@ final class AllMonitors {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers requestIds = new RequestNumbers(); // the clerks' deduplication IDs
     List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules(), new ModelResults()));
-    all.addAll(assumingRaft(raftRules(operations)));
+    raftRules(operations).forEach(monitor -> all.add(monitor.assuming(RAFT)));
     all.add(new ContractRules());
     all.add(new SingleServerPuts(operations));
     all.add(new ServiceAnswers(operations));
@@ -66,10 +66,6 @@ final class AllMonitors {
         new ApplyRules.StateMachineSafety(),
         new SnapshotRules.SnapshotsKept(operations),
         new SnapshotRules.EmptySnapshots(operations));
-  }
-
-  private static List<Monitor> assumingRaft(List<Monitor> monitors) {
-    return monitors.stream().map(monitor -> monitor.assuming(RAFT)).toList();
   }
 
   /** Whether other monitors depend on this monitor's state, and so cannot continue without it. */

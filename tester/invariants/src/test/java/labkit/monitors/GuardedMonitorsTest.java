@@ -10,6 +10,7 @@ import labkit.events.EventListener;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.facts.Monitor;
 import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,8 @@ class GuardedMonitorsTest {
 
   @Test
   void unguardedMonitorsRethrow() {
-    EventListener unguarded = new ClusterMonitors();
+    EventListener unguarded =
+        new ClusterMonitors(Rules.LATEST, new ShardMonitors(), _ -> List.of(), (_, _) -> {});
 
     assertThatThrownBy(() -> feed(unguarded, BREAKS_SHARED_CODE))
         .isInstanceOf(NullPointerException.class);

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.events.Analysis;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventListener;
@@ -42,7 +44,7 @@ class InvestigationTest {
   }
 
   /** Offers a server some work, and fails two seconds later. It is stuck until the work is done. */
-  private static final class Run implements EventListener {
+  private static final class Run implements EventListener, Analysis {
     private final Supplier<HangSamples.Server> factory;
     private final int offers;
 
@@ -131,8 +133,8 @@ class InvestigationTest {
     public void onEvent(RecordedEvent entry) {}
 
     @Override
-    public List<Violation> violations() {
-      return List.of();
+    public <T> T ask(Function<Analysis, T> query) {
+      return query.apply(this);
     }
   }
 
