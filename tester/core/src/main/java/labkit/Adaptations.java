@@ -1,14 +1,9 @@
 package labkit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,18 +46,10 @@ public record Adaptations(
   }
 
   private static final class Current {
-    static final Adaptations VALUE = load();
-
-    private static Adaptations load() {
-      try (InputStream in = ClassLoader.getSystemResourceAsStream(RESOURCE)) {
-        if (in != null) {
-          return parse(new String(in.readAllBytes(), UTF_8));
-        }
-        return KitJar.isInHandout() ? read(handoutPlan()) : NONE;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+    static final Adaptations VALUE =
+        Resources.text(RESOURCE)
+            .map(Adaptations::parse)
+            .orElseGet(() -> KitJar.isInHandout() ? read(handoutPlan()) : NONE);
   }
 
   /** The adaptations that this JVM's tests follow: the grader's, or else the handout's. */

@@ -149,7 +149,7 @@ public record Lab(
   private boolean isExplorable() {
     return !isTorture()
         && withScriptTestClass().isPresent()
-        && Lab.class.getResource(choicesResource(testPackage())) != null;
+        && Resources.bytes(choicesResource(testPackage())).isPresent();
   }
 
   /** The class whose worker runs a test. A scenario must be explored just as it is replayed. */
@@ -161,7 +161,7 @@ public record Lab(
 
   /** Where the kit's jar has a lab's tables of choices. */
   public static String choicesResource(String labPackage) {
-    return "/scripts/" + labPackage + "/choices.txt";
+    return "scripts/" + labPackage + "/choices.txt";
   }
 
   /** Whether this lab extends one of these: it tests the same package but needs more packages. */

@@ -4,11 +4,9 @@ import com.sun.source.util.JavacTask;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.ByteBuffer;
+import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +20,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import labkit.ProjectLayout;
+import labkit.Resources;
 import labkit.SourceText;
 
 /**
@@ -39,7 +38,11 @@ public record Compilation(
     List<String> flags) {
 
   /** The Java release that the kit was built for, which is its class file version minus 44. */
-  private static final int RELEASE = classFileMajorVersion() - 44;
+  private static final int RELEASE =
+      ClassFile.of()
+              .parse(Resources.bytes("labkit/solution/Compilation.class").orElseThrow())
+              .majorVersion()
+          - 44;
 
   /** Every compilation needs these, so that all JDKs accept the same language and API. */
   public static final List<String> RELEASE_FLAGS =
@@ -56,15 +59,6 @@ public record Compilation(
     List<String> flags = new ArrayList<>(RELEASE_FLAGS);
     flags.addAll(List.of(debugFlag, "-parameters", "-proc:none", "-encoding", "UTF-8"));
     return List.copyOf(flags);
-  }
-
-  private static int classFileMajorVersion() {
-    try (InputStream file =
-        Compilation.class.getResourceAsStream(Compilation.class.getSimpleName() + ".class")) {
-      return ByteBuffer.wrap(file.readNBytes(8)).getShort(6); // after the magic and minor version
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**

@@ -4,8 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.constantpool.ClassEntry;
-import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,12 +63,10 @@ public final class LabTestCheck {
     // package refers to the classes that the kit provides under that name.
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
       for (Path file : files) {
-        for (PoolEntry entry : ClassFile.of().parse(file).constantPool()) {
-          if (entry instanceof ClassEntry used
-              && used.asInternalName().startsWith(name + "/")
-              && KitFiles.hasClass(used.asInternalName().replace('/', '.'))) {
-            return true;
-          }
+        if (SolutionClasses.usedBy(ClassFile.of().parse(file))
+            .anyMatch(
+                used -> used.startsWith(name + "/") && KitFiles.hasClass(used.replace('/', '.')))) {
+          return true;
         }
       }
     }

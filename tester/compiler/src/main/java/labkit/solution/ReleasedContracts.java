@@ -1,15 +1,10 @@
 package labkit.solution;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.Resources;
 
 /**
  * Recognizes every released version of every contract, so that a student who started from an older
@@ -20,7 +15,8 @@ public final class ReleasedContracts {
   /** The resource that has one {@link #entry} per line. */
   public static final String LIST = "labkit/solution/released-contracts.txt";
 
-  private static final Set<String> ENTRIES = read();
+  private static final Set<String> ENTRIES =
+      Resources.requiredText(LIST).lines().collect(Collectors.toSet());
 
   private ReleasedContracts() {}
 
@@ -31,15 +27,5 @@ public final class ReleasedContracts {
 
   static boolean contains(Path file, String text) {
     return ENTRIES.contains(entry(file, text));
-  }
-
-  private static Set<String> read() {
-    try (InputStream list = ReleasedContracts.class.getResourceAsStream("/" + LIST)) {
-      return new String(Objects.requireNonNull(list, LIST).readAllBytes(), UTF_8)
-          .lines()
-          .collect(Collectors.toSet());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

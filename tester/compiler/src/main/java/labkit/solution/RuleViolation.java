@@ -66,8 +66,6 @@ record RuleViolation(Finding first, String others) {
   }
 
   private static String listAllButFirst(List<String> items) {
-    int unlisted = items.size() - 1 - MAX_LISTED;
-    return items.stream().skip(1).limit(MAX_LISTED).collect(Collectors.joining(", "))
-        + (unlisted > 0 ? " and %d more".formatted(unlisted) : "");
+    return SourceNames.abbreviate(items.subList(1, items.size()), MAX_LISTED);
   }
 }

@@ -1,8 +1,6 @@
 package labkit.solution;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.AccessFlags;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -19,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import labkit.FileTree;
+import labkit.Resources;
 
 /** Resolves classes and members of a solution, the JDK and the kit, without loading any class. */
 final class SolutionClasses {
@@ -60,12 +60,14 @@ final class SolutionClasses {
   }
 
   private static Optional<ClassModel> read(String internalName) {
-    try (InputStream in =
-        SolutionClasses.class.getClassLoader().getResourceAsStream(internalName + ".class")) {
-      return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.bytes(internalName + ".class").map(ClassFile.of()::parse);
+  }
+
+  /** The internal names of the classes that a class refers to. */
+  static Stream<String> usedBy(ClassModel model) {
+    return StreamSupport.stream(model.constantPool().spliterator(), false)
+        .flatMap(entry ->
+            entry instanceof ClassEntry used ? Stream.of(used.asInternalName()) : Stream.empty());
   }
 
   /** Finds a member's declaring class as the JVM does: its owner, superclasses, then interfaces. */

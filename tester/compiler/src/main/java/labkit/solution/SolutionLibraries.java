@@ -2,8 +2,6 @@ package labkit.solution;
 
 import java.io.IOException;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.constantpool.ClassEntry;
-import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,14 +82,9 @@ final class SolutionLibraries {
   }
 
   private static boolean usesAny(ClassModel model, Set<String> jarEntries) {
-    for (PoolEntry entry : model.constantPool()) {
-      if (entry instanceof ClassEntry used
-          && jarEntries.contains(used.asInternalName() + CLASS_SUFFIX)
-          && !KitFiles.hasClass(used.asInternalName().replace('/', '.'))) {
-        return true;
-      }
-    }
-    return false;
+    return SolutionClasses.usedBy(model)
+        .anyMatch(used ->
+            jarEntries.contains(used + CLASS_SUFFIX) && !KitFiles.hasClass(used.replace('/', '.')));
   }
 
   /** A Raft jar may bundle an older kit, so its classes in kit packages get only a note. */

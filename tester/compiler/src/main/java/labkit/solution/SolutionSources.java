@@ -169,7 +169,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       List<Path> edited = KitFiles.editedCopies(copies);
       if (!edited.isEmpty()) { // a single note, because a solution may include a whole older kit
         String names =
-            SourceNames.abbreviate(edited.stream().map(SourceFolder::quoteIfUnprintable).toList());
+            SourceNames.abbreviate(
+                edited.stream().map(SourceFolder::quoteIfUnprintable).toList(), /* maxListed= */ 3);
         notes.add("note: ignoring these files, because the kit uses its own versions: " + names);
       }
       KitFiles.editedCopies(kitOriginals).stream()

@@ -6,8 +6,6 @@ import java.util.List;
 /** Validates and lists the names of a solution's files, for both local builds and the grader. */
 public final class SourceNames {
 
-  private static final int MAX_LISTED = 3;
-
   private SourceNames() {}
 
   /**
@@ -22,10 +20,11 @@ public final class SourceNames {
                 || "-./".indexOf(c) >= 0);
   }
 
-  public static String abbreviate(List<String> names) {
-    return names.size() > MAX_LISTED
-        ? "%s and %d more"
-            .formatted(abbreviate(names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED)
+  /** Such as {@code a, b and 3 more}. */
+  static String abbreviate(List<String> names, int maxListed) {
+    int unlisted = names.size() - maxListed;
+    return unlisted > 0
+        ? String.join(", ", names.subList(0, maxListed)) + " and " + unlisted + " more"
         : String.join(", ", names);
   }
 }

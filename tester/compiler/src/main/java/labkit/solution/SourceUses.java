@@ -8,17 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds out which Java files use which others, by the class names in their code. */
 public final class SourceUses {
-
-  private static final Pattern COMMENT_OR_LITERAL =
-      Pattern.compile("//.*|(?s:/\\*.*?\\*/)|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
-  private static final Pattern IDENTIFIER = Pattern.compile("\\p{javaJavaIdentifierPart}+");
-  private static final Pattern CLASS_DECLARATION = Pattern.compile("(?<!\\.)\\bclass\\s");
 
   private SourceUses() {}
 
@@ -40,19 +33,14 @@ public final class SourceUses {
 
   /** The identifiers in a source's code. */
   public static Set<String> namesIn(String source) {
-    return IDENTIFIER
-        .matcher(stripCommentsAndStrings(source))
-        .results()
-        .map(MatchResult::group)
+    return SourceFingerprint.tokens(source)
+        .filter(token -> Character.isJavaIdentifierPart(token.charAt(0)))
         .collect(Collectors.toSet());
   }
 
   /** Whether a source declares a class, and not just records, enums and interfaces. */
   public static boolean declaresClass(String source) {
-    return CLASS_DECLARATION.matcher(stripCommentsAndStrings(source)).find();
-  }
-
-  private static String stripCommentsAndStrings(String source) {
-    return COMMENT_OR_LITERAL.matcher(source).replaceAll(" ");
+    String withoutClassLiterals = source.replaceAll("\\.\\s*class\\b", "");
+    return SourceFingerprint.tokens(withoutClassLiterals).anyMatch("class"::equals);
   }
 }

@@ -1,9 +1,9 @@
 package labkit.events;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -67,15 +67,13 @@ public final class FloodDetector {
   }
 
   private String describe(int from, Sender sender) {
-    Optional<MethodAndTarget> mostCommon =
-        sender.counts.entrySet().stream()
-            .max(Map.Entry.<MethodAndTarget, Integer>comparingByValue())
-            .map(Map.Entry::getKey);
+    MethodAndTarget mostCommon =
+        Collections.max(sender.counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     return String.format(
         Locale.ROOT,
         "%s: most are %s to S%d; it must pause between sends",
         ViolationKind.MESSAGE_FLOOD.headline(from, sender.total),
-        mostCommon.map(MethodAndTarget::method).orElse("of any kind"),
-        mostCommon.map(MethodAndTarget::to).orElse(from));
+        mostCommon.method,
+        mostCommon.to);
   }
 }

@@ -26,6 +26,7 @@ public final class SubjectTracker {
 
   private final LongSupplier clock;
   private final Map<Integer, Call> pending = new ConcurrentHashMap<>();
+  private final Map<Caller, Call> latest = new ConcurrentHashMap<>();
   private final Map<Integer, Integer> restarts = new ConcurrentHashMap<>();
   private final AtomicReference<Subject> blamed = new AtomicReference<>(Subject.NONE);
   private volatile @Nullable Return lastReturn;
@@ -41,17 +42,17 @@ public final class SubjectTracker {
 
   public Call onCalled(Caller receiver, String method, int operation) {
     Call call = new Call(receiver, method, operation, clock.getAsLong());
+    latest.put(receiver, call);
     if (operation != Call.NO_OPERATION) {
       pending.put(operation, call);
     }
     return call;
   }
 
-  /** The call that a client's clerk or controller is working on. */
-  public Optional<Call> pendingCallOf(int client) {
-    return pending.values().stream()
-        .filter(it -> it.receiver().equals(Caller.client(client)))
-        .max(Comparator.comparingLong(Call::nanos));
+  /** Adds the latest call to a client's clerk or controller, which need not have returned. */
+  public Subject withLatestCall(int client, Subject subject) {
+    Call call = latest.get(Caller.client(client));
+    return call == null ? subject : subject.with(call);
   }
 
   /** A check that fails right afterward, on this thread, is taken to be about the call's result. */

@@ -25,14 +25,11 @@ public final class TestOutput {
 
   private TestOutput() {}
 
-  /** Sends the kit's output to a separate stream, or back to the test's if it is null. */
-  public static void setKitStream(@Nullable PrintStream stream) {
-    kitStream = stream;
-    logStream = null;
-  }
-
-  /** Also keeps the servers' log lines, which already have a time, apart from other output. */
-  public static void setStreams(PrintStream forKit, PrintStream forLogLines) {
+  /**
+   * Keeps the kit's output, and the servers' log lines, which already have a time, apart from other
+   * output. Null stands for the test's stream.
+   */
+  public static void setStreams(@Nullable PrintStream forKit, @Nullable PrintStream forLogLines) {
     kitStream = forKit;
     logStream = forLogLines;
   }

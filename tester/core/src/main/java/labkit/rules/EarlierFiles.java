@@ -1,8 +1,5 @@
 package labkit.rules;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.SourceText;
+import labkit.Resources;
 
 /**
  * The labs' tests as earlier {@link Rules} run them. The files in a project describe only the
@@ -78,14 +75,8 @@ public record EarlierFiles(Map<String, String> texts, List<Conflict> conflicts) 
   }
 
   private static List<TestChange> changesIn(Rules version) {
-    String patch = "/labkit/changes/" + version + ".patch";
-    try (InputStream file = Rules.class.getResourceAsStream(patch)) {
-      return file == null
-          ? List.of()
-          : TestChange.parseAll(version, SourceText.of(file.readAllBytes()).text());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestChange.parseAll(
+        version, Resources.text("labkit/changes/" + version + ".patch").orElse(""));
   }
 
   /** Undoes the newest change first, so that each finds the text that it left behind. */

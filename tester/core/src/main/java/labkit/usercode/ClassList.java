@@ -1,14 +1,12 @@
 package labkit.usercode;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.Resources;
 
 /**
  * Tells apart the classes in a build's folder, which holds the solution, its precompiled packages
@@ -29,14 +27,12 @@ public enum ClassList {
 
   /** The internal names of the classes that a folder holds now. */
   public static List<String> namesIn(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .map(file -> folder.relativize(file).toString())
-          .filter(name -> name.endsWith(SUFFIX))
-          .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-          .sorted()
-          .toList();
-    }
+    return FileTree.files(folder).stream()
+        .map(file -> folder.relativize(file).toString())
+        .filter(name -> name.endsWith(SUFFIX))
+        .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+        .sorted()
+        .toList();
   }
 
   public void write(Path folder, Collection<String> names) throws IOException {
@@ -49,12 +45,6 @@ public enum ClassList {
 
   /** Empty if the kit did not build the classes, as in an IDE. */
   public List<String> read() {
-    try (InputStream in = ClassLoader.getSystemResourceAsStream(resource)) {
-      return in == null
-          ? List.of()
-          : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(resource).orElse("").lines().toList();
   }
 }

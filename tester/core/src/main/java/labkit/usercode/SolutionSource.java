@@ -1,8 +1,6 @@
 package labkit.usercode;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.Resources;
 import labkit.SourceText;
 import labkit.files.CacheFolder;
 
@@ -66,13 +65,7 @@ public final class SolutionSource {
   /** The text of a frame's source file; empty if there is no copy. */
   public static Optional<String> fileOf(StackTraceElement frame) {
     String name = nameOf(packageOf(frame.getClassName()), String.valueOf(frame.getFileName()));
-    try (InputStream in = ClassLoader.getSystemResourceAsStream(FOLDER + "/" + name)) {
-      return in == null
-          ? Optional.empty()
-          : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException _) {
-      return Optional.empty();
-    }
+    return Resources.text(FOLDER + "/" + name);
   }
 
   static Optional<String> statementAt(String source, int line) {

@@ -2,9 +2,7 @@ package labkit.usercode;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -16,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import labkit.Resources;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,16 +203,14 @@ public final class UserCode {
     static final PrecompiledRaft IN_USE = read();
 
     private static PrecompiledRaft read() {
-      try (InputStream in = UserCode.class.getResourceAsStream("/" + RAFT_JAR_RESOURCE)) {
-        if (in != null) {
-          File jar = new File(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-          try (ZipFile zip = new ZipFile(jar)) {
-            return new PrecompiledRaft(
-                jar.getName(), zip.stream().map(ZipEntry::getName).collect(Collectors.toSet()));
-          }
+      File jar = Resources.text(RAFT_JAR_RESOURCE).map(File::new).orElse(null);
+      if (jar != null) {
+        try (ZipFile zip = new ZipFile(jar)) {
+          return new PrecompiledRaft(
+              jar.getName(), zip.stream().map(ZipEntry::getName).collect(Collectors.toSet()));
+        } catch (IOException _) {
+          // The jar was deleted since the build, so messages won't name it.
         }
-      } catch (IOException _) {
-        // The jar was deleted since the build, so messages won't name it.
       }
       return new PrecompiledRaft("", Set.of());
     }

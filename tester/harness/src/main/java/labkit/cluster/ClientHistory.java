@@ -20,7 +20,6 @@ import labkit.checker.KvOutput;
 import labkit.checker.OverlappingCalls;
 import labkit.checker.RunCondition;
 import labkit.events.Assumption;
-import labkit.events.Harm;
 import labkit.events.TraceLevel;
 import org.apiguardian.api.API;
 
@@ -163,12 +162,6 @@ public final class ClientHistory {
       return checkMessage;
     }
     recorder.recordViolation(illegal);
-    cluster
-        .run()
-        .events()
-        .diagnosis()
-        .ranker()
-        .setFailureHarm(Harm.DATA); // blame only causes of wrong data
     boolean leadsWithCheck = headline == Headline.CHECK && !checkMessage.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
     if (leadsWithCheck) {

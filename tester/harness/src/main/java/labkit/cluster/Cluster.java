@@ -111,7 +111,7 @@ public final class Cluster {
   public Cluster(int size, Net net, ServerFactory factory) {
     network.reliable(net == Net.RELIABLE);
     servers = add(0, size, factory);
-    run.atEnd(this::close);
+    run.parts().threads().atEnd(this::close);
     ExtraFaults.begin(run, network, servers);
   }
 

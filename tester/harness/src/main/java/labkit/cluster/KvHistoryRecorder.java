@@ -16,6 +16,7 @@ import labkit.cluster.environment.LivelockDetector;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.KvOperation;
 import labkit.events.Response;
 import labkit.events.Response.Code;
@@ -47,9 +48,9 @@ public final class KvHistoryRecorder {
     if (events.isOn()) {
       events.add(new Event.Called(client, call.id(), requestOf(input)));
     }
-    Subject.Call subject = subjects.onCalled(Caller.client(client), methodOf(input), call.id());
+    subjects.onCalled(Caller.client(client), methodOf(input), call.id());
     livelocks.onCalled(client, requestOf(input));
-    return new Call(subject, call);
+    return new Call(client, call);
   }
 
   private static String methodOf(KvInput input) {
@@ -62,25 +63,17 @@ public final class KvHistoryRecorder {
 
   @API(status = INTERNAL)
   public void recordViolation(CheckResult.Illegal illegal) {
-    List<String> keys =
-        operations().stream()
-            .filter(it -> illegal.operations().contains(it.id()))
-            .map(it -> it.input().key())
-            .distinct()
-            .toList();
-    Subject subject = new Subject(List.of(), List.of(), keys);
-    subjects.blame(
-        operations().stream()
-            .filter(it -> !keys.isEmpty() && it.id() == illegal.operations().getLast())
-            .findFirst()
-            .map(it ->
-                subject.with(
-                    new Subject.Call(
-                        Caller.client(it.client()),
-                        methodOf(it.input()),
-                        it.id(),
-                        Math.round(it.callSeconds() * 1e9))))
-            .orElse(subject));
+    List<Operation<KvInput, KvOutput>> involved =
+        illegal.operations().stream().map(operations()::get).toList();
+    if (!involved.isEmpty()) {
+      Operation<KvInput, KvOutput> last = involved.getLast();
+      long nanos = Math.round(last.callSeconds() * 1e9);
+      Subject.Call call =
+          new Subject.Call(Caller.client(last.client()), methodOf(last.input()), last.id(), nanos);
+      List<String> keys = involved.stream().map(it -> it.input().key()).distinct().toList();
+      subjects.blame(new Subject(List.of(), List.of(), keys).with(call));
+    }
+    events.diagnosis().ranker().setFailureHarm(Harm.DATA); // blame only causes of wrong data
     events.add(
         new Event.NotLinearizable(
             illegal.form(), illegal.explanation(), illegal.argument(), illegal.operations()));
@@ -90,29 +83,24 @@ public final class KvHistoryRecorder {
 
     private final History<KvInput, KvOutput>.Call call;
 
-    private final Subject.Call subject;
+    private final int client;
 
-    private Call(Subject.Call subject, History<KvInput, KvOutput>.Call call) {
-      this.subject = subject;
+    private Call(int client, History<KvInput, KvOutput>.Call call) {
+      this.client = client;
       this.call = call;
-    }
-
-    @API(status = INTERNAL)
-    public Subject subject() {
-      return Subject.of(subject);
     }
 
     /** The operation stays pending for the checker, but reports show that nobody waits for it. */
     void abandon() {
-      subjects.onReturned(subject);
-      livelocks.onReturned(subject.receiver().number());
+      subjects.onReturned(call.id());
+      livelocks.onReturned(client);
       events.add(new Event.Abandoned(call.id()));
     }
 
     public void returned(KvOutput output) {
       call.returned(output);
-      subjects.onReturned(subject);
-      livelocks.onReturned(subject.receiver().number());
+      subjects.onReturned(call.id());
+      livelocks.onReturned(client);
       if (events.isOn()) {
         events.add(returnEvent(call.id(), output));
       }

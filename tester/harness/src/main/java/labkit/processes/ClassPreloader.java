@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import labkit.usercode.ClassList;
 import labrpc.json.Json;
 import raft.ApplyChannel;
 import raft.Persister;
@@ -36,12 +37,10 @@ final class ClassPreloader {
   }
 
   private static void loadFolder(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
-      files
-          .map(file -> folder.relativize(file).toString())
-          .filter(file -> file.endsWith(".class") && !file.contains("Test"))
-          .map(file -> file.replace(".class", "").replace(File.separatorChar, '.'))
-          .forEach(ClassPreloader::loadClass);
+    try {
+      ClassList.namesIn(folder).stream()
+          .filter(name -> !name.contains("Test"))
+          .forEach(name -> loadClass(name.replace(File.separatorChar, '.')));
     } catch (IOException _) {
       // The classes will be loaded on demand instead.
     }

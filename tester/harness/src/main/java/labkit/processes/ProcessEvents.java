@@ -3,6 +3,7 @@ package labkit.processes;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import labkit.events.ThreadNames;
 import labkit.usercode.RemoteThrowable;
 import labrpc.NetworkClosedException;
 
@@ -70,7 +71,7 @@ final class ProcessEvents {
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {
       if (!(thrown instanceof NetworkClosedException)) {
-        test.threadDied(thread.getName(), RemoteThrowable.of(thrown));
+        test.threadDied(ThreadNames.of(thread), RemoteThrowable.of(thrown));
       }
     }
   }

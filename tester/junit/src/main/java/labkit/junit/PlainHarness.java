@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import labkit.events.ThreadNames;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 import labkit.usercode.UserCode;
@@ -67,15 +68,11 @@ final class PlainHarness implements Harness {
     Simulation.threads()
         .flatMap(thread ->
             UserCode.innermostLine(thread.getStackTrace())
-                .map(place -> "  %s is at %s".formatted(nameOf(thread), place))
+                .map(place -> "  %s is at %s".formatted(ThreadNames.of(thread), place))
                 .stream())
         .limit(MAX_THREADS_SHOWN)
         .forEach(lines::add);
     return assertionError(lines, testThread.getStackTrace());
-  }
-
-  private static String nameOf(Thread thread) {
-    return thread.getName().isEmpty() ? "an unnamed thread" : thread.getName();
   }
 
   private static Throwable assertionError(List<String> lines, StackTraceElement[] stack) {

@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Objects;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -33,11 +32,9 @@ final class TempDirs implements TempDirFactory {
 
   static void deleteAll() {
     Path folder = root;
-    if (folder != null && Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(file);
-        }
+    if (folder != null) {
+      try {
+        FileTree.delete(folder);
       } catch (IOException | UncheckedIOException _) {
         // The next run skips the names that are still taken.
       }

@@ -34,7 +34,7 @@ public final class ThreadDump {
       StackTraceElement[] stack = thread.getStackTrace();
       return new Activity(
           thread.getState(),
-          AllThreads.holderOfLockFor(thread).map(Thread::getName).orElse(""),
+          AllThreads.holderOfLockFor(thread).map(ThreadNames::of).orElse(""),
           Stream.concat(
                   Stream.of(stack).limit(1).filter(frame -> !isUserCode(frame)),
                   Stream.of(stack).filter(Activity::isUserCode).limit(MAX_FRAMES))

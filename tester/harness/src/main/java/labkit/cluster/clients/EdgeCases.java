@@ -2,6 +2,7 @@ package labkit.cluster.clients;
 
 import static labkit.cluster.Expect.expect;
 import static labkit.cluster.clients.RecordedStore.quoted;
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -28,6 +29,14 @@ public final class EdgeCases {
   /** Versions are longs. This one becomes 0 if it is truncated to an int. */
   public static final long LARGE_VERSION = 1L << 32;
 
+  /** Lab 4's most lenient bound on a Raft state is this many times its {@code maxRaftState}. */
+  @API(status = INTERNAL)
+  public static final int ALLOWED_FACTOR = 8;
+
+  /** A lower {@code maxRaftState} counts as this one. */
+  @API(status = INTERNAL)
+  public static final int SMALLEST_CHECKED_LIMIT = 1000;
+
   private record Entry(String key, String value) {}
 
   private static final List<Entry> ENTRIES =
@@ -46,8 +55,6 @@ public final class EdgeCases {
   private static final List<Integer> LIMITS = List.of(300, -1, 20_000, -1, 1000);
 
   private static final int GETS_TO_FILL_LOG = 30;
-  private static final int ALLOWED_FACTOR = 8;
-  private static final int SMALLEST_CHECKED_LIMIT = 1000;
   private static final Duration TRIM_TIME = Duration.ofSeconds(5);
 
   private final RecordedStore clerk;

@@ -6,16 +6,20 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvsrv.DistributedLock;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
+import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.Request;
 import labkit.events.Response.Code;
+import labkit.events.Subject;
+import labkit.events.SubjectTracker;
 import org.apiguardian.api.API;
 
 /**
@@ -42,9 +46,14 @@ public final class RecordedLocks {
   /** Keyed by lock name. Guarded by this. */
   private final Map<String, LockState> states = new HashMap<>();
 
+  private final SubjectTracker subjects;
+
   private static final class LockState {
     private int holder = -1; // -1 while the lock is free
     private final Set<Integer> waiting = new HashSet<>();
+
+    /** Each client's latest call to this lock. */
+    private final Map<Integer, Subject.Call> calls = new HashMap<>();
 
     /** Since when clients have been waiting for the free lock; meaningful only while they are. */
     private long idleSince = System.nanoTime();
@@ -57,6 +66,7 @@ public final class RecordedLocks {
   public RecordedLocks(TestRun run, DistributedLock.Factory factory) {
     this.run = run;
     this.factory = factory;
+    subjects = run.events().diagnosis().subjects();
     run.fork("watch of the locks", this::watch);
   }
 
@@ -69,38 +79,49 @@ public final class RecordedLocks {
     return new DistributedLock() {
       @Override
       public void acquire() {
-        int operation = recordCall(client, new Request.Lock(/* isAcquire= */ true, name));
-        onAcquireCalled(name, client);
+        Subject.Call call = recordCall(client, new Request.Lock(/* isAcquire= */ true, name));
+        onAcquireCalled(name, client, call);
         lock.acquire();
-        run.events().add(new Event.Returned(operation, Event.Answer.DONE, Code.HAS_LOCK));
+        recordReturn(call, Code.HAS_LOCK);
         onAcquired(name, client);
       }
 
       @Override
       public void release() {
-        int operation = recordCall(client, new Request.Lock(/* isAcquire= */ false, name));
-        onReleaseCalled(name, client);
+        Subject.Call call = recordCall(client, new Request.Lock(/* isAcquire= */ false, name));
+        onReleaseCalled(name, client, call);
         lock.release();
         onReleased(name, client);
-        run.events().add(new Event.Returned(operation, Event.Answer.DONE, new Code("done")));
+        recordReturn(call, new Code("done"));
       }
     };
   }
 
-  private int recordCall(int client, Request.Lock call) {
+  private Subject.Call recordCall(int client, Request.Lock call) {
     String label =
         call.isAcquire() ? OperationText.acquire(call.lock()) : OperationText.release(call.lock());
     int operation = nextOperationId.getAndIncrement();
     run.events().add(new Event.Called(client, operation, label, call));
-    return operation;
+    return subjects.onCalled(Caller.client(client), Subject.Call.methodIn(label), operation);
+  }
+
+  private void recordReturn(Subject.Call call, Code result) {
+    subjects.onReturned(call);
+    run.events().add(new Event.Returned(call.operation(), Event.Answer.DONE, result));
+  }
+
+  /** The oldest pending call, which a failure is about by default, may be a blameless waiter's. */
+  private void blame(LockState lock, int client) {
+    subjects.blame(Subject.of(Objects.requireNonNull(lock.calls.get(client))));
   }
 
   private LockState state(String name) {
     return states.computeIfAbsent(name, _ -> new LockState());
   }
 
-  private synchronized void onAcquireCalled(String name, int client) {
+  private synchronized void onAcquireCalled(String name, int client, Subject.Call call) {
     LockState lock = state(name);
+    lock.calls.put(client, call);
     if (lock.waiting.isEmpty()) {
       lock.idleSince = System.nanoTime();
     }
@@ -111,6 +132,7 @@ public final class RecordedLocks {
     LockState lock = state(name);
     lock.waiting.remove(client);
     if (lock.holder >= 0) {
+      blame(lock, client);
       // MIT's wording. The second number is not a lock, but the client that holds it.
       throw CheckFailedError.unsafe("%d: two clients acquired lock %d", client, lock.holder);
     }
@@ -118,8 +140,9 @@ public final class RecordedLocks {
   }
 
   /** Any client may call release(), but only the holder's call frees the lock. */
-  private synchronized void onReleaseCalled(String name, int client) {
+  private synchronized void onReleaseCalled(String name, int client, Subject.Call call) {
     LockState lock = state(name);
+    lock.calls.put(client, call);
     lock.releasingSince.put(client, System.nanoTime());
     if (lock.holder == client) {
       lock.holder = -1;
@@ -142,6 +165,7 @@ public final class RecordedLocks {
     states.forEach((name, lock) -> {
       lock.releasingSince.forEach((client, since) -> {
         if (System.nanoTime() - since > TIMEOUT.toNanos()) {
+          blame(lock, client);
           throw CheckFailedError.fatal(
               "client %d has been blocked in release() for %d s%s",
               client,
@@ -151,6 +175,7 @@ public final class RecordedLocks {
       });
       boolean isIdle = lock.holder < 0 && !lock.waiting.isEmpty();
       if (isIdle && System.nanoTime() - lock.idleSince > TIMEOUT.toNanos()) {
+        blame(lock, lock.waiting.iterator().next());
         throw CheckFailedError.fatal(
             "lock %s has been free for %d s, but %s in acquire()",
             name, TIMEOUT.toSeconds(), describeWaiters(lock.waiting));

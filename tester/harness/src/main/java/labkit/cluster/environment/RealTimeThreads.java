@@ -1,7 +1,6 @@
 package labkit.cluster.environment;
 
-import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
@@ -19,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.Resources;
 import labkit.events.ThreadPosition;
 import labkit.events.ThreadPosition.Activity;
 import labkit.simulator.ThreadPositions;
@@ -99,12 +99,12 @@ public final class RealTimeThreads {
 
   private static boolean isSynchronized(StackTraceElement frame) {
     String file = frame.getClassName().replace('.', '/') + ".class";
-    try (InputStream in = RealTimeThreads.class.getClassLoader().getResourceAsStream(file)) {
-      return in != null
-          && ClassFile.of().parse(in.readAllBytes()).methods().stream()
-              .filter(method -> method.methodName().equalsString(frame.getMethodName()))
-              .anyMatch(method -> isSynchronizedAt(method, frame.getLineNumber()));
-    } catch (IOException | IllegalArgumentException _) {
+    try {
+      return Resources.bytes(file).stream()
+          .flatMap(bytes -> ClassFile.of().parse(bytes).methods().stream())
+          .filter(method -> method.methodName().equalsString(frame.getMethodName()))
+          .anyMatch(method -> isSynchronizedAt(method, frame.getLineNumber()));
+    } catch (UncheckedIOException | IllegalArgumentException _) {
       return false;
     }
   }

@@ -1,5 +1,8 @@
 package labkit.cluster.guarantees;
 
+import static labkit.cluster.clients.EdgeCases.ALLOWED_FACTOR;
+import static labkit.cluster.clients.EdgeCases.SMALLEST_CHECKED_LIMIT;
+
 import java.time.Duration;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.clients.Await;
@@ -12,10 +15,6 @@ import labkit.events.Harm;
  * executing commands without compacting its log.
  */
 final class SizeRule {
-
-  // Lab 4's most lenient bound: eight times a limit of 1000 bytes.
-  private static final int ALLOWED_FACTOR = 8;
-  private static final int SMALLEST_LIMIT = 1000;
 
   private static final int MAX_COMMANDS_OVER_LIMIT = 25;
 
@@ -50,7 +49,7 @@ final class SizeRule {
   private boolean isStillGrowing(Server server) {
     int bytes = server.raftStateSize();
     return server.maxRaftState >= 0
-        && bytes > (long) ALLOWED_FACTOR * Math.max(server.maxRaftState, SMALLEST_LIMIT)
+        && bytes > (long) ALLOWED_FACTOR * Math.max(server.maxRaftState, SMALLEST_CHECKED_LIMIT)
         && bytes >= server.stateBytes;
   }
 

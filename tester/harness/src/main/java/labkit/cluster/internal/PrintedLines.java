@@ -1,6 +1,5 @@
 package labkit.cluster.internal;
 
-import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.events.Event;
 import labkit.events.EventLog;
@@ -29,7 +28,8 @@ public final class PrintedLines {
   /** Records a line that the calling thread has printed, and returns it as it should be shown. */
   public static String record(String line) {
     ThreadOwner owner = Ownership.currentOwner();
-    if (owner == null || !(owner instanceof ServerInstance || isInSolution(owner.testRun()))) {
+    if (owner == null
+        || !(owner instanceof ServerInstance || isInSolution(owner.testRun().parts()))) {
       return line;
     }
     EventLog events = owner.testRun().events();
@@ -46,7 +46,7 @@ public final class PrintedLines {
   }
 
   /** A clerk runs on one of the test's threads. */
-  private static boolean isInSolution(TestRun run) {
+  private static boolean isInSolution(RunParts run) {
     return StackWalker.getInstance()
         .walk(frames ->
             frames.anyMatch(it -> UserCode.isSolution(it.getClassName(), run.testClass())));

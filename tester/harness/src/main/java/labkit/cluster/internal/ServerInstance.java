@@ -179,7 +179,8 @@ public abstract sealed class ServerInstance extends ThreadOwner
         if (process == null || process.hasRunFor(limit, begin)) {
           throw new CheckFailedError(
               "%s did not return within %d s%s"
-                  .formatted(action, limit.toSeconds(), run.otherProcesses().locationsOf(name)),
+                  .formatted(
+                      action, limit.toSeconds(), run.parts().otherProcesses().locationsOf(name)),
               thread.getStackTrace());
         }
         timeout = RECHECK_INTERVAL;

@@ -134,26 +134,26 @@ public final class ServerThreads {
             Simulation.isRunning()
                 ? ThreadPositions.inSimulation()
                 : RealTimeThreads.positionsOf(threads));
-    threads.stream()
-        .map(OwnedThread::owner)
-        .distinct()
-        .filter(it ->
-            it instanceof ServerInstance instance && instance.progress.exitedReceiver().isPresent())
-        .forEach(it -> positions.add(ThreadPosition.ofExitedReceiver(it.server())));
+    exitedReceivers(threads)
+        .forEach(it -> positions.add(ThreadPosition.ofExitedReceiver(it.owner().server())));
     return positions;
   }
 
-  /** Names the threads that received Raft's applied messages but exited while their server ran. */
+  /** The threads that received Raft's applied messages but exited while their server ran. */
+  private static Stream<OwnedThread> exitedReceivers(List<OwnedThread> running) {
+    return running.stream()
+        .map(OwnedThread::owner)
+        .distinct()
+        .flatMap(owner ->
+            owner instanceof ServerInstance instance
+                ? instance.progress.exitedReceiver().stream().map(it -> new OwnedThread(it, owner))
+                : Stream.empty());
+  }
+
   private static Optional<String> describeExitedReceivers(List<OwnedThread> running) {
     String ended =
-        running.stream()
-            .map(OwnedThread::owner)
-            .distinct()
-            .flatMap(owner ->
-                owner instanceof ServerInstance instance
-                    ? instance.progress.exitedReceiver().stream()
-                        .map(thread -> new OwnedThread(thread, instance).fullName())
-                    : Stream.empty())
+        exitedReceivers(running)
+            .map(OwnedThread::fullName)
             .sorted()
             .limit(MAX_SERVERS_SHOWN)
             .collect(Collectors.joining(", "));
@@ -172,9 +172,9 @@ public final class ServerThreads {
   }
 
   /** Where the test's own threads are, as in {@code " at A.java:1, at B.java:2"}, or empty. */
-  public static String testThreadLocations(ThreadOwner run, TestThreads threads) {
-    return find(owner -> owner.testRun() == run).stream()
-        .filter(found -> threads.contains(found.thread())) // even inside a server's code
+  public static String testThreadLocations(RunParts run) {
+    return find(owner -> owner.testRun() == run.owner()).stream()
+        .filter(found -> run.threads().contains(found.thread())) // even inside a server's code
         .map(OwnedThread::locationSuffix)
         .filter(location -> !location.isEmpty())
         .distinct()

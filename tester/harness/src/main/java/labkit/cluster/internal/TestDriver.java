@@ -179,7 +179,7 @@ public final class TestDriver {
     if (blockedOn.isEmpty()) {
       events.diagnosis().ranker().setFailureHarm(Harm.TIME); // nothing is stuck, so blame slowness
     }
-    String locations = ServerThreads.testThreadLocations(parts.owner(), parts.threads());
+    String locations = ServerThreads.testThreadLocations(parts);
     String why =
         blockedOn
             .or(() -> scriptLine.map("the limit stopped the script at %s"::formatted))

@@ -7,13 +7,8 @@ import labkit.events.Subject;
 /** Receives what the checks find. */
 public interface Findings {
 
-  /** Fails the test. */
-  void fail(Requirement requirement, String message);
-
-  /** Fails the test, and says what the failure is about. */
-  default void fail(Requirement requirement, Subject subject, String message) {
-    fail(requirement, message);
-  }
+  /** Fails the test. The subject is what the failure is about, or {@link Subject#NONE}. */
+  void fail(Requirement requirement, Subject subject, String message);
 
   /** Reports a violation that no client could observe. */
   void note(Requirement requirement, String message);

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.Requirement;
+import labkit.events.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +131,7 @@ final class LeaderChecks {
                 seconds(group.calmSinceNanos()));
     String silence = "; it had sent %s nothing for %s".formatted(neglected, seconds(silenceNanos));
     if (silenceNanos > LONG_SILENCE_NANOS) {
-      findings.fail(Requirement.STABLE_LEADER, message + silence);
+      findings.fail(Requirement.STABLE_LEADER, Subject.NONE, message + silence);
     } else {
       findings.note(
           Requirement.STABLE_LEADER,
@@ -183,6 +184,7 @@ final class LeaderChecks {
         && nanos - sinceNanos > SECOND_NANOS) {
       findings.fail(
           Requirement.STABLE_LEADER,
+          Subject.NONE,
           "%s stopped leading term %d at %s, although %s since %s"
               .formatted(
                   ended.leader,
@@ -312,7 +314,7 @@ final class LeaderChecks {
                 + " an idle leader should send about ten heartbeats per second")
             .formatted(leader, current.term, to, contact.count, seconds(nanos));
     if (contact.count > MAX_HEARTBEATS && group.majority().contains(follower)) {
-      findings.fail(Requirement.IDLE_RPCS, message);
+      findings.fail(Requirement.IDLE_RPCS, Subject.NONE, message);
     } else {
       findings.note(Requirement.IDLE_RPCS, message);
     }

@@ -11,6 +11,7 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.events.Subject;
 import org.apache.commons.lang3.ClassUtils;
 import org.jspecify.annotations.Nullable;
 import raft.RaftState;
@@ -149,6 +150,7 @@ public final class RequirementMonitor {
       if (found < known) {
         findings.fail(
             Requirement.CONFIG_ADVANCES,
+            Subject.NONE,
             ("%s's query() returned configuration %d, but an earlier one had returned %d;"
                     + " a controller must never replace a newer configuration")
                 .formatted(Caller.client(client), found, known));

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
+import labkit.cluster.internal.ServerThreads;
 import labkit.events.TestOutput;
 import labkit.processes.Connection;
 import labkit.processes.NodeProcess;
@@ -131,7 +132,7 @@ final class NodeReports implements Reports {
   synchronized void failTestAndKill(String what, StackTraceElement... stack) {
     if (!isExitExpected && !owner.isGone()) {
       isExitExpected = true;
-      String locations = owner.testRun().testThreadLocations();
+      String locations = ServerThreads.testThreadLocations(owner.testRun().parts());
       String testSuffix = locations.isEmpty() ? "" : "; the test was" + locations;
       failTest.accept(
           new CheckFailedError(name + " " + what + describeLastOutput() + testSuffix, stack));

@@ -90,7 +90,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     reports = new NodeReports(owner, name, process, failures);
     process.open(this::print, () -> reports.failTestAndKill("is not reading its input"));
     export(Reports.class, reports);
-    owner.testRun().otherProcesses().add(this);
+    owner.testRun().parts().otherProcesses().add(this);
     reader = Thread.ofPlatform().daemon().name("reader of " + name).start(this::read);
   }
 
@@ -118,7 +118,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     Node.Program program =
         new Node.Program(
             name,
-            run.testClass(),
+            run.parts().testClass(),
             factory.getName(),
             serializedFactory,
             classesToInitialize,
@@ -279,7 +279,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     }
     close();
     process.close();
-    owner.testRun().otherProcesses().remove(this);
+    owner.testRun().parts().otherProcesses().remove(this);
     if (interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -29,19 +29,20 @@ class ProgressWatchTest {
 
   @BeforeEach
   void capture() {
-    TestOutput.setKitStream(
+    TestOutput.setStreams(
         new PrintStream(OutputStream.nullOutputStream()) {
           @Override
           public void println(@Nullable String line) {
             printed.add(String.valueOf(line));
             threeLines.countDown();
           }
-        });
+        },
+        null);
   }
 
   @AfterEach
   void release() {
-    TestOutput.setKitStream(null);
+    TestOutput.setStreams(null, null);
   }
 
   @Test

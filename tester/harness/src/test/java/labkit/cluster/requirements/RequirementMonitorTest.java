@@ -14,6 +14,7 @@ import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
+import labkit.events.Subject;
 import org.junit.jupiter.api.Test;
 import raft.RaftState;
 
@@ -89,7 +90,7 @@ class RequirementMonitorTest {
     }
 
     @Override
-    public void fail(Requirement requirement, String message) {
+    public void fail(Requirement requirement, Subject subject, String message) {
       findings.add(requirement + " fails: " + message);
     }
 

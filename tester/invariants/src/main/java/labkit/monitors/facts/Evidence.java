@@ -77,7 +77,9 @@ public final class Evidence {
     return toViolation(Certainty.OBSERVED, RuleId.STAGES, nanos);
   }
 
-  /** This evidence as an ongoing violation that bypasses the {@link ViolationLog}. */
+  /**
+   * This evidence as an ongoing violation. Calling this adds nothing to the {@link ViolationLog}.
+   */
   public Violation toViolation(Certainty certainty, RuleId rule, long nanos) {
     return new Violation(
         nanos,

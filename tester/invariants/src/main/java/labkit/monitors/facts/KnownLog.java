@@ -42,15 +42,8 @@ public final class KnownLog {
     entries.getFirst().term = 0;
   }
 
-  void onAcknowledged(RaftExchange rpc, long eventNumber) {
-    learn(rpc, eventNumber, false);
-  }
-
-  void onSentAsLeader(RaftExchange rpc, long eventNumber) {
-    learn(rpc, eventNumber, true);
-  }
-
-  private void learn(RaftExchange rpc, long eventNumber, boolean asLeader) {
+  /** Learns the entries of a request that the server has acknowledged, or has sent as leader. */
+  void learn(RaftExchange rpc, long eventNumber, boolean asLeader) {
     for (int i = rpc.prevLogIndex; rpc.hasKnownEntries() && i <= rpc.lastCoveredIndex(); i++) {
       if (rpc.termAt(i) >= 0) {
         boolean isNew = termAt(i) != rpc.termAt(i);

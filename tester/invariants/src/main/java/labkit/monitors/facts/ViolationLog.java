@@ -93,28 +93,17 @@ final class ViolationLog {
     }
 
     private Violation toViolation() {
-      long since = evidence.sinceNanos < 0 ? nanos : evidence.sinceNanos;
-      Harm harm = evidence.harm == null ? certainty.defaultHarm() : evidence.harm;
-      if (harm == Harm.DATA_OVER_RESTART && !evidence.hasLossMattered.getAsBoolean()) {
-        harm = Harm.DATA_IN_CRASH;
+      Evidence shown = evidence.copy();
+      if (evidence.harm == Harm.DATA_OVER_RESTART && !evidence.hasLossMattered.getAsBoolean()) {
+        shown.harm = Harm.DATA_IN_CRASH;
       }
       // A lack of progress is noticed at whichever event comes next.
-      boolean isCausedByItsEvent =
-          evidence.sinceNanos < 0 && (certainty == Certainty.SURE || harm == Harm.DATA);
-      return new Violation(
-          nanos,
-          since,
-          certainty,
-          rule,
-          evidence.kind,
-          evidence.headline,
-          evidence.details + (evidence.isInferred ? " (the cause is inferred)" : ""),
-          evidence.servers,
-          evidence.subjects,
-          evidence.shard,
-          harm,
-          untilNanos,
-          isCausedByItsEvent ? eventNumber : evidence.eventNumber);
+      if (evidence.sinceNanos < 0 && (certainty == Certainty.SURE || evidence.harm == Harm.DATA)) {
+        shown.eventNumber = eventNumber;
+      }
+      shown.details += evidence.isInferred ? " (the cause is inferred)" : "";
+      Violation violation = shown.toViolation(certainty, rule, nanos);
+      return violation.withOutcome(violation.harm(), untilNanos);
     }
   }
 

@@ -29,7 +29,7 @@ class ClerkProcessTest {
           TestRun run = TestRun.current();
           KvClerk.Factory _ = ServerPrograms.clientsOfOneProcess(KvClerk.Factory.class, Clerk::new);
           for (int i = 0; i < 2; i++) {
-            assertThat(run.otherProcesses().describe())
+            assertThat(run.parts().otherProcesses().describe())
                 .singleElement()
                 .asString()
                 .startsWith("clients: ");

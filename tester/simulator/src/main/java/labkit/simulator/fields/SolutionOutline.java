@@ -1,8 +1,5 @@
 package labkit.simulator.fields;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -20,12 +17,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.Resources;
 import labkit.usercode.CodeOrigin;
 import labkit.usercode.UserCode;
 
@@ -78,11 +75,7 @@ public final class SolutionOutline {
   }
 
   private static ClassModel parse(String name) {
-    try (InputStream in = ClassLoader.getSystemResourceAsStream(name + ".class")) {
-      return ClassFile.of().parse(Objects.requireNonNull(in, name).readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ClassFile.of().parse(Resources.bytes(name + ".class").orElseThrow());
   }
 
   private void findMessageTypes(MethodModel method) {

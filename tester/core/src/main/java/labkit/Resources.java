@@ -1,0 +1,31 @@
+package labkit;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/** Reads files from the class path. A name has no leading slash: {@code labkit/version.txt}. */
+public final class Resources {
+
+  private Resources() {}
+
+  /** Empty if there is no such file. */
+  public static Optional<byte[]> bytes(String name) {
+    try (InputStream in = Resources.class.getClassLoader().getResourceAsStream(name)) {
+      return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Like {@link #bytes}, for text in any encoding that {@link SourceText} knows. */
+  public static Optional<String> text(String name) {
+    return bytes(name).map(bytes -> SourceText.of(bytes).text());
+  }
+
+  /** The text of a file without which the kit is incomplete. */
+  public static String requiredText(String name) {
+    return text(name).orElseThrow(() -> new IllegalStateException("the kit has no " + name));
+  }
+}
