@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.events.Headlines;
@@ -89,6 +91,26 @@ class ReportsTest {
 
     assertThat(causeIn(log)).isEqualTo(ViolationKind.SUBMIT_REFUSED_EXECUTED);
     assertThat(RealState.verify(log)).contains("executed", "time");
+  }
+
+  /** The first test submits a counter's requests, and the second a ledger's numbered ones. */
+  @ParameterizedTest
+  @ValueSource(strings = {"TestBasic4A", "TestContractSubmit4A"})
+  @MoreOf("blamesRsmForAWrongSnapshotIndex")
+  void givesASubmitOneNumber(String test) throws IOException {
+    Patch bug = new Patch("rsm/Rsm.java", "deliverResult(op, index, value);", "");
+
+    List<String> log = probedLog(mutant(BaseSolution.REFERENCE, bug, "rsm1", test));
+
+    assertThat(numbersIn(log, "call op(\\d+) submit"))
+        .isNotEmpty()
+        .hasSameElementsAs(numbersIn(log, "submit (\\d+): called"))
+        .containsAll(numbersIn(log, "submit\\((\\d+)\\)"));
+  }
+
+  private static List<String> numbersIn(List<String> log, String regex) {
+    Matcher matcher = Pattern.compile(regex).matcher(String.join("\n", log));
+    return matcher.results().map(it -> it.group(1)).toList();
   }
 
   /** In Lab 6, Node.submit() passes each request on to Rsm.submit(). */
@@ -199,7 +221,7 @@ class ReportsTest {
           learners-commit | members: voters S0 S1 S2; learners S3 S4;
           rpc-under-lock | waits for a lock that
           two-votes | vote granted t
-          ids-from-zero | return op0
+          ids-from-zero | return op1
           type-registered-too-late | Journal.recover(
           """)
   @Sampled(oneIn = 5)

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call from one layer of a solution to another: the service, Rsm or Raft. Only a simulation
- * observes these. A {@code call} is the number of a {@link NumberedRequest}, or else counts a
- * server's submit() calls since its start.
+ * observes these. A {@code call} is the ID of the test's operation, which is the number of a {@link
+ * NumberedRequest}. If the service made the call, it counts the server's calls since its start.
  */
 public sealed interface ContractEvent extends Event.ServerEvent {
 

@@ -4,7 +4,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that a test passes to submit(), or its result. The tester cannot import the tests'
@@ -34,6 +36,13 @@ public record RecordValue(String type, Map<String, String> fields) implements Re
       }
     }
     return new RecordValue(value.getClass().getSimpleName(), fields);
+  }
+
+  /** The number of a {@link NumberedRequest}. Calling its accessor could take virtual time. */
+  public static OptionalInt numberOf(@Nullable Object request) {
+    return request instanceof NumberedRequest
+        ? OptionalInt.of(Integer.parseInt(of(request).fields.getOrDefault("number", "0")))
+        : OptionalInt.empty();
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -22,10 +23,12 @@ public final class SubjectTracker {
   /** A younger call is not what a test has given up waiting for. */
   private static final long MIN_HANG_NANOS = 1_000_000_000;
 
+  private record Pending(Call call, Thread thread) {}
+
   private record Return(Call call, Thread thread, long nanos) {}
 
   private final LongSupplier clock;
-  private final Map<Integer, Call> pending = new ConcurrentHashMap<>();
+  private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
   private final Map<Caller, Call> latest = new ConcurrentHashMap<>();
   private final Map<Integer, Integer> restarts = new ConcurrentHashMap<>();
   private final AtomicReference<Subject> blamed = new AtomicReference<>(Subject.NONE);
@@ -44,9 +47,18 @@ public final class SubjectTracker {
     Call call = new Call(receiver, method, operation, clock.getAsLong());
     latest.put(receiver, call);
     if (operation != Call.NO_OPERATION) {
-      pending.put(operation, call);
+      pending.put(operation, new Pending(call, Thread.currentThread()));
     }
     return call;
+  }
+
+  /** The operation that this thread is making on a receiver, if the test has recorded one. */
+  public OptionalInt currentOperation(Caller receiver) {
+    return pending.values().stream()
+        .filter(it -> it.thread.equals(Thread.currentThread()))
+        .filter(it -> it.call.receiver().equals(receiver))
+        .mapToInt(it -> it.call.operation())
+        .max();
   }
 
   /** Adds the latest call to a client's clerk or controller, which need not have returned. */
@@ -62,7 +74,7 @@ public final class SubjectTracker {
   }
 
   public void onReturned(int operation) {
-    Optional.ofNullable(pending.get(operation)).ifPresent(this::onReturned);
+    Optional.ofNullable(pending.get(operation)).map(Pending::call).ifPresent(this::onReturned);
   }
 
   /** Says what a check that is about to fail is about. Only the first call counts. */
@@ -105,6 +117,7 @@ public final class SubjectTracker {
 
   private Optional<Call> hanging(@Nullable Harm harm) {
     return pending.values().stream()
+        .map(Pending::call)
         .filter(_ -> harm == null || harm == Harm.PROGRESS)
         .filter(it -> clock.getAsLong() - it.nanos() >= MIN_HANG_NANOS)
         .min(Comparator.comparingLong(Call::nanos).thenComparingInt(Call::operation));

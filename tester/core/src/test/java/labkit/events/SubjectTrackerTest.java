@@ -60,6 +60,17 @@ class SubjectTrackerTest {
   }
 
   @Test
+  void knowsTheOperationThatTheCurrentThreadIsMaking() throws InterruptedException {
+    tracker.onCalled(Caller.server(0), "submit", 3);
+    Thread.startVirtualThread(() -> tracker.onCalled(Caller.server(0), "submit", 4)).join();
+
+    assertThat(tracker.currentOperation(Caller.server(0))).hasValue(3);
+    assertThat(tracker.currentOperation(Caller.server(1))).isEmpty();
+    tracker.onReturned(3);
+    assertThat(tracker.currentOperation(Caller.server(0))).isEmpty();
+  }
+
+  @Test
   void prefersWhatTheFirstCheckHasNamed() {
     tracker.onReturned(tracker.onCalled(Caller.client(1), "get", 0));
     Subject entry = new Subject(List.of(3), List.of(9));

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Event.Crashed;
 import labkit.events.Event.Saved;
 import labkit.events.Event.Started;
+import labkit.events.NumberedRequest;
 import labkit.events.RecordValue;
 import org.junit.jupiter.api.Test;
 import raft.ApplyChannel;
@@ -194,6 +196,16 @@ class ClusterEventsTest {
         .contains(
             new Event.Called(0, 0, "", "submit(" + note + ") to S2", value, Optional.of(2)),
             new Event.Returned(0, Event.Answer.DONE, note.toString(), value));
+  }
+
+  private record Numbered(int number) implements NumberedRequest {}
+
+  @Test
+  void givesASubmitItsRequestsNumberUnlessThatIsTaken() {
+    passes((cluster, _) ->
+        assertThat(Stream.of(1, 2, 5, 5).map(Numbered::new))
+            .extracting(request -> cluster.operations().callSubmit(0, request).operation())
+            .containsExactly(1, 2, 5, 6));
   }
 
   @Test

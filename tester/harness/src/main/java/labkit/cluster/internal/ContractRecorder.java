@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
+import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.EventLog;
-import labkit.events.NumberedRequest;
 import labkit.events.RecordValue;
 import labkit.messages.CommandReader;
 import labkit.simulator.hooks.ContractHooks;
@@ -132,11 +133,9 @@ final class ContractRecorder {
           return; // its return ends the call that it belongs to
         }
         submitCount++;
-        // Reads the field, because calling the test's accessor could take virtual time.
-        number =
-            argument instanceof NumberedRequest
-                ? Integer.parseInt(RecordValue.of(argument).fields().getOrDefault("number", "0"))
-                : submitCount;
+        OptionalInt operation =
+            events.diagnosis().subjects().currentOperation(Caller.server(server));
+        number = RecordValue.numberOf(argument).orElse(operation.orElse(submitCount));
         events.add(new ContractEvent.SubmitCalled(server, number, argument));
       }
       case RAFT_SNAPSHOT -> {
