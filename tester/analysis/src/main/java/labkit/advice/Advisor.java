@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.ExpiredWait;
 import labkit.events.Harm;
@@ -46,7 +45,7 @@ public final class Advisor implements Explainer {
   public List<Monitor> observersOf(int number) {
     GroupAdvice group = new GroupAdvice(pace, findings);
     groups.put(number, group);
-    return Stream.concat(group.monitors().stream(), habits.observersOf(number).stream()).toList();
+    return group.monitors();
   }
 
   @Override

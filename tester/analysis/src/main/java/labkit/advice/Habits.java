@@ -9,7 +9,6 @@ import labkit.events.Event;
 import labkit.events.Notice;
 import labkit.events.RecordedEvent;
 import labkit.monitors.Explainer;
-import labkit.monitors.facts.Monitor;
 
 /** Notes behavior that fails no test, but would hurt a real service. It aims no faults. */
 public final class Habits implements Explainer {
@@ -21,11 +20,6 @@ public final class Habits implements Explainer {
   /** {@code runningServer} owns the thread that records an event; empty if that is unknown. */
   public Habits(Supplier<OptionalInt> runningServer) {
     this.runningServer = runningServer;
-  }
-
-  @Override
-  public List<Monitor> observersOf(int group) {
-    return List.of();
   }
 
   @Override

@@ -16,30 +16,19 @@ import labkit.monitors.facts.ServerFacts;
  * Finds where Raft has stopped from its contract alone: what getState() and start() return, and
  * what it applies. This is coarser than the other stages, but works whatever the messages are.
  */
-final class VisibleStages {
+record VisibleStages(RaftProgress raft, long nowNanos, List<ThreadPosition> threads) {
 
   /** Long enough for an election, or for a follower to catch up after lost messages. */
   private static final long OVERDUE_NANOS = 2 * SECOND;
 
-  private final RaftProgress raft;
-  private final long nowNanos;
-  private final List<ThreadPosition> threads;
-  private final List<ServerFacts> able;
-
-  VisibleStages(RaftProgress raft, long nowNanos, List<ThreadPosition> threads) {
-    this.threads = threads;
-    this.raft = raft;
-    this.nowNanos = nowNanos;
-    able = raft.facts().assumes(Assumption.FIXED_MEMBERSHIP) ? raft.able(nowNanos) : List.of();
-  }
-
   Optional<Holdup> find() {
-    if (able.isEmpty()) {
+    List<ServerFacts> able = raft.able(nowNanos);
+    if (able.isEmpty() || !raft.facts().assumes(Assumption.FIXED_MEMBERSHIP)) {
       return Optional.empty();
     }
     return raft.leader(nowNanos)
-        .map(leader -> unapplied(leader).or(() -> lagging(leader)))
-        .orElseGet(this::leaderless);
+        .map(leader -> unapplied(leader).or(() -> lagging(leader, able)))
+        .orElseGet(() -> leaderless(able));
   }
 
   private boolean isOverdue(long sinceNanos) {
@@ -47,7 +36,7 @@ final class VisibleStages {
         && raft.isOverdue(sinceNanos, nowNanos);
   }
 
-  private Optional<Holdup> leaderless() {
+  private Optional<Holdup> leaderless(List<ServerFacts> able) {
     long since =
         able.stream()
             .flatMap(it -> Optional.ofNullable(raft.server(it.id).led).stream())
@@ -79,7 +68,7 @@ final class VisibleStages {
     return unreceived(leader, since).or(() -> Optional.of(Holdup.inRaft(leader.id, evidence)));
   }
 
-  private Optional<Holdup> lagging(ServerFacts leader) {
+  private Optional<Holdup> lagging(ServerFacts leader, List<ServerFacts> able) {
     Watermark ahead = raft.server(leader.id).applied;
     return able.stream()
         .filter(it -> isOverdue(ahead.passedAt(raft.resumesAfter(it))))

@@ -12,5 +12,7 @@ import labkit.monitors.facts.Monitor;
 public interface Explainer extends EventListener, Analysis {
 
   /** Creates observers for a new group. They share its facts, and report only suspicions. */
-  List<Monitor> observersOf(int group);
+  default List<Monitor> observersOf(int group) {
+    return List.of();
+  }
 }
