@@ -81,7 +81,7 @@ final class LastEvents {
   private LastEvents(Timeline timeline, long endNanos) {
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
-    log = new TextLog(timeline, new EventFormatter(timeline));
+    log = new TextLog(new EventFormatter(timeline));
     chooseOperations(endNanos);
     chooseShards();
   }

@@ -29,7 +29,7 @@ public final class ScriptTranscript {
   public static List<String> of(RecordedRun run) {
     Timeline timeline = Timeline.of(run);
     EventFormatter formatter = new EventFormatter(timeline);
-    TextLog log = new TextLog(timeline, formatter);
+    TextLog log = new TextLog(formatter);
     List<String> lines = new ArrayList<>();
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();

@@ -46,15 +46,15 @@ public final class TextLog {
   private final EventFormatter formatter;
   private final ServerStates servers;
 
-  TextLog(Timeline timeline, EventFormatter formatter) {
+  TextLog(EventFormatter formatter) {
     this.formatter = formatter;
-    servers = new ServerStates(timeline);
+    servers = new ServerStates(formatter.timeline());
   }
 
   public static void write(
       Writer out, Timeline timeline, RunSummary summary, MessageDetail detailLevel)
       throws IOException {
-    TextLog log = new TextLog(timeline, new EventFormatter(timeline, detailLevel));
+    TextLog log = new TextLog(new EventFormatter(timeline, detailLevel.maxLength()));
     writeHeader(out, timeline, summary);
     FieldHistory fields = timeline.recording().log().details().fieldHistory();
     Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());

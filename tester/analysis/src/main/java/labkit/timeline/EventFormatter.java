@@ -8,7 +8,6 @@ import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.LogLine;
-import labkit.events.MessageDetail;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
@@ -16,23 +15,17 @@ import labkit.messages.CommandReader;
 import labkit.messages.RaftMessage;
 import labkit.messages.RaftReply;
 
-/** Describes each event in one line, for the text log, the timeline and failure reports. */
-public final class EventFormatter {
+/**
+ * Describes each event in one line, for the text log, the timeline and failure reports.
+ *
+ * @param maxJsonLength how much to show of a message that is not one of the paper's RPCs
+ */
+public record EventFormatter(Timeline timeline, int maxJsonLength) {
 
-  private final Timeline timeline;
-
-  /** How much to show of a message that is not one of the paper's RPCs. */
-  private final int maxJsonLength;
+  private static final int MAX_KEY_LENGTH = 40;
 
   public EventFormatter(Timeline timeline) {
-    this.timeline = timeline;
-    maxJsonLength = RaftMessage.MAX_JSON_LENGTH;
-  }
-
-  /** Creates the text log's formatter, which shows more JSON. */
-  public EventFormatter(Timeline timeline, MessageDetail detail) {
-    this.timeline = timeline;
-    maxJsonLength = detail.maxLength();
+    this(timeline, RaftMessage.MAX_JSON_LENGTH);
   }
 
   /** The name of the event's lane (its row in the timeline): "S2", "C0", "net" or "test". */
@@ -180,6 +173,11 @@ public final class EventFormatter {
 
   private static String describeSnapshot(Optional<ServerState> state, int bytes) {
     return state.map(ServerState::describeSnapshot).orElse("") + format(" (%,d bytes)", bytes);
+  }
+
+  /** A key as the timeline shows it. */
+  public static String shortenKey(String key) {
+    return OneLine.of(key, MAX_KEY_LENGTH);
   }
 
   /** The sides of a partition: {@code S0 S1 | S2}. */

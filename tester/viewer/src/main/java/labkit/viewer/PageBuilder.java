@@ -33,54 +33,30 @@ import labkit.viewer.PageData.Operation;
 import shardkv.ShardConfig;
 
 /** Builds the {@link PageData} for a run's HTML timeline, which has a lane (row) per server. */
-final class PageBuilder {
+record PageBuilder(Timeline timeline, PageCode code, PageServers servers, int maxEvents) {
 
-  private static final int MAX_KEY_LENGTH = 40;
-
-  private PageBuilder() {}
-
-  static PageData build(Timeline timeline, RunSummary summary) {
-    return build(timeline, summary, PageThinning.MAX_EVENTS);
+  PageBuilder(Timeline timeline, PageCode code) {
+    this(timeline, code, new PageServers(timeline), PageThinning.MAX_EVENTS);
   }
 
-  static PageData build(Timeline timeline, RunSummary summary, int maxEvents) {
-    return build(
-        timeline,
-        new PageCode(timeline.recording()),
-        new PageServers(timeline),
-        summary,
-        Optional.empty(),
-        Optional.empty(),
-        maxEvents);
+  static PageData build(Timeline timeline, RunSummary summary) {
+    return new PageBuilder(timeline, new PageCode(timeline.recording())).build(summary);
+  }
+
+  PageData build(RunSummary summary) {
+    return build(summary, Optional.empty(), Optional.empty());
   }
 
   /** Also includes a similar passing run for comparison, and the script that reproduces the run. */
-  static PageData build(
-      Timeline timeline,
-      PageCode code,
-      PageServers servers,
-      RunSummary summary,
-      Optional<SimilarRun> similar,
-      Optional<ReproScript> script) {
-    return build(timeline, code, servers, summary, similar, script, PageThinning.MAX_EVENTS);
-  }
-
-  private static PageData build(
-      Timeline timeline,
-      PageCode code,
-      PageServers servers,
-      RunSummary summary,
-      Optional<SimilarRun> similar,
-      Optional<ReproScript> script,
-      int maxEvents) {
-    ServiceHistory service = ServiceHistory.of(timeline);
+  PageData build(RunSummary summary, Optional<SimilarRun> similar, Optional<ReproScript> script) {
+    ServiceHistory service = new ServiceHistory(timeline);
     Cause cause = Cause.of(timeline);
     Optional<ClientCall> guilty = new GuiltyOperation(timeline, service.findings()).find(cause);
     PageFocus focus = new PageFocus(timeline, cause, servers, guilty);
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
-        timeline.calls().stream().map(call -> operation(timeline, call, service.names())).toList();
-    List<Check> testSteps = testSteps(timeline);
+        timeline.calls().stream().map(call -> operation(call, service.names())).toList();
+    List<Check> testSteps = testSteps();
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning = // limits the page's size by omitting the least important items
         new PageThinning(timeline, focus, marks, maxEvents - operations.size() - testSteps.size());
@@ -98,9 +74,9 @@ final class PageBuilder {
         focus.toData(rpcs),
         timeline.endMicros(),
         servers.lanes(),
-        groups(timeline),
+        groups(),
         shards,
-        shards.isEmpty() ? Map.of() : shardsOfKeys(timeline),
+        shards.isEmpty() ? Map.of() : shardsOfKeys(),
         operations.stream().map(Operation::client).distinct().sorted().toList(),
         operations,
         thinning.withoutOmitted(marks),
@@ -108,15 +84,14 @@ final class PageBuilder {
         PageBands.of(timeline),
         testSteps,
         servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
-        PageService.toData(timeline, service, rpcs, guilty),
+        service.toData(rpcs, guilty),
         FieldData.of(recording.log().details().fieldHistory()),
         code,
         thinning.notes(),
-        similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
+        similar.flatMap(other -> comparison(other, summary)).orElse(null));
   }
 
-  private static Optional<PageData.Comparison> comparison(
-      Timeline timeline, SimilarRun similar, RunSummary summary) {
+  private Optional<PageData.Comparison> comparison(SimilarRun similar, RunSummary summary) {
     Timeline other = Timeline.of(similar.recording());
     RunSummary passed =
         new RunSummary(RunSummary.Result.PASSED, "", Report.EMPTY, "", summary.isSimulated());
@@ -124,7 +99,7 @@ final class PageBuilder {
         .map(it -> new PageData.Comparison(similar.label(), it, build(other, passed)));
   }
 
-  private static List<PageData.Group> groups(Timeline timeline) {
+  private List<PageData.Group> groups() {
     List<PageData.Group> groups = new ArrayList<>();
     Map<Integer, Long> addedMicros = new TreeMap<>();
     for (RecordedEvent entry : timeline.entries()) {
@@ -139,22 +114,18 @@ final class PageBuilder {
     return groups;
   }
 
-  private static Map<String, Integer> shardsOfKeys(Timeline timeline) {
+  private Map<String, Integer> shardsOfKeys() {
     Map<String, Integer> shards = new TreeMap<>();
     for (ClientCall call : timeline.calls()) {
       String key = call.called.key();
       if (!key.isEmpty()) {
-        shards.put(shortenKey(key), ShardConfig.shardOf(key));
+        shards.put(EventFormatter.shortenKey(key), ShardConfig.shardOf(key));
       }
     }
     return shards;
   }
 
-  static String shortenKey(String key) {
-    return OneLine.of(key, MAX_KEY_LENGTH);
-  }
-
-  private static Operation operation(Timeline timeline, ClientCall call, ScriptedNames names) {
+  private Operation operation(ClientCall call, ScriptedNames names) {
     Event.Called called = call.called;
     Function<Event.Returned, String> answer =
         it -> called.request().isReplicated() ? names.describeResult(it.response()) : it.text();
@@ -166,14 +137,14 @@ final class PageBuilder {
         call.end().map(timeline::indexOf).orElse(-1),
         called.request() instanceof RecordValue ? called.target().orElseThrow() : null,
         called.request().isPut(),
-        shortenKey(called.key()),
+        EventFormatter.shortenKey(called.key()),
         OneLine.of(names.describeCall(called)),
         OneLine.of(call.result().map(answer).orElse("")),
         call.result().map(it -> it.answer().name()).orElse("PENDING"));
   }
 
   /** The items in the test's own lane: its actions and checks, and any failure or violation. */
-  private static List<Check> testSteps(Timeline timeline) {
+  private List<Check> testSteps() {
     List<Check> steps = new ArrayList<>();
     EventFormatter formatter = new EventFormatter(timeline);
     ResultText.certainViolation(timeline)

@@ -14,6 +14,7 @@ import labkit.timeline.FirstDifference;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
 import labkit.timeline.ShardOwners;
+import labkit.timeline.service.ServiceData;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,6 +12,7 @@ import labkit.events.RecordedEvent;
 import labkit.report.Cause;
 import labkit.timeline.ClientCall;
 import labkit.timeline.CommandConflict;
+import labkit.timeline.EventFormatter;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerRole;
@@ -217,7 +218,7 @@ final class PageFocus {
     setRange(firstNanos - marginNanos, lastNanos + marginNanos);
     causeMicros = lastNanos / NANOS_PER_MICRO;
     List<String> keys = nonLinearizable.stream().map(it -> it.called.key()).distinct().toList();
-    sharedKey = keys.size() == 1 ? PageBuilder.shortenKey(keys.getFirst()) : "";
+    sharedKey = keys.size() == 1 ? EventFormatter.shortenKey(keys.getFirst()) : "";
   }
 
   /** Highlights the last RPC that got a reply, and any others that may have executed the call. */

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -31,8 +30,8 @@ final class PageServers {
   private final EventFormatter formatter;
   private final Optional<CommandConflict> conflict; // two commands applied at the same index
 
-  /** By server, replaces the verb in the mark of its last start. */
-  private final Map<Integer, Consumer<String>> startRelabelers = new HashMap<>();
+  /** By server, where the mark of its last start is in {@link #marks}. */
+  private final Map<Integer, Integer> startPositions = new HashMap<>();
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
   private final List<Mark> marks = new ArrayList<>();
@@ -140,21 +139,18 @@ final class PageServers {
     }
   }
 
-  private static Mark startMark(RecordedEvent entry, int server, String verb) {
-    return new Mark(entry.micros(), server, MarkKind.START, verb);
-  }
-
   private void addMarkIfShown(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Started(int server) -> {
-        int position = marks.size();
-        marks.add(startMark(entry, server, "started"));
-        startRelabelers.put(server, verb -> marks.set(position, startMark(entry, server, verb)));
+        startPositions.put(server, marks.size());
+        marks.add(new Mark(entry.micros(), server, MarkKind.START, "started"));
       }
-      case Event.StateRestored it when startRelabelers.containsKey(it.server()) ->
-          startRelabelers
-              .get(it.server())
-              .accept(describeRestored(it, servers.stateOf(it.server())));
+      case Event.StateRestored it when startPositions.containsKey(it.server()) -> {
+        int position = startPositions.get(it.server());
+        String text = describeRestored(it, servers.stateOf(it.server()));
+        marks.set(
+            position, new Mark(marks.get(position).atMicros(), it.server(), MarkKind.START, text));
+      }
       case Event.Crashed(int server) ->
           addMark(
               entry, server, MarkKind.CRASH, formatter.describeInContext(entry, Optional.empty()));

@@ -2,7 +2,6 @@ package labkit.viewer;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import labkit.Resources;
 import labkit.files.AtomicFile;
 import labkit.files.Sha256;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PageWriter {
 
-  private static final String RESOURCE_FOLDER = "/labkit/viewer/";
+  private static final String RESOURCE_FOLDER = "labkit/viewer/";
 
   private static final List<String> STYLES =
       List.of(
@@ -101,13 +101,11 @@ final class PageWriter {
   }
 
   private static String resource(String name) throws IOException {
-    try (InputStream in = PageWriter.class.getResourceAsStream(RESOURCE_FOLDER + name)) {
-      if (in == null) {
-        throw new IOException("the kit is missing " + RESOURCE_FOLDER + name);
-      }
-      // Normalize line endings as the browser does, so that the security policy's hashes match.
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-    }
+    String text =
+        Resources.text(RESOURCE_FOLDER + name)
+            .orElseThrow(() -> new IOException("the kit is missing /" + RESOURCE_FOLDER + name));
+    // Normalize line endings as the browser does, so that the security policy's hashes match.
+    return text.replace("\r\n", "\n");
   }
 
   private static String compress(String data) throws IOException {

@@ -55,10 +55,7 @@ public final class RunFiles {
   }
 
   public void writePage(RunSummary summary, Path file) throws IOException {
-    PageServers servers = new PageServers(timeline);
-    PageWriter.write(
-        file,
-        PageBuilder.build(timeline, code, servers, summary, Optional.empty(), Optional.empty()));
+    PageWriter.write(file, new PageBuilder(timeline, code).build(summary));
   }
 
   /**
@@ -90,7 +87,7 @@ public final class RunFiles {
         destination.pageFile.orElse(
             destination.folder.resolve(test + "-" + recording.seed() + ".html"));
     String baseName = page.getFileName().toString().replaceFirst("\\.html?$", "");
-    Files.createDirectories(page.toAbsolutePath().getParent());
+    FileTree.withParents(page);
 
     // People edit scripts and annotate logs.
     GeneratedFolder generated = GeneratedFolder.open(destination.folder);
@@ -102,11 +99,11 @@ public final class RunFiles {
             generated.writableName(page.resolveSibling(baseName + ".log")),
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
-    PageServers servers;
+    PageBuilder builder;
     Background<String> html;
     try {
-      servers = new PageServers(timeline);
-      PageData data = PageBuilder.build(timeline, code, servers, summary, similarRun, reproScript);
+      builder = new PageBuilder(timeline, code);
+      PageData data = builder.build(summary, similarRun, reproScript);
       html = new Background<>(Failable.asSupplier(() -> PageWriter.html(data)));
     } finally { // the log matters all the more if there is no page
       List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
@@ -121,7 +118,7 @@ public final class RunFiles {
       Files.writeString(script, reproScript.get().text());
       generated.record(script);
     }
-    TraceEvents.write(files.trace(), timeline, servers, summary);
+    TraceEvents.write(files.trace(), timeline, builder.servers(), summary);
     AtomicFile.write(page, html.await());
     return files;
   }

@@ -38,7 +38,7 @@ import labkit.viewer.PageData.Phase;
  * (slice), i (instant), C (counter), b and e (asynchronous slice), and s and f (start and finish of
  * an arrow).
  */
-final class TraceEvents {
+record TraceEvents(Timeline timeline, JsonWriter out) {
 
   /** A row in the trace. Events that belong to a whole process go on its thread 0. */
   private record Track(int process, int thread) {
@@ -67,14 +67,6 @@ final class TraceEvents {
   private static final int FIRST_SPARE_THREAD = 5000;
 
   private static final int BUFFER_BYTES = 1 << 16;
-
-  private final Timeline timeline;
-  private final JsonWriter out;
-
-  private TraceEvents(Timeline timeline, JsonWriter out) {
-    this.timeline = timeline;
-    this.out = out;
-  }
 
   static void write(Path file, Timeline timeline, PageServers servers, RunSummary summary)
       throws IOException {

@@ -23,6 +23,7 @@ import labkit.messages.RaftMessage;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
 import labkit.timeline.SyntheticRun;
+import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Band;
 import labkit.viewer.PageData.Check;
 import labkit.viewer.PageData.MarkKind;
@@ -452,7 +453,7 @@ class PageBuilderTest {
       run.add(new Event.Saved(1, i, 0, false)).add(new Event.Saved(1, i, 0, false));
     }
     run.done("OK").add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
-    PageData page = PageBuilder.build(run.timeline(), SyntheticRun.failed("wrong"), 10_000);
+    PageData page = thinnedPage(run.timeline());
     assertThat(page.notes())
         .anySatisfy(note -> assertThat(note).matches("[0-9,]+ heartbeats between .*"))
         .noneSatisfy(note -> assertThat(note).matches("[0-9,]+ messages .*"));
@@ -466,7 +467,7 @@ class PageBuilderTest {
     for (int i = 0; i < 3_000; i++) {
       run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive();
     }
-    PageData page = PageBuilder.build(run.timeline(), SyntheticRun.failed("wrong"), 10_000);
+    PageData page = thinnedPage(run.timeline());
     assertThat(drawnPoints(page)).isBetween(9_900L, 10_000L);
     assertThat(page.focus().messages()).containsExactly(0);
     assertThat(page.notes()).anyMatch(note -> note.contains(" messages after "));
@@ -508,5 +509,11 @@ class PageBuilderTest {
             .filter(micros -> micros >= 0)
             .count();
     return times + page.marks().size() + page.operations().size() + page.checks().size();
+  }
+
+  private static PageData thinnedPage(Timeline timeline) {
+    PageCode code = new PageCode(timeline.recording());
+    return new PageBuilder(timeline, code, new PageServers(timeline), 10_000)
+        .build(SyntheticRun.failed("wrong"));
   }
 }

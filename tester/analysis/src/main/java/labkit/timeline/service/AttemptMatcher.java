@@ -47,7 +47,7 @@ final class AttemptMatcher {
       matcher.lines.computeIfAbsent(target, _ -> new Line()).undelivered.add(attempt);
     }
     log.stream()
-        .sorted(Comparator.comparingLong(it -> it.entry().firstSeen.number()))
+        .sorted(Comparator.comparingLong(it -> it.entry.firstSeen.number()))
         .forEach(matcher::findSources);
     boolean hasMatched = true;
     while (hasMatched) {
@@ -57,12 +57,12 @@ final class AttemptMatcher {
   }
 
   private void findSources(LoggedRequest logged) {
-    Entry entry = logged.entry();
+    Entry entry = logged.entry;
     Collection<Integer> servers =
         entry.leader == null ? entry.position.appliedBy.keySet() : List.of(entry.leader.server());
     List<Attempt> possible = new ArrayList<>(1);
     for (int server : servers) {
-      Line line = lines.get(new Target(server, logged.request()));
+      Line line = lines.get(new Target(server, logged.request));
       if (line != null && advance(line, entry)) {
         line.waiting.stream().filter(it -> mayHaveBecome(it, entry)).forEach(possible::add);
       }
@@ -114,7 +114,7 @@ final class AttemptMatcher {
   /** Without the leader, an attempt that got no result could be the source unnoticed. */
   private void matchIfOnlySource(LoggedRequest logged) {
     List<Attempt> possible = sources.getOrDefault(logged, List.of());
-    if (possible.size() == 1 && logged.entry().leader != null) {
+    if (possible.size() == 1 && logged.entry.leader != null) {
       link(possible.getFirst(), logged);
     }
   }
@@ -145,14 +145,13 @@ final class AttemptMatcher {
       if (logged.attempt != null) {
         continue;
       }
-      logged.call = reader.onlyCallOf(logged.request()).orElse(null);
-      Entry entry = logged.entry();
+      logged.call = reader.onlyCallOf(logged.request).orElse(null);
+      Entry entry = logged.entry;
       if (logged.call != null
           && entry.leader != null
           && sources.getOrDefault(logged, List.of()).isEmpty()) {
         List<Attempt> early =
-            unexplained.getOrDefault(
-                new Target(entry.leader.server(), logged.request()), List.of());
+            unexplained.getOrDefault(new Target(entry.leader.server(), logged.request), List.of());
         if (early.size() == 1
             && !early.getFirst().isMatched
             && early.getFirst().delivered.number() < entry.firstSeen.number()) {

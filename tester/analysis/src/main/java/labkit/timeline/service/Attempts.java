@@ -49,14 +49,11 @@ final class Attempts {
   }
 
   private void addAttemptsOf(ClientCall call) {
-    for (int i = 0; i < call.rpcs().size(); i++) {
-      RecordedRpc rpc = call.rpcs().get(i);
-      if (rpc.delivered().isPresent()) {
-        add(call, i + 1, rpc, rpc.delivered().get());
-      }
+    for (RecordedRpc rpc : call.rpcs()) {
+      rpc.delivered().ifPresent(it -> add(call, rpc, it));
     }
     if (call.called.request() instanceof RecordValue request) {
-      Attempt submit = new Attempt(call, 1, request, call.start, Optional.empty());
+      Attempt submit = new Attempt(call, request, call.start, Optional.empty());
       submit.ended = call.end().orElse(null);
       submit.hasResult = call.hasAnswer(Event.Answer.DONE);
       attempts.add(submit);
@@ -72,17 +69,17 @@ final class Attempts {
         call.ifPresent(it -> latestCalls.put(new Sending(sent.from(), sent.request().text()), it));
       } else if (entry.event() instanceof Event.Redelivered(Event.Sent copy)) {
         Optional.ofNullable(latestCalls.get(new Sending(copy.from(), copy.request().text())))
-            .ifPresent(it -> add(it, Attempt.COPY, timeline.rpcs().of(copy).orElseThrow(), entry));
+            .ifPresent(it -> add(it, timeline.rpcs().of(copy).orElseThrow(), entry));
       }
     }
   }
 
-  private void add(ClientCall call, int number, RecordedRpc rpc, RecordedEvent delivered) {
+  private void add(ClientCall call, RecordedRpc rpc, RecordedEvent delivered) {
     List<Request> requests = requestsIn(rpc.sent());
     if (requests.size() != 1) {
       return;
     }
-    Attempt attempt = new Attempt(call, number, requests.getFirst(), delivered, Optional.of(rpc));
+    Attempt attempt = new Attempt(call, requests.getFirst(), delivered, Optional.of(rpc));
     attempt.ended = rpc.answered().orElse(null);
     attempt.result = rpc.replyPayload().flatMap(it -> resultIn(it, attempt.request)).orElse(null);
     // A reply in a custom format counts as a result if the clerk returned after it.

@@ -1,5 +1,7 @@
 package labkit.timeline.service;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -15,7 +17,6 @@ import labkit.events.Response;
 import labkit.events.Response.Code;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.messages.ServiceModel.Effect;
 import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
 
@@ -38,7 +39,7 @@ record Blame(
           ViolationKind.STALE_READ_BYPASSED_LOG,
           ViolationKind.GET_RETURNED_WRONG_VERSION);
 
-  private static final int MAX_SENTENCE_LENGTH = 300;
+  static final int MAX_SENTENCE_LENGTH = 300;
 
   /** At most one finding for each operation. Also marks the attempts that they blame. */
   List<Finding> all() {
@@ -83,10 +84,11 @@ record Blame(
     if (wrong.isEmpty() && call.hasAnswer(Event.Answer.REFUSED)) {
       own.stream()
           .filter(it -> it.hasResult(Code.OK))
-          .forEach(it -> sentences.add("The Put took effect at index " + it.entry().index() + "."));
+          .forEach(
+              it -> sentences.add("The Put took effect at index " + it.entry.position.index + "."));
     }
     Stream<Integer> entryIndexes =
-        Stream.concat(own.stream(), missed.stream()).map(it -> it.entry().index());
+        Stream.concat(own.stream(), missed.stream()).map(it -> it.entry.position.index);
     return new Finding(
         call.position,
         wrong.map(it -> it.server).orElse(-1),
@@ -112,15 +114,16 @@ record Blame(
     }
     long nextVersion = attempt.result instanceof Response.Found found ? found.version() + 1 : 1;
     return log.stream()
-        .filter(it -> it.request().key().equals(attempt.request.key()) && it.hasResult(Code.OK))
-        .filter(it -> it.effect().orElseThrow().newVersion() == nextVersion)
-        .filter(it -> it.entry().settled().orElseThrow().number() < attempt.delivered.number())
+        .filter(it -> it.request.key().equals(attempt.request.key()) && it.hasResult(Code.OK))
+        .filter(it -> requireNonNull(it.effect).newVersion() == nextVersion)
+        .filter(it ->
+            requireNonNull(it.entry.position.firstApplied).number() < attempt.delivered.number())
         .findFirst();
   }
 
   private static String describeMissedWrite(LoggedRequest write) {
     return "That reply lacks the write at index %d, which created version %d."
-        .formatted(write.entry().index(), write.effect().map(Effect::newVersion).orElseThrow());
+        .formatted(write.entry.position.index, requireNonNull(write.effect).newVersion());
   }
 
   private Optional<Restore> lastRestore(int server, RecordedEvent before) {

@@ -4,13 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import org.jspecify.annotations.Nullable;
 
 /** An entry that some server's log has held, whether or not it was committed. */
-public final class Entry {
+final class Entry {
 
   static final int UNKNOWN_TERM = 0;
 
@@ -30,12 +29,16 @@ public final class Entry {
   }
 
   final Position position;
+
+  /** When a message first carried it or, failing that, when it was first applied. */
   final RecordedEvent firstSeen;
+
   final List<LoggedRequest> requests;
 
   /** Whether it may hold a request in a form that {@link RequestReader} cannot read. */
   final boolean isSuspect;
 
+  /** 0 if the entry is known only from having been applied. */
   int term;
 
   /** The leader of {@link #term}; null if the RPCs do not show it. */
@@ -54,34 +57,11 @@ public final class Entry {
     this.isSuspect = isSuspect;
   }
 
-  public int group() {
-    return position.group;
-  }
-
-  public int index() {
-    return position.index;
-  }
-
-  /** 0 if the entry is known only from having been applied. */
-  public int term() {
-    return term;
-  }
-
-  /** When a message first carried it or, failing that, when it was first applied. */
-  public long seenMicros() {
-    return firstSeen.micros();
-  }
-
-  /** The first time that a server applied this entry or another one at its index. */
-  public Optional<RecordedEvent> settled() {
-    return Optional.ofNullable(position.firstApplied);
-  }
-
-  public boolean isCommitted() {
+  boolean isCommitted() {
     return equals(position.committed);
   }
 
   boolean holds(List<Request> others) {
-    return requests.stream().map(LoggedRequest::request).toList().equals(others);
+    return requests.stream().map(it -> it.request).toList().equals(others);
   }
 }

@@ -28,7 +28,7 @@ public final class ScriptedNames {
   }
 
   /** A label for a log cell, such as {@code Put k=v}, {@code Inc} or {@code x}. */
-  public String label(Request request) {
+  String label(Request request) {
     if (request instanceof KvOperation it) {
       String value = it.isPut() ? "=" + OperationText.truncate(it.value()) : "";
       return it.name() + " " + OperationText.truncate(it.key()) + value;

@@ -124,7 +124,7 @@ final class ServiceLog {
   int replay() {
     List<LoggedRequest> requests = requests();
     // If no Put is readable although clients sent some, any entry might hide one.
-    boolean hasPuts = requests.stream().anyMatch(it -> it.request().isPut());
+    boolean hasPuts = requests.stream().anyMatch(it -> it.request.isPut());
     if (requests.isEmpty() || (reader.hasPuts() && !hasPuts)) {
       return 0;
     }
@@ -135,7 +135,7 @@ final class ServiceLog {
         return index - 1;
       }
       for (LoggedRequest logged : entry.requests) {
-        logged.effect = model.apply(logged.request()).orElse(null);
+        logged.effect = model.apply(logged.request).orElse(null);
         if (logged.effect == null) {
           return index - 1;
         }

@@ -1,13 +1,11 @@
-package labkit.viewer;
+package labkit.timeline.service;
 
 import java.util.List;
-import labkit.timeline.service.Finding;
-import labkit.timeline.service.Restore;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON data behind an operation's story and the replicas' inferred values. An {@code operation}
- * is an index into {@link PageData#operations}, and -1 stands for unknown or never.
+ * is an index into the page's operations, and -1 stands for unknown or never.
  *
  * @param knownThrough the last log index up to which the service's state is known
  * @param attempts only those that a log entry or a wrong reply belongs to; the others are just RPCs
@@ -54,7 +52,7 @@ public record ServiceData(
   /**
    * A request that reached a server.
    *
-   * @param message an index into {@link PageData#messages}; -1 if it is not among them
+   * @param message an index into the page's messages; -1 if it is not among them
    * @param entries indexes into {@link ServiceData#entries}: its entry if {@code isMatched}, and
    *     otherwise the few that it may be; empty if there are too many to list
    * @param isWrong whether a finding blames its reply
