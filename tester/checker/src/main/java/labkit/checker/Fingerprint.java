@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,11 +140,7 @@ final class Fingerprint {
   }
 
   private static boolean overridesHashCode(Class<?> type) {
-    try {
-      return type.getMethod("hashCode").getDeclaringClass() != Object.class;
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException(e);
-    }
+    return Failable.get(() -> type.getMethod("hashCode")).getDeclaringClass() != Object.class;
   }
 
   private static @Nullable Object read(Field field, Object object) {

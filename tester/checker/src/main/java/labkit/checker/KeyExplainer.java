@@ -6,39 +6,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.OperationText;
+import labkit.events.Plurals;
 
 /**
  * Explains why the history of one key is not linearizable.
  *
  * <p>The proof uses only the shortest prefix of the history that is already illegal, and treats
  * operations that return later as pending. Later replies are used only for hints.
+ *
+ * @param keyLabel as printed, such as {@code key "a"}
+ * @param firstIllegalStamp the stamp (sequence number) of the return that first made the history
+ *     non-linearizable
  */
-final class KeyExplainer {
+record KeyExplainer(String keyLabel, List<KeyOperation> history, long firstIllegalStamp) {
 
   private static final int MAX_OTHER_KEYS = 3;
 
-  private final String keyLabel; // as printed, such as: key "a"
-  private final List<KeyOperation> history;
-  private final long firstIllegalStamp;
-
   /** Takes the key's operations in call order, which the caller has found non-linearizable. */
   KeyExplainer(String keyLabel, List<KeyOperation> history) {
-    this.keyLabel = keyLabel;
-    this.history = history;
-    this.firstIllegalStamp = findFirstIllegalStamp();
-  }
-
-  String keyLabel() {
-    return keyLabel;
-  }
-
-  /** The stamp (sequence number) of the return that first made the history non-linearizable. */
-  long firstIllegalStamp() {
-    return firstIllegalStamp;
+    this(keyLabel, history, findFirstIllegalStamp(history));
   }
 
   /** Uses binary search, which works because later replies cannot make an illegal history legal. */
-  private long findFirstIllegalStamp() {
+  private static long findFirstIllegalStamp(List<KeyOperation> history) {
     long[] returnStamps =
         history.stream()
             .mapToLong(KeyOperation::returnStamp)
@@ -49,7 +39,7 @@ final class KeyExplainer {
     int high = returnStamps.length - 1;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (factsUpTo(returnStamps[middle]).isLinearizable()) {
+      if (factsUpTo(returnStamps[middle], history).isLinearizable()) {
         low = middle + 1;
       } else {
         high = middle;
@@ -58,7 +48,7 @@ final class KeyExplainer {
     return returnStamps[low];
   }
 
-  private VersionFacts factsUpTo(long stamp) {
+  private static VersionFacts factsUpTo(long stamp, List<KeyOperation> history) {
     return new VersionFacts(
         history.stream().filter(it -> it.callStamp() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
@@ -85,10 +75,7 @@ final class KeyExplainer {
     }
     String commonCause = proof.kind.commonCause(conditions);
     if (!otherKeys.isEmpty()) {
-      int omitted = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);
-      String named = String.join(", ", otherKeys.subList(0, otherKeys.size() - omitted));
-      lines.add(
-          "also not linearizable: " + named + (omitted > 0 ? " and " + omitted + " more" : ""));
+      lines.add("also not linearizable: " + Plurals.abbreviate(otherKeys, MAX_OTHER_KEYS));
     }
     return new CheckResult.Illegal(
         proof.kind.label(),
@@ -103,7 +90,7 @@ final class KeyExplainer {
   }
 
   private Proof proof(KeyOperation culprit) {
-    VersionFacts facts = factsUpTo(firstIllegalStamp);
+    VersionFacts facts = factsUpTo(firstIllegalStamp, history);
     return facts
         .conflict()
         .or(() -> PairProof.of(facts, history))

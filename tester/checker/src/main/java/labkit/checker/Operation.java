@@ -1,7 +1,7 @@
 package labkit.checker;
 
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.apache.commons.lang3.Validate;
 
 /**
  * A client's call and, unless it is pending, its return.
@@ -24,13 +24,13 @@ public record Operation<I, O>(
   /** An operation's result, with the stamp and the test time at which it returned. */
   public record Return<O>(O output, long stamp, double seconds) {
     public Return {
-      requireNonNull(output, "the output");
+      Validate.isTrue(output != null, "the output of an operation must not be null");
       requireValidTime(stamp, seconds);
     }
   }
 
   public Operation {
-    requireNonNull(input, "the input");
+    Validate.isTrue(input != null, "the input of an operation must not be null");
     requireValidTime(call, callSeconds);
     if (returned.isPresent() && returned.get().stamp() < call) {
       throw new IllegalArgumentException(
@@ -56,18 +56,9 @@ public record Operation<I, O>(
     return returned.map(Return::output);
   }
 
-  private static void requireNonNull(@Nullable Object part, String name) {
-    if (part == null) {
-      throw new IllegalArgumentException(name + " of an operation must not be null");
-    }
-  }
-
   private static void requireValidTime(long stamp, double seconds) {
-    if (stamp == NEVER || stamp == Long.MIN_VALUE) {
-      throw new IllegalArgumentException("sequence number " + stamp + " is out of range");
-    }
-    if (!Double.isFinite(seconds)) {
-      throw new IllegalArgumentException("a time must be finite, not " + seconds);
-    }
+    Validate.isTrue(
+        stamp != NEVER && stamp != Long.MIN_VALUE, "sequence number %s is out of range", stamp);
+    Validate.isTrue(Double.isFinite(seconds), "a time must be finite, not %s", seconds);
   }
 }

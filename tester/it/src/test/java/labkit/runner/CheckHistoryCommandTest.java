@@ -36,7 +36,8 @@ class CheckHistoryCommandTest {
 
   @TempDir private Path folder;
 
-  private final History<KvInput, KvOutput> history = new History<>();
+  private final History<KvInput, KvOutput> history =
+      new History<>(System::nanoTime, System.nanoTime());
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
