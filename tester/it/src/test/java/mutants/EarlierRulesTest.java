@@ -196,7 +196,7 @@ class EarlierRulesTest {
         new SimulationWorker(
             Optional.of(classes),
             "raft.ScriptTest",
-            SimulationWorker.simulation(RaceDetection.ON, "", Minimization.NONE))) {
+            SimulationWorker.SIMULATION.with(RaceDetection.ON, "", Minimization.NONE))) {
 
       assertThat(worker.run(scenario, 2).requireFailure().reason())
           .contains("before a majority had persisted it");

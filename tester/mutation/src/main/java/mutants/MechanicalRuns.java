@@ -41,9 +41,6 @@ class MechanicalRuns implements AutoCloseable {
   /** The tester fails a thread that runs for this long without yielding. */
   private static final Duration HANG_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A mutant that spins needs a lot of CPU time to reach a test's deadline in virtual time. */
-  private static final Duration MUTANT_CPU_LIMIT = Duration.ofMinutes(3);
-
   enum Verdict {
     PASSED,
     FAILED,
@@ -136,16 +133,8 @@ class MechanicalRuns implements AutoCloseable {
   }
 
   /** Repeats one of the reference's runs on a mutant. */
-  Run repeat(Run reference, MechanicalMutant mutant) throws IOException {
-    return execute(key(reference, mutant), mutant.id(), MUTANT_CPU_LIMIT);
-  }
-
-  /**
-   * Like {@link #repeat}, for a run that is known to fail. It has no limit on CPU time, which would
-   * make the result depend on the machine.
-   */
-  Run repeatToTheEnd(Run reference, MechanicalMutant mutant) throws IOException {
-    return execute(key(reference, mutant), mutant.id(), SimulationWorker.NO_CPU_LIMIT);
+  Run repeat(Run reference, MechanicalMutant mutant, Duration cpuLimit) throws IOException {
+    return execute(key(reference, mutant), mutant.id(), cpuLimit);
   }
 
   private Key key(Run reference, MechanicalMutant mutant) {

@@ -1,6 +1,7 @@
 package mutants;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +16,9 @@ import mutants.MechanicalRuns.Verdict;
  * can only fail a run in which the reference triggers it, and no other runs are tried.
  */
 final class MechanicalSearch {
+
+  /** A mutant that spins needs a lot of CPU time to reach a test's deadline in virtual time. */
+  private static final Duration CPU_LIMIT = Duration.ofMinutes(3);
 
   /** Undecided runs are slow, so after this many the mutant counts as a survivor. */
   private static final int MAX_UNDECIDED = 3;
@@ -64,7 +68,11 @@ final class MechanicalSearch {
     Run reference = runs.reference(known.test(), known.seed());
     Optional<Run> decided =
         runs.find(reference, mutant).filter(it -> it.verdict() != Verdict.UNDECIDED);
-    Run run = decided.isPresent() ? decided.get() : runs.repeatToTheEnd(reference, mutant);
+    // A limit on CPU time would make the result of a known failure depend on the machine.
+    Run run =
+        decided.isPresent()
+            ? decided.get()
+            : runs.repeat(reference, mutant, SimulationWorker.NO_CPU_LIMIT);
     return run.verdict() == Verdict.FAILED
         ? Optional.of(new Result(mutant, Optional.of(run), 0, 0))
         : Optional.empty();
@@ -92,7 +100,7 @@ final class MechanicalSearch {
       if (known.isEmpty() && (attempt.round >= seedsPerTest || undecided >= MAX_UNDECIDED)) {
         break;
       }
-      Run run = known.isPresent() ? known.get() : runs.repeat(attempt.reference, mutant);
+      Run run = known.isPresent() ? known.get() : runs.repeat(attempt.reference, mutant, CPU_LIMIT);
       if (run.verdict() == Verdict.FAILED) {
         attempt.test.caught.add(mutant);
         return new Result(mutant, Optional.of(run), passed, undecided);

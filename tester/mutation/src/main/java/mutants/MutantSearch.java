@@ -105,7 +105,7 @@ record MutantSearch(
             : new SimulationWorker(
                 Optional.of(classes),
                 testClass,
-                SimulationWorker.simulation(detector.races(), "", Minimization.NONE))) {
+                SimulationWorker.SIMULATION.with(detector.races(), "", Minimization.NONE))) {
       Pattern testFilter = Pattern.compile(plan.tests.orElse("^" + detector.test() + "$"));
       List<String> tests =
           process.tests().stream().filter(test -> testFilter.matcher(test).find()).toList();
