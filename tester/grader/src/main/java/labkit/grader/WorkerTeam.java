@@ -139,7 +139,10 @@ public final class WorkerTeam implements AutoCloseable {
   }
 
   private long usedMb() {
-    return workers.stream().flatMap(it -> it.heapMb().stream()).mapToLong(WorkerTeam::sizeOf).sum();
+    return workers.stream()
+        .flatMap(it -> it.current().stream())
+        .mapToLong(it -> sizeOf(it.heapMb()))
+        .sum();
   }
 
   private static long sizeOf(long heapMb) {
@@ -151,8 +154,11 @@ public final class WorkerTeam implements AutoCloseable {
     checkWorkers.close();
   }
 
-  /** One thread's place in the team. The last member is never retired. */
-  final class Member implements CachedWorker.Supervisor {
+  /**
+   * One thread's place in the team, which follows that thread's attempts at graded runs. A {@link
+   * RetiredException} abandons the run. The last member is never retired.
+   */
+  final class Member {
 
     /** Call this between runs, where no work is lost. */
     void retireIfSurplus() {
@@ -164,17 +170,15 @@ public final class WorkerTeam implements AutoCloseable {
       }
     }
 
-    /** Gives up a run only if the workers use too much right now. */
-    @Override
-    public void duringAttempt(long heapMb) {
+    /** Called every few seconds. Gives up a run only if the workers use too much right now. */
+    void duringAttempt(long heapMb) {
       limitWorkersTo(workersThatFit(sizeOf(heapMb)));
       if (usedMb() > usableMb()) {
         retireIfSurplus();
       }
     }
 
-    @Override
-    public void onSlow(String test, List<String> note) {
+    void onSlow(String test, List<String> note) {
       synchronized (WorkerTeam.this) {
         slowMembers.add(this);
       }
@@ -182,22 +186,19 @@ public final class WorkerTeam implements AutoCloseable {
       listener.onSlowRun(test, note);
     }
 
-    @Override
-    public void onHelpWanted(WorkQueue.Job job) {
+    void onHelpWanted(WorkQueue.Job job) {
       listener.onHelpWanted(job);
     }
 
-    @Override
-    public void afterAttempt(long heapMb) {
+    void afterAttempt(long heapMb) {
       synchronized (WorkerTeam.this) {
         slowMembers.remove(this);
       }
       limitWorkersTo(workersThatFit(sizeOf(heapMb)));
     }
 
-    /** Other programs evidently need more of the memory than was left for them. */
-    @Override
-    public void onKilled() {
+    /** The system has ended a worker, so other programs need more memory than was left for them. */
+    void onKilled() {
       int threads;
       synchronized (WorkerTeam.this) {
         threads = members.size();
