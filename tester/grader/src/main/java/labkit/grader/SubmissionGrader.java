@@ -20,6 +20,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ public final class SubmissionGrader {
       GradingSettings settings,
       Submission submission,
       Optional<RunOrder> order,
-      SubmissionRuns.RunListener onRunFinished,
+      IOConsumer<SubmissionRunner> onRunFinished,
       int expectedThreads) {
     this.settings = settings;
     this.submission = submission;

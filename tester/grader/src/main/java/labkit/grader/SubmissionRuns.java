@@ -16,6 +16,7 @@ import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult;
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
 
   private final GradingSettings settings;
   private final String id;
-  private final RunListener onRunFinished;
+  private final IOConsumer<SubmissionRunner> onRunFinished;
   private volatile InitializerOrders initializerOrders = new InitializerOrders(List.of(), 1);
   private volatile @Nullable RunStore store;
 
@@ -34,16 +35,12 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
   private final BatchScheduler scheduler;
   private long failedRunNanos;
 
-  /** Called on the runner's thread after each run, once that has been recorded. */
-  public interface RunListener {
-    void accept(SubmissionRunner runner) throws IOException;
-  }
-
+  /** {@code onRunFinished} is called on the runner's thread once each run has been recorded. */
   public SubmissionRuns(
       GradingSettings settings,
       String id,
       Optional<RunOrder> order,
-      RunListener onRunFinished,
+      IOConsumer<SubmissionRunner> onRunFinished,
       int expectedThreads) {
     this.settings = settings;
     this.id = id;

@@ -3,8 +3,10 @@ package labkit.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.sandbox.InconclusiveException;
 import org.junit.jupiter.api.Test;
@@ -19,10 +21,22 @@ class AuditAttemptsTest {
 
   private Finding audit(IntPredicate passes, IntPredicate controlPasses, IntPredicate stalls)
       throws Exception {
+    Machine machine =
+        new Machine() {
+          @Override
+          public Duration stalledTime() {
+            return Duration.ofSeconds(IntStream.rangeClosed(1, attempts).filter(stalls).count());
+          }
+
+          @Override
+          public double measureShareOfCore() {
+            return 1;
+          }
+        };
     return new AuditAttempts(
             _ -> passes.test(++attempts) ? PASS : FAILURE,
             Optional.of(number -> controlPasses.test(number) ? PASS : FAILURE),
-            () -> () -> Optional.of("it stalled").filter(_ -> stalls.test(attempts)))
+            machine)
         .run(AuditAttempts.MAX_FAILURES);
   }
 
@@ -47,7 +61,7 @@ class AuditAttemptsTest {
   void aMachineThatKeepsStallingGivesNoVerdict() {
     assertThatThrownBy(() -> audit(_ -> false, _ -> true, _ -> true))
         .isInstanceOf(InconclusiveException.class)
-        .hasMessageEndingWith("it stalled");
+        .hasMessageEndingWith("the machine stalled for 1 s");
   }
 
   @Test
