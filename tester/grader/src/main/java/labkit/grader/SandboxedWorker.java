@@ -21,6 +21,7 @@ import labkit.verdict.WorkerSetup.Minimization;
 import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.verdict.WorkerSetup.SimulationSetup;
 import labkit.verdict.WorkerSetup.Tracing;
+import labkit.workers.Jvm;
 import labkit.workers.Worker;
 import labkit.workers.WorkerCommand;
 
@@ -41,11 +42,13 @@ public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
     List<String> command =
         WorkerCommand.withOptions(
             options, WorkerCommand.forSweep(races, classPath, limits.heapMb()));
-    return sandbox.startMerged(
-        command,
-        List.of(writable),
-        classPathFolders(classPath),
-        ProcessLimits.forWorker(limits.heapMb()));
+    List<String> wrapped =
+        sandbox.wrapCommand(
+            command,
+            List.of(writable),
+            classPathFolders(classPath),
+            ProcessLimits.forWorker(limits.heapMb()));
+    return Sandbox.start(Jvm.processBuilder(wrapped).redirectErrorStream(true));
   }
 
   static SandboxedWorker connect(

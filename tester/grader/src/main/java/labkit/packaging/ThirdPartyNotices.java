@@ -3,7 +3,6 @@ package labkit.packaging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.Resources;
 
 /**
  * Writes the notices that must accompany redistributed libraries: a table of the jars, followed by
@@ -32,6 +32,8 @@ public final class ThirdPartyNotices {
       Pattern.compile("(?i)META-INF/(?:(?:LICENSE|NOTICE)[^/]*|licenses/[^/]+)");
   private static final Pattern OWN_LICENSE = Pattern.compile("(?i)META-INF/LICENSE(?:\\.\\w+)?");
 
+  private static final String RESOURCES = "labkit/packaging/";
+
   private final Map<String, Library> libraries = new HashMap<>();
   private final StringBuilder table = new StringBuilder();
   private final List<String> jarsWithUnknownLicense = new ArrayList<>();
@@ -43,8 +45,8 @@ public final class ThirdPartyNotices {
 
   private record LegalText(String title, String text, Set<String> jars) {}
 
-  private ThirdPartyNotices() throws IOException {
-    for (String line : resource("libraries.txt").orElseThrow().lines().toList()) {
+  private ThirdPartyNotices() {
+    for (String line : Resources.requiredText(RESOURCES + "libraries.txt").lines().toList()) {
       if (!line.isBlank() && !line.startsWith("#")) {
         String[] columns = line.split(" +", -1);
         libraries.put(columns[0], new Library(columns[1], columns[2]));
@@ -94,10 +96,9 @@ public final class ThirdPartyNotices {
   }
 
   /** Adds the kit's copy of a library's license. Returns false if there is none. */
-  private boolean addBundledLicense(String jar, String artifact, Library library)
-      throws IOException {
+  private boolean addBundledLicense(String jar, String artifact, Library library) {
     for (String candidate : List.of(artifact, library.license())) {
-      Optional<String> text = resource("licenses/" + candidate + ".txt");
+      Optional<String> text = Resources.text(RESOURCES + "licenses/" + candidate + ".txt");
       if (text.isPresent()) {
         addText("LICENSE", text.get(), jar);
         return true;
@@ -137,11 +138,5 @@ public final class ThirdPartyNotices {
               .formatted(each.title, String.join("`, `", each.jars), text));
     }
     return page.toString();
-  }
-
-  private static Optional<String> resource(String name) throws IOException {
-    try (InputStream in = ThirdPartyNotices.class.getResourceAsStream(name)) {
-      return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
-    }
   }
 }

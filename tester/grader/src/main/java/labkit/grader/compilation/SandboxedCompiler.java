@@ -62,15 +62,12 @@ public final class SandboxedCompiler {
   }
 
   /**
-   * Compiles every Java file in a folder, and on success replaces the contents of the classes
+   * Compiles the Java files in a folder, and on success replaces the contents of the classes
    * folder. Returns the compiler's errors or another failure message; empty on success.
+   *
+   * @param givenJars only a handout has any; their classes are added to the compiled ones
    */
-  public Optional<String> compile(Path sources, Path classes) throws IOException {
-    return compile(sources, classes, Set.of(), List.of());
-  }
-
-  /** The classes of the given jars, which only a handout has, are added to the compiled ones. */
-  Optional<String> compile(
+  public Optional<String> compile(
       Path sources, Path classes, Set<String> excludedPackages, List<Path> givenJars)
       throws IOException {
     try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), cpuLimit)) {

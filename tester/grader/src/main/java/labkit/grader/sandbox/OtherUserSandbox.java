@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.grader.grades.Isolation;
 
@@ -103,18 +102,13 @@ final class OtherUserSandbox extends Sandbox {
   }
 
   private void deleteUserFiles(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        try {
-          if (user.orElseThrow().owns(file)) {
-            FileTree.delete(file);
-          }
-        } catch (NoSuchFileException _) {
-          // deleted by another process
+    for (Path file : FileTree.entries(folder)) {
+      try {
+        if (user.orElseThrow().owns(file)) {
+          FileTree.delete(file);
         }
+      } catch (NoSuchFileException _) {
+        // deleted by another process
       }
     }
   }

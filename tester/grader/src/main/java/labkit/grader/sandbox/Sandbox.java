@@ -165,15 +165,8 @@ public abstract sealed class Sandbox implements AutoCloseable
     return start(Jvm.processBuilder(wrapCommand(command, writable, readOnly, limits)));
   }
 
-  /** The same, with stderr merged into stdout, which keeps their lines in order. */
-  public final Process startMerged(
-      List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
-      throws IOException {
-    List<String> wrapped = wrapCommand(command, writable, readOnly, limits);
-    return start(Jvm.processBuilder(wrapped).redirectErrorStream(true));
-  }
-
-  private static Process start(ProcessBuilder builder) throws IOException {
+  /** Starts a command from {@link #wrapCommand}. */
+  public static Process start(ProcessBuilder builder) throws IOException {
     try {
       return STARTER.submit(builder::start).get();
     } catch (InterruptedException e) {

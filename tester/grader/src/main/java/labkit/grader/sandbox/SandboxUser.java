@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.grader.grades.Isolation;
 
 /**
@@ -134,11 +134,9 @@ final class SandboxUser implements AutoCloseable {
   }
 
   private boolean hasProcesses() throws IOException {
-    try (Stream<Path> entries = Files.list(PROC)) {
-      for (Path entry : entries.toList()) {
-        if (entry.getFileName().toString().matches("[0-9]+") && isLiveProcessOfUser(entry)) {
-          return true;
-        }
+    for (Path entry : FileTree.entries(PROC)) {
+      if (entry.getFileName().toString().matches("[0-9]+") && isLiveProcessOfUser(entry)) {
+        return true;
       }
     }
     return false;

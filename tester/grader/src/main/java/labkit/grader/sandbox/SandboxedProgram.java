@@ -4,8 +4,8 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -114,10 +114,13 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
 
   /** The result has no output, unless the program has exceeded a limit. */
   private Result runOnce(List<String> command, List<Path> readOnly) throws IOException {
+    List<String> wrapped =
+        sandbox.wrapCommand(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
+    // Only the JVM itself writes to these streams.
     Process process =
-        sandbox.startMerged(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
+        Sandbox.start(
+            Jvm.processBuilder(wrapped).redirectErrorStream(true).redirectOutput(Redirect.DISCARD));
     try {
-      Thread.ofPlatform().daemon().name("drains output").start(() -> drain(process));
       String exceededLimit = awaitExit(process);
       return new Result(
           exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED, exceededLimit);
@@ -126,15 +129,6 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
       throw new IOException("interrupted while compiling a submission", e);
     } finally {
       sandbox.terminate(process);
-    }
-  }
-
-  /** Only the JVM itself writes there. */
-  private static void drain(Process process) {
-    try {
-      process.getInputStream().transferTo(OutputStream.nullOutputStream());
-    } catch (IOException _) {
-      // The process has ended.
     }
   }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import labkit.grader.grades.Isolation;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
@@ -29,7 +31,7 @@ class SandboxedCompilerTest {
 
   private Optional<String> compile(Isolation isolation, Path sources) throws IOException {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
-      return new SandboxedCompiler(sandbox).compile(sources, classes());
+      return new SandboxedCompiler(sandbox).compile(sources, classes(), Set.of(), List.of());
     }
   }
 
@@ -47,7 +49,8 @@ class SandboxedCompilerTest {
   private String compileErrors(Sandbox sandbox, String text) throws IOException {
     try (sandbox) {
       Path sources = writeSource("raft/Raft.java", "package raft;\n" + text);
-      Optional<String> errors = new SandboxedCompiler(sandbox).compile(sources, classes());
+      Optional<String> errors =
+          new SandboxedCompiler(sandbox).compile(sources, classes(), Set.of(), List.of());
       assertThat(classes()).doesNotExist();
       return errors.orElseThrow();
     }
@@ -86,7 +89,7 @@ class SandboxedCompilerTest {
             "raft/A.java", "package raft; class A { void f(Integer i) { synchronized (i) {} } }");
     try (Sandbox sandbox = Sandbox.forOwnCode()) {
       SandboxedCompiler javac = new SandboxedCompiler(sandbox);
-      assertThat(javac.compile(sources, classes())).isEmpty();
+      assertThat(javac.compile(sources, classes(), Set.of(), List.of())).isEmpty();
       assertThat(javac.warnings())
           .singleElement()
           .asString()
@@ -137,7 +140,10 @@ class SandboxedCompilerTest {
       SandboxedCompiler compiler = new SandboxedCompiler(sandbox, Duration.ofMillis(10));
       assertThat(
               compiler.compile(
-                  writeSource("raft/Raft.java", "package raft; class Raft {}"), classes()))
+                  writeSource("raft/Raft.java", "package raft; class Raft {}"),
+                  classes(),
+                  Set.of(),
+                  List.of()))
           .hasValueSatisfying(error -> assertThat(error).endsWith(" 0 s"));
       assertThat(compiler.wasCutShort()).isTrue();
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.grader.Auditor;
@@ -92,7 +93,10 @@ class AuditorTest {
   private Path compiled() throws IOException {
     Path classes = folder.resolve("classes");
     try (Sandbox tools = Sandbox.forOwnCode()) {
-      assertThat(new SandboxedCompiler(tools).compile(folder.resolve("src"), classes)).isEmpty();
+      assertThat(
+              new SandboxedCompiler(tools)
+                  .compile(folder.resolve("src"), classes, Set.of(), List.of()))
+          .isEmpty();
     }
     return classes;
   }
