@@ -43,7 +43,7 @@ final class Differences {
     return byId;
   }
 
-  private static Set<String> unionOfKeys(Map<String, ?> one, Map<String, ?> other) {
+  static Set<String> unionOfKeys(Map<String, ?> one, Map<String, ?> other) {
     Set<String> keys = new LinkedHashSet<>(one.keySet());
     keys.addAll(other.keySet());
     return keys;

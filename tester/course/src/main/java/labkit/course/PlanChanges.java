@@ -7,10 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import labkit.events.Screen;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
@@ -47,7 +45,7 @@ final class PlanChanges {
     PlanChanges changes = new PlanChanges();
     Map<String, JsonObject> old = settingsByOwner(before);
     Map<String, JsonObject> now = settingsByOwner(after);
-    for (String owner : union(old.keySet(), now.keySet())) {
+    for (String owner : Differences.unionOfKeys(old, now)) {
       changes.compare(owner, old.get(owner), now.get(owner));
     }
     return changes.ownersByChange.entrySet().stream()
@@ -82,7 +80,7 @@ final class PlanChanges {
       add(before == null ? "added" : "removed", owner);
       return;
     }
-    for (String key : union(before.keySet(), after.keySet())) {
+    for (String key : Differences.unionOfKeys(before.asMap(), after.asMap())) {
       JsonElement old = before.get(key);
       JsonElement now = after.get(key);
       if (old == null || !old.equals(now)) {
@@ -108,11 +106,5 @@ final class PlanChanges {
 
   private static String shown(@Nullable JsonElement value) {
     return value == null ? "nothing" : PlanFormatter.oneLine(value);
-  }
-
-  private static Set<String> union(Set<String> first, Set<String> second) {
-    Set<String> all = new LinkedHashSet<>(first);
-    all.addAll(second);
-    return all;
   }
 }

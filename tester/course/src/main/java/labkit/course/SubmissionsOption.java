@@ -13,6 +13,7 @@ import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.submissions.StarterCode;
 import labkit.grader.submissions.Submission;
 import picocli.CommandLine.Option;
 
@@ -59,7 +60,7 @@ final class SubmissionsOption {
       results.announce(message);
     }
     for (Submission submission : all) {
-      if (submission.isOnlyStarterCode()) {
+      if (StarterCode.isUntouched(submission.files())) {
         results.announce(submission.id() + ": " + Submission.STARTER_CODE_NOTE);
       }
     }

@@ -44,7 +44,7 @@ final class CanvasGradebook extends Layout {
     AuthorIndex authors =
         new AuthorIndex(
             IdIndex.of(sheet, students, columns),
-            isIdChosen ? IdIndex.empty() : users,
+            isIdChosen ? new IdIndex() : users,
             names,
             submissions);
     Optional<Row> points = sheet.body().stream().filter(CanvasGradebook::isPointsRow).findFirst();

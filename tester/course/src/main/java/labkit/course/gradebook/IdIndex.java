@@ -36,8 +36,6 @@ final class IdIndex {
   /** GitHub ignores the case of a username, and people write it with or without an @. */
   private final Map<String, Set<Row>> rowsByGitHubName = new HashMap<>();
 
-  private IdIndex() {}
-
   static boolean isIdHeading(String heading) {
     return HEADING.matcher(heading.toLowerCase(Locale.ROOT).replaceAll("[ _.-]", "")).matches();
   }
@@ -76,10 +74,6 @@ final class IdIndex {
       add(index.rowsById, key(id), row);
     }
     return index;
-  }
-
-  static IdIndex empty() {
-    return new IdIndex();
   }
 
   static String withoutTextMark(String cell) {

@@ -54,7 +54,7 @@ final class MoodleWorksheet extends Layout {
     AuthorIndex authors =
         new AuthorIndex(
             IdIndex.of(sheet, students, idColumns),
-            options.idColumn() == null ? participants : IdIndex.empty(),
+            options.idColumn() == null ? participants : new IdIndex(),
             names,
             submissions);
     GradeColumn found = findGradeColumn(sheet, options);

@@ -33,7 +33,7 @@ final class PlainRoster extends Layout {
     }
     IdIndex ids = IdIndex.of(sheet, students, idColumns);
     StudentNames names = StudentNames.in(sheet);
-    AuthorIndex authors = new AuthorIndex(ids, IdIndex.empty(), names, submissions);
+    AuthorIndex authors = new AuthorIndex(ids, new IdIndex(), names, submissions);
     super(sheet, students, names, authors, RosterColumns.findGradeColumn(sheet, options));
     this.idColumns = idColumns;
     this.ids = ids;

@@ -26,27 +26,15 @@ import labkit.grader.grades.TestResult;
  * The contents of one student's feedback page, for {@code feedback.ftlh}. It must reveal nothing
  * about other students, and none of the secret seeds used for grading.
  */
-public final class FeedbackView {
+public record FeedbackView(
+    SubmissionResult result,
+    Optional<AboutFile> about,
+    MissingParts missingParts,
+    ReplayCommands replays) {
 
   /** Old wording in stored results. It is replaced because it implies that a test failed. */
   private static final Pattern LEGACY_WORDING =
       Pattern.compile("mistakes of an earlier part fail (it|them), too");
-
-  private final SubmissionResult result;
-  private final Optional<AboutFile> about;
-  private final MissingParts missingParts;
-  private final ReplayCommands replays;
-
-  FeedbackView(
-      SubmissionResult result,
-      Optional<AboutFile> about,
-      MissingParts missingParts,
-      ReplayCommands replays) {
-    this.result = result;
-    this.about = about;
-    this.missingParts = missingParts;
-    this.replays = replays;
-  }
 
   public String name() {
     return FeedbackText.studentLabel(result, about);

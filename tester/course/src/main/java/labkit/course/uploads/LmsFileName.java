@@ -2,6 +2,7 @@ package labkit.course.uploads;
 
 import java.text.Normalizer;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -108,7 +109,7 @@ public record LmsFileName(
     return match(MOODLE, entry)
         .map(match -> {
           String name = match.group("name");
-          String number = groupOrEmpty(match, "number");
+          String number = Objects.toString(match.group("number"), "");
           String key = "moodle " + (number.isEmpty() ? name : number);
           boolean isReceipt = !match.group("type").equals("file");
           return new LmsFileName(
@@ -125,7 +126,7 @@ public record LmsFileName(
         .map(match -> {
           String key = match.group("before");
           String user = key.substring(key.indexOf('_') + 1);
-          String file = groupOrEmpty(match, "file");
+          String file = Objects.toString(match.group("file"), "");
           return new LmsFileName(
               Lms.BLACKBOARD,
               key,
@@ -147,7 +148,7 @@ public record LmsFileName(
           String key = "brightspace %s %s".formatted(number, name);
           // Uploads whose dates cannot be parsed count as a single attempt.
           String attempt = BrightspaceDate.sortKey(match.group("date")).orElse("");
-          String file = groupOrEmpty(match, "file");
+          String file = Objects.toString(match.group("file"), "");
           return new LmsFileName(
               Lms.BRIGHTSPACE, key, name, number, attempt, 0, file, false, false);
         });
@@ -155,9 +156,5 @@ public record LmsFileName(
 
   private static Optional<Matcher> match(Pattern pattern, String entry) {
     return Optional.of(pattern.matcher(entry)).filter(Matcher::matches);
-  }
-
-  private static String groupOrEmpty(Matcher match, String group) {
-    return Optional.ofNullable(match.group(group)).orElse("");
   }
 }

@@ -135,10 +135,6 @@ public record Submission(
     return all;
   }
 
-  public boolean isOnlyStarterCode() {
-    return StarterCode.isUntouched(files);
-  }
-
   public boolean isRefused() {
     return !refusals.isEmpty();
   }
