@@ -26,13 +26,13 @@ class SimulationLimitsTest {
   void refusesUnsupportedJUnitFeatures(String name, String reason) throws ClassNotFoundException {
     Class<?> type = Class.forName(NeedingJUnit.class.getName() + "$" + name);
 
-    assertThat(TestFinder.whyNotSimulated(type).orElseThrow()).containsPattern(reason);
+    assertThat(SimulationLimits.firstObstacle(type).orElseThrow()).containsPattern(reason);
   }
 
   @Test
   void acceptsEveryLab() throws Exception {
     for (Lab lab : Lab.all(ProjectLayout.CURRENT)) {
-      assertThat(TestFinder.whyNotSimulated(Class.forName(lab.testClass()))).isEmpty();
+      assertThat(SimulationLimits.firstObstacle(Class.forName(lab.testClass()))).isEmpty();
     }
   }
 }

@@ -26,6 +26,7 @@ import labkit.script.ScriptFile;
 import labkit.viewer.PlaygroundPage;
 import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.function.FailableFunction;
 
 /**
  * Serves the {@link Playground} on the IPv4 loopback address. A secret in the URL keeps out the
@@ -60,10 +61,6 @@ final class PlaygroundServer implements AutoCloseable {
   private final Drafts drafts;
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
-
-  private interface ScriptHandler {
-    Reply handle(String script) throws IOException;
-  }
 
   private record Reply(int status, String type, String text) {}
 
@@ -159,7 +156,8 @@ final class PlaygroundServer implements AutoCloseable {
   }
 
   /** Accepts only a POST, and refuses an oversized script rather than truncating it. */
-  private static Reply handlePost(HttpExchange request, int maxBytes, ScriptHandler handler)
+  private static Reply handlePost(
+      HttpExchange request, int maxBytes, FailableFunction<String, Reply, IOException> handler)
       throws IOException {
     if (!request.getRequestMethod().equals("POST")) {
       request.getResponseHeaders().set("Allow", "POST");
@@ -171,7 +169,7 @@ final class PlaygroundServer implements AutoCloseable {
           CONTENT_TOO_LARGE,
           "The script is too large: the limit is %,d bytes.".formatted(maxBytes));
     }
-    return handler.handle(new String(body, UTF_8));
+    return handler.apply(new String(body, UTF_8));
   }
 
   private static Reply error(int status, String message) {

@@ -19,7 +19,7 @@ import org.apache.commons.lang3.math.NumberUtils;
  * {@code make serve}: compiles the Lab 4 solution and runs it as a service. See
  * docs/students/serve.md.
  */
-record ServeCommand(List<Lab> labs, Variables variables, UserShell shell) {
+record ServeCommand(LabChooser chooser, Variables variables, UserShell shell) {
 
   static final String NAME = "serve";
 
@@ -60,9 +60,8 @@ record ServeCommand(List<Lab> labs, Variables variables, UserShell shell) {
       throws IOException, InterruptedException, SolutionRejectedException {
     requireNoTestSettings(flags);
     Lab lab =
-        labs.stream()
-            .filter(it -> it.name().equals(LAB))
-            .findFirst()
+        chooser
+            .find(LAB)
             .orElseThrow(
                 () -> new UsageException("serve needs Lab 4, which is not in this handout"));
     int servers = number(Variable.SERVERS, 1, Layout.MAX_SERVERS).orElse(DEFAULT_SERVERS);

@@ -13,7 +13,9 @@ import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
+import labkit.verdict.WantedFiles;
 import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.Tracing;
 import labkit.workers.AwakeClock;
 import labkit.workers.Worker;
 import labkit.workers.WorkerCommand;
@@ -86,7 +88,10 @@ final class FailureSimulator implements AutoCloseable {
     reporter.showProgress(test + " failed; simulating it for a diagnosis");
     Duration realTime = ObjectUtils.max(MAX_REAL_TIME, real.time().dividedBy(2));
     AtomicBoolean isOver = new AtomicBoolean();
-    WorkerSetup setup = flags.workerSetup().forDiagnosis(flags.simulation.hangTimeout);
+    WorkerSetup setup =
+        flags
+            .workerSetup()
+            .forDiagnosis(flags.simulation.hangTimeout, Tracing.FOR_FAILURES, WantedFiles.NO_FILES);
     List<String> command =
         WorkerCommand.forSingleWorker(setup, flags.launch.classPath(), List.of());
     try (WorkerSlot simulating = new WorkerSlot(flags, command, setup, Worker.Listener.NONE)) {

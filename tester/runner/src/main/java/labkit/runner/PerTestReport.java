@@ -115,11 +115,6 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
   }
 
   @Override
-  void infrastructureFailed(Failure reason) {
-    failedOutsideTests(reason);
-  }
-
-  @Override
   synchronized void aborted(Failure reason) {
     isFinished = true;
     hasFailed = true;

@@ -73,7 +73,9 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   abstract boolean shouldStopAfter(TaskResult result);
 
   /** Reports that a problem with the kit or the machine prevents further runs. */
-  abstract void infrastructureFailed(Failure reason);
+  void infrastructureFailed(Failure reason) {
+    failedOutsideTests(reason);
+  }
 
   /** Reports that the command was stopped early, which fails any running test. */
   abstract void aborted(Failure reason);

@@ -44,7 +44,10 @@ final class XmlReport {
   private final Path firstFile;
   private final Suite suite;
   private final long firstSeed;
-  private final String hostName = hostName();
+
+  /** From the environment, because asking the resolver can take many seconds on macOS. */
+  private final String hostName =
+      Objects.requireNonNullElse(SystemUtils.getHostName(), "localhost");
 
   // The current repetition.
   private long seed;
@@ -79,11 +82,6 @@ final class XmlReport {
     String name = file.getFileName().toString();
     int dot = name.lastIndexOf('.') < 0 ? name.length() : name.lastIndexOf('.');
     return file.resolveSibling(name.substring(0, dot) + "-" + number + name.substring(dot));
-  }
-
-  /** From the environment, because asking the resolver can take many seconds on macOS. */
-  private static String hostName() {
-    return Objects.requireNonNullElse(SystemUtils.getHostName(), "localhost");
   }
 
   void testStarted(Run run) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
 import labkit.events.Harm;
+import labkit.events.Notice;
 import labkit.events.RecordedRun;
 import labkit.events.Report;
 import labkit.events.Report.Role;
@@ -33,6 +34,18 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
    */
   public static RunEvidence collect() {
     return new RunEvidence(RecordedRun.latest(), TestOutput.explanation());
+  }
+
+  /**
+   * Prints a note about the latest run, and adds it to those that a multi-seed report summarizes.
+   */
+  static void addNote(Notice note) {
+    RecordedRun.latest().ifPresent(run -> run.log().details().warn(note));
+    TestOutput.printNote(note.line());
+  }
+
+  static void addNote(String text) {
+    addNote(Notice.note(text));
   }
 
   public Optional<EventLog> log() {

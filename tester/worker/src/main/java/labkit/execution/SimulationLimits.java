@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * without JUnit, so such a class is refused; otherwise it could fail in real time and pass when
  * simulated.
  */
-final class SimulationLimits {
+public final class SimulationLimits {
 
   private static final String JUNIT = "org.junit.jupiter.";
   private static final String USE_REAL_TIME =
@@ -35,7 +35,7 @@ final class SimulationLimits {
   private SimulationLimits() {}
 
   /** The first reason why a class, or one whose tests it includes, cannot be simulated. */
-  static Optional<String> firstObstacle(Class<?> testClass) {
+  public static Optional<String> firstObstacle(Class<?> testClass) {
     List<LoadedTest> tests = TestFinder.load(testClass);
     return TestFinder.withIncluded(testClass).stream()
         .flatMap(

@@ -108,7 +108,7 @@ public final class TestFinder {
 
   /**
    * The class's tests. Only a script test class lists explorations. To check that it can be
-   * simulated, see {@link #whyNotSimulated}.
+   * simulated, see {@link SimulationLimits}.
    */
   public static List<TestMethod> forSimulation(Class<?> testClass) {
     return load(testClass).stream()
@@ -145,10 +145,5 @@ public final class TestFinder {
 
   private static String part(TestMethod test) {
     return TestName.of(test.name()).part();
-  }
-
-  /** Why a test class cannot be simulated; empty if it can. */
-  public static Optional<String> whyNotSimulated(Class<?> testClass) {
-    return SimulationLimits.firstObstacle(testClass);
   }
 }

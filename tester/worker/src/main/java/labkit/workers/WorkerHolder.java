@@ -1,6 +1,5 @@
 package labkit.workers;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.apache.commons.lang3.function.FailableSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +43,6 @@ public final class WorkerHolder implements AutoCloseable {
       discard();
     }
     return next;
-  }
-
-  /** The CPU time that the current worker has used; zero if there is none. */
-  public Duration cpuTime() {
-    return current().map(Worker::cpuTime).orElse(Duration.ZERO);
   }
 
   public synchronized void discard() {

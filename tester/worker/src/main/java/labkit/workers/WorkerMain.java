@@ -23,6 +23,7 @@ import labkit.execution.FailureText;
 import labkit.execution.JUnitTestExecutor;
 import labkit.execution.ScriptSupport;
 import labkit.execution.SimulatedTestExecutor;
+import labkit.execution.SimulationLimits;
 import labkit.execution.TestExecutor;
 import labkit.execution.TestFinder;
 import labkit.execution.TestMethod;
@@ -190,7 +191,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         Simulation.raceDetectionOffReason()
             .filter(_ -> simulation.raceDetection() != WorkerSetup.RaceDetection.OFF)
             .map(reason -> "-race: " + reason)
-            .or(() -> TestFinder.whyNotSimulated(testClass));
+            .or(() -> SimulationLimits.firstObstacle(testClass));
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
     }

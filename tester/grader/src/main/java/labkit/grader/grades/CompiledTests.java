@@ -25,6 +25,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.UsageException;
+import labkit.execution.SimulationLimits;
 import labkit.execution.TestFinder;
 import labkit.files.CacheFolder;
 import labkit.files.FileChecksum;
@@ -53,7 +54,7 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
       for (Lab lab : labs) {
         Class<?> type = Class.forName(lab.testClass(), /* initialize= */ false, loader);
         byLab.put(
-            lab, new LabTests(TestFinder.withOrigins(type), TestFinder.whyNotSimulated(type)));
+            lab, new LabTests(TestFinder.withOrigins(type), SimulationLimits.firstObstacle(type)));
       }
     } catch (ClassNotFoundException e) {
       throw new UsageException(
