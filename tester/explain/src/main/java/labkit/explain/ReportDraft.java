@@ -1,5 +1,6 @@
 package labkit.explain;
 
+import labkit.CpuTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ReportDraft {
 
   private final WorkerSetup setup;
   private final Task task;
-  private final long startCpuNanos = Reruns.cpuNanos();
+  private final long startCpuNanos = CpuTime.nanos();
 
   private Duration runCpuTime = Duration.ZERO;
   private @Nullable Failure failure;
@@ -66,7 +67,7 @@ final class ReportDraft {
   void begin(Verdict verdict) {
     evidence = verdict.evidence();
     failure = verdict.failure();
-    runCpuTime = Duration.ofNanos(Reruns.cpuNanos() - startCpuNanos);
+    runCpuTime = Duration.ofNanos(CpuTime.nanos() - startCpuNanos);
     failure().ifPresent(this::saveFailure);
   }
 

@@ -1,7 +1,6 @@
 package labkit.grader;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
+import labkit.CpuTime;
 import java.time.Duration;
 import java.util.Optional;
 import labkit.grader.grades.PlainText;
@@ -42,12 +41,11 @@ final class MachineWatch {
 
   /** A thread that mostly sleeps is woken on time even under load, so this one has to spin. */
   static double measureShareOfCore() {
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long cpuBefore = threads.getCurrentThreadCpuTime();
+    long cpuBefore = CpuTime.nanos();
     long start = System.nanoTime();
     while (System.nanoTime() - start < PROBE_TIME.toNanos()) {
       Thread.onSpinWait();
     }
-    return (double) (threads.getCurrentThreadCpuTime() - cpuBefore) / (System.nanoTime() - start);
+    return (double) (CpuTime.nanos() - cpuBefore) / (System.nanoTime() - start);
   }
 }

@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import labkit.CpuTime;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -84,7 +85,7 @@ public final class CostWatch {
   static @Nullable CostWatch onRunStarted() {
     CostWatch watch = active;
     if (watch != null) {
-      watch.lastCpuNanos = Scheduler.cpuNanos();
+      watch.lastCpuNanos = CpuTime.nanos();
     }
     return watch;
   }
@@ -117,7 +118,7 @@ public final class CostWatch {
   }
 
   private void countCpuTime() {
-    long now = Scheduler.cpuNanos();
+    long now = CpuTime.nanos();
     usedNanos += now - lastCpuNanos;
     lastCpuNanos = now;
   }

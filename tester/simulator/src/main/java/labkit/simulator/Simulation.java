@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import labkit.CpuTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -156,7 +157,7 @@ public final class Simulation {
     cpuDeadlineNanos =
         limit == null
             ? OptionalLong.empty()
-            : OptionalLong.of(Scheduler.cpuNanos() + limit.toNanos());
+            : OptionalLong.of(CpuTime.nanos() + limit.toNanos());
   }
 
   /** Repeats a run to collect stack traces for the races that it found. */

@@ -1,6 +1,5 @@
 package labkit.verdict;
 
-import java.lang.management.ManagementFactory;
 import java.util.Objects;
 import java.util.Optional;
 import labkit.cluster.RunSettings;
@@ -64,10 +63,5 @@ public final class Reruns {
 
   private Attempt judged(SimulatedTestExecutor.Rerun run) {
     return new Attempt(run.outcome(), run.evidence(), judge.failureOfRerun(task, run));
-  }
-
-  /** The CPU time of this thread, which runs all simulated threads. */
-  public static long cpuNanos() {
-    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 }
