@@ -1,5 +1,8 @@
 package simulated;
 
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.BlockingQueue;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -52,6 +55,31 @@ public final class FailedCalls {
       if (isDone != null) {
         isDone[0] = true;
       }
+    }
+  }
+
+  /** Keeps its waiters on the thread of an event loop. */
+  public static final class EventLoop {
+    private final Map<Integer, CountDownLatch> waiters = new HashMap<>();
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+
+    public void run() throws InterruptedException {
+      while (true) {
+        tasks.take().run();
+      }
+    }
+
+    public void submit(int index) throws InterruptedException {
+      CountDownLatch done = new CountDownLatch(1);
+      tasks.add(() -> waiters.put(index % 10, done)); // one bug: two indexes can share a slot
+      done.await();
+    }
+
+    public void stop() {
+      tasks.add(() -> {
+        waiters.clear(); // another: this comes too early
+        waiters.values().forEach(CountDownLatch::countDown);
+      });
     }
   }
 

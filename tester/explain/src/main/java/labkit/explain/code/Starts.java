@@ -116,11 +116,8 @@ record Starts(Recording recording, Symptom symptom) {
   }
 
   private List<Origin> ignoredReply() {
-    Subject subject = symptom.question.subject();
-    return subject
-        .party()
-        .filter(it -> it.server().isEmpty())
-        .flatMap(_ -> retryOfFailedCall())
+    return retryOfFailedCall()
+        .filter(_ -> symptom.isClerksFault())
         .map(it -> new Origin(new Visit(it), "tested the reply, and sent the request again"))
         .stream()
         .toList();
@@ -168,16 +165,16 @@ record Starts(Recording recording, Symptom symptom) {
     if (wait == null) {
       return List.of();
     }
-    int first = wait.outermostCall().first.number;
-    for (Step own : recording.steps.reversed()) {
+    Step.Call call = wait.outermostCall();
+    for (Step own : recording.between(call.first.number, Integer.MAX_VALUE).reversed()) {
       Cell.Write stored = own.write;
-      if (own.thread == wait.thread
-          && own.number >= first
-          && stored != null
+      if (stored != null
           && stored.cell().isEntry
-          && own.site.method.packageName().equals(wait.site.method.packageName())) {
+          && !stored.method().startsWith("remove")
+          && own.site.method.packageName().equals(wait.site.method.packageName())
+          && own.worksFor(call::equals)) {
         Optional<Cell.Write> taken =
-            stored.cell().firstChangeAfter(own).filter(it -> it.step().thread != wait.thread);
+            stored.cell().firstChangeAfter(own).filter(it -> !it.step().worksFor(call::equals));
         if (taken.isPresent()) {
           Visit registration = new Visit(wait).then(own);
           return List.of(
@@ -271,6 +268,9 @@ record Starts(Recording recording, Symptom symptom) {
       return Optional.empty();
     }
     Visit visit = new Visit(value.step);
+    if (symptom.isClerksFault()) { // even if it has only passed on what a server had computed
+      return Optional.of(visit);
+    }
     for (int i = 0;
         i < Value.MAX_CHAIN_LENGTH && value.origin == CodeTrace.Origin.COPY && value.from != null;
         i++) {

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.util.function.Predicate;
 import java.lang.classfile.Opcode;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,6 +196,17 @@ final class Step {
       outer = outer.caller;
     }
     return outer.call;
+  }
+
+  /** Whether it does the work of such a call, which may have handed it to another thread. */
+  boolean worksFor(Predicate<Call> isWanted) {
+    return chain(it -> it.caller)
+        .anyMatch(step ->
+            isWanted.test(step.call)
+                || step.allInputs().stream()
+                    .filter(it -> it.link == Link.ARGUMENT)
+                    .flatMap(it -> Stream.ofNullable(it.source))
+                    .anyMatch(it -> it.thread != step.thread && isWanted.test(it.outermostCall())));
   }
 
   /** The call in the solution that this step's method is running for, on the same thread. */

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -82,7 +83,6 @@ final class Suspects {
     this.symptom = symptom;
     facts = new Facts(recording, symptom, showsTimes);
     history = new History(recording, symptom);
-
     starts = new Starts(recording, symptom);
     origins = new ArrayList<>(starts.origins());
     addSlices();
@@ -150,6 +150,8 @@ final class Suspects {
     Step step = visit.step();
     if (!isOfAnotherCall(visit)
         && !isOfAnotherClerk(step)
+        && !isBystander(visit)
+        && (step.server < 0 || !symptom.isClerksFault())
         && (!starts.isDirectCall() || symptom.involves(step))
         && Facts.hasDecidingValue(visit)) {
       double strength =
@@ -187,6 +189,18 @@ final class Suspects {
         && step.chain(it -> it.caller).noneMatch(it -> it.call.equals(own.outermostCall()));
   }
 
+  /** Whether it works for a call beside the one that hangs, without affecting anything shared. */
+  private boolean isBystander(Visit visit) {
+    if (symptom.callEnd == null || visit.write() != null || visit.skip() != null) {
+      return false;
+    }
+    Step.Call own = symptom.callEnd.outermostCall();
+    Method entry = own.first.site.method;
+    return !own.hasReturned
+        && visit.step().worksFor(it -> it.first.site.method.equals(entry))
+        && !visit.step().worksFor(own::equals);
+  }
+
   /** On a server that the failure names, and since its last restart. */
   private boolean isInFocus(Step step) {
     return symptom.involves(step) && !recording.isBeforeRestart(step);
@@ -199,14 +213,15 @@ final class Suspects {
       return describe(conclusive);
     }
     List<Lead> leads = new ArrayList<>(describe(origins));
-    boolean hasOneOrigin = leads.size() == 1;
-
+    Optional<Visit> writer =
+        leads.size() == 1 ? Starts.lastWriter(origins.getFirst().visit()) : Optional.empty();
+    // If a server's own state has caused an exception, other servers' lines are far-fetched.
+    Optional<Step> cause = writer.filter(_ -> symptom.thrown != null).map(Visit::step);
     guesses()
+        .filter(it -> cause.stream().allMatch(own -> own.server == it.step().server))
         .limit(Math.max(0, MAX_LINES - leads.size()))
         .forEach(it -> facts.describe(it, "").ifPresent(leads::add));
-    if (hasOneOrigin) {
-      Starts.lastWriter(origins.getFirst().visit()).ifPresent(it -> preferWriter(it, leads));
-    }
+    writer.ifPresent(it -> preferWriter(it, leads));
     return leads.stream().limit(MAX_LINES).toList();
   }
 

@@ -34,6 +34,15 @@ final class Symptom {
     this.question = question;
   }
 
+  boolean isClerksFault() {
+    return question
+        .subject()
+        .party()
+        .or(() -> question.violation().flatMap(it -> it.subjects().party()))
+        .filter(it -> it.server().isEmpty())
+        .isPresent();
+  }
+
   /** Clients always count, and so does every server if the symptom names none. */
   boolean involves(Step step) {
     return step.server < 0 || servers.isEmpty() || servers.contains(step.server);

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import org.apache.commons.lang3.function.FailableConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -130,6 +131,30 @@ class FailedCallLinesTest {
         .startsWith("Waiters.giveUp: called remove() on waiters")
         .endsWith("index = 3");
     assertThat(leads.getLast()).startsWith("Waiters.submit: the waiting call stored that entry");
+  }
+
+  @Test
+  void findsAnEntryThatAnotherThreadStoredForTheWaitingCall() {
+    assertThat(leadsOnEventLoop(rsm -> runOn(0, () -> rsm.submit(13))))
+        .satisfiesExactly(
+            it -> assertThat(it).contains("submit: called put() on waiters", "index = 13"),
+            it -> assertThat(it).contains("submit: the waiting call stored that", "index = 3"));
+    assertThat(leadsOnEventLoop(rsm -> runOn(0, rsm::stop)))
+        .satisfiesExactly(
+            it -> assertThat(it).contains("stop: called clear() on waiters"),
+            it -> assertThat(it).contains("submit: the waiting call stored that entry"));
+  }
+
+  private static List<String> leadsOnEventLoop(
+      FailableConsumer<FailedCalls.EventLoop, InterruptedException> afterSubmit) {
+    return leads(
+        directCall("submit"),
+        _ -> {
+          FailedCalls.EventLoop rsm = new FailedCalls.EventLoop();
+          runOn(0, rsm::run);
+          runOn(0, () -> rsm.submit(3));
+          afterSubmit.accept(rsm);
+        });
   }
 
   @Test

@@ -122,6 +122,7 @@ public final class ClerkRules {
             reportViolation(ViolationKind.ERR_MAYBE_WITHOUT_RETRY)
                 .withdrawnIf(() -> sends.intValue() > 1)
                 .involvingKey(call.called.key())
+                .blamingClerkOf(call.called.client())
                 .because("%s", describe(call));
           }
         }
@@ -148,6 +149,9 @@ public final class ClerkRules {
               .changedReply(client)
               .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, errorText))
               .involvingKey(call.called.key());
+      if (sendCount > 1 && !requestIds.usesRequestIds(client)) {
+        evidence.blamingClerkOf(client);
+      }
       if (!facts.mayHaveDuplicates()) {
         reportViolation(evidence).because("%s%s", observation, advice);
       } else if (sendCount > 1) { // the copy that was executed might be the network's

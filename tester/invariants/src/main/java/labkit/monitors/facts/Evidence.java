@@ -1,5 +1,6 @@
 package labkit.monitors.facts;
 
+import labkit.events.Caller;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -121,6 +122,12 @@ public final class Evidence {
 
   public Evidence involvingKey(String key) {
     subjects = new Subject(subjects.servers(), subjects.indexes(), List.of(key));
+    return this;
+  }
+
+  /** Says that the servers have done nothing wrong. Call this after naming entries and keys. */
+  public Evidence blamingClerkOf(int client) {
+    subjects = subjects.blaming(Caller.client(client));
     return this;
   }
 
