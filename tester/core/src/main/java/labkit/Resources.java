@@ -2,8 +2,10 @@ package labkit;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.Properties;
 
 /** Reads files from the class path. A name has no leading slash: {@code labkit/version.txt}. */
 public final class Resources {
@@ -27,5 +29,20 @@ public final class Resources {
   /** The text of a file without which the kit is incomplete. */
   public static String requiredText(String name) {
     return text(name).orElseThrow(() -> new IllegalStateException("the kit has no " + name));
+  }
+
+  /** The same for a name that is relative to the package of the class that owns the file. */
+  public static String text(Class<?> owner, String name) {
+    return requiredText(owner.getPackageName().replace('.', '/') + "/" + name);
+  }
+
+  public static Properties properties(Class<?> owner, String name) {
+    Properties properties = new Properties();
+    try {
+      properties.load(Reader.of(text(owner, name)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return properties;
   }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;
+import labkit.Resources;
 import labkit.files.AtomicFile;
-import labkit.files.Resources;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**

@@ -1,8 +1,8 @@
 package labkit.grader.student;
 
 import java.util.Properties;
+import labkit.Resources;
 import labkit.TestName;
-import labkit.files.Resources;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /** How much CPU time each of the kit's tests takes for each bug that it is known to catch. */
