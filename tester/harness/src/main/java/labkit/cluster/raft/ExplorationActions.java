@@ -124,9 +124,9 @@ public final class ExplorationActions implements ScriptPlay.Performer {
         stallServer = server;
       }
       case EndStall() -> endStall();
-      case HoldAll link -> network.heldLinks.add(link);
-      case HoldRequests kind -> network.heldLinks.add(kind);
-      case StopHolding() -> network.heldLinks.stopHolding();
+      case HoldAll link -> network.held.add(link);
+      case HoldRequests kind -> network.held.add(kind);
+      case StopHolding() -> network.held.stopHolding();
       case Put put when script.has(ExpectRecovery.class) -> startCheckedPut(put);
       case ExpectOneLeaderPerTerm() -> checkLeaders();
       case SetClock(int server, boolean isSlow) -> {
