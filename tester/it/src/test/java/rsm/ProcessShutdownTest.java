@@ -114,7 +114,7 @@ class ProcessShutdownTest {
             ledgers.servers().killAll();
           });
     } finally {
-      NodePool.shared().resize(0);
+      NodePool.resize(0);
     }
   }
 }

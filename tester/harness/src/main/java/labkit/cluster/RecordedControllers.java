@@ -33,62 +33,55 @@ public final class RecordedControllers {
 
   /** Wraps a controller to record its calls under the client that owns the connections. */
   public ShardController record(ClientConnections connections, ShardController controller) {
-    return new Recorded(operations, livelocks, requirements, connections.client(), controller);
+    int client = connections.client();
+    return new ShardController() {
+      @Override
+      public void initConfig(ShardConfig first) {
+        call(
+            OperationText.initConfig(first.num(), first.groups().keySet()),
+            new Request.Configure(/* isInitial= */ true, groupsOf(first)),
+            () -> controller.initConfig(first));
+      }
+
+      @Override
+      public void initController() {
+        call(
+            OperationText.INIT_CONTROLLER,
+            Request.Simple.INIT_CONTROLLER,
+            controller::initController);
+      }
+
+      @Override
+      public ShardConfig query() {
+        OperationRecorder.Running running =
+            operations.call(client, "query()", Request.Simple.OTHER);
+        Optional<IntConsumer> check = requirements.map(it -> it.onQuery(client));
+        // answered() fails the test if the result is null.
+        ShardConfig found = CheckFailedError.answered(controller.query(), "a controller's query()");
+        running.doneWith("configuration " + found.num());
+        check.ifPresent(it -> it.accept(found.num()));
+        return found;
+      }
+
+      @Override
+      public void changeConfigTo(ShardConfig next) {
+        call(
+            OperationText.changeConfigTo(next.num(), next.groups().keySet()),
+            new Request.Configure(/* isInitial= */ false, groupsOf(next)),
+            () -> controller.changeConfigTo(next));
+      }
+
+      private void call(String what, Request request, Runnable call) {
+        OperationRecorder.Running running = operations.call(client, what, request);
+        livelocks.onControllerCalled(client, what);
+        call.run();
+        livelocks.onReturned(client);
+        running.doneWith("done");
+      }
+    };
   }
 
-  private record Recorded(
-      OperationRecorder operations,
-      LivelockDetector livelocks,
-      Optional<RequirementMonitor> requirements,
-      int client,
-      ShardController controller)
-      implements ShardController {
-
-    @Override
-    public void initConfig(ShardConfig first) {
-      call(
-          OperationText.initConfig(first.num(), first.groups().keySet()),
-          new Request.Configure(/* isInitial= */ true, groupsOf(first)),
-          () -> controller.initConfig(first));
-    }
-
-    @Override
-    public void initController() {
-      call(
-          OperationText.INIT_CONTROLLER,
-          Request.Simple.INIT_CONTROLLER,
-          controller::initController);
-    }
-
-    @Override
-    public ShardConfig query() {
-      OperationRecorder.Running running = operations.call(client, "query()", Request.Simple.OTHER);
-      Optional<IntConsumer> check = requirements.map(it -> it.onQuery(client));
-      // answered() fails the test if the result is null.
-      ShardConfig found = CheckFailedError.answered(controller.query(), "a controller's query()");
-      running.doneWith("configuration " + found.num());
-      check.ifPresent(it -> it.accept(found.num()));
-      return found;
-    }
-
-    @Override
-    public void changeConfigTo(ShardConfig next) {
-      call(
-          OperationText.changeConfigTo(next.num(), next.groups().keySet()),
-          new Request.Configure(/* isInitial= */ false, groupsOf(next)),
-          () -> controller.changeConfigTo(next));
-    }
-
-    private static List<Integer> groupsOf(ShardConfig config) {
-      return config.groups().keySet().stream().sorted().toList();
-    }
-
-    private void call(String what, Request request, Runnable call) {
-      OperationRecorder.Running running = operations.call(client, what, request);
-      livelocks.onControllerCalled(client, what);
-      call.run();
-      livelocks.onReturned(client);
-      running.doneWith("done");
-    }
+  private static List<Integer> groupsOf(ShardConfig config) {
+    return config.groups().keySet().stream().sorted().toList();
   }
 }

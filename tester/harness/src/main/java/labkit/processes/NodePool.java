@@ -16,38 +16,32 @@ import java.util.List;
  */
 public final class NodePool {
 
-  private static final NodePool SHARED = new NodePool();
-
-  // Guarded by this.
-  private final Deque<NodeProcess> idle = new ArrayDeque<>();
-  private int targetSize;
-  private int inUse;
+  // Guarded by the class.
+  private static final Deque<NodeProcess> IDLE = new ArrayDeque<>();
+  private static int targetSize;
+  private static int inUse;
 
   private NodePool() {}
 
-  public static NodePool shared() {
-    return SHARED;
-  }
-
   /** Sets the target number of processes, idle or in use. Starts or closes idle ones to meet it. */
-  public synchronized void resize(int processes) {
+  public static synchronized void resize(int processes) {
     targetSize = processes;
-    while (!idle.isEmpty() && idle.size() + inUse > targetSize) {
-      idle.removeLast().close();
+    while (!IDLE.isEmpty() && IDLE.size() + inUse > targetSize) {
+      IDLE.removeLast().close();
     }
     refill();
   }
 
-  public synchronized NodeProcess take() {
-    NodeProcess next = idle.pollFirst();
+  public static synchronized NodeProcess take() {
+    NodeProcess next = IDLE.pollFirst();
     while (next != null && !next.isAlive()) {
       next.close();
-      next = idle.pollFirst();
+      next = IDLE.pollFirst();
     }
     NodeProcess process = next == null ? startProcess(List.of()) : next;
     inUse++;
     targetSize = Math.max(targetSize, inUse);
-    process.onExit(this::onProcessExited);
+    process.onExit(NodePool::onProcessExited);
     return process;
   }
 
@@ -56,16 +50,16 @@ public final class NodePool {
     return NodeProcess.start(NodeCommand.withFlags(flags));
   }
 
-  private synchronized void onProcessExited() {
+  private static synchronized void onProcessExited() {
     inUse--;
     if (!NodeCommand.isForGrader()) {
       refill();
     }
   }
 
-  private synchronized void refill() {
-    while (idle.size() + inUse < targetSize) {
-      idle.addLast(startProcess(List.of()));
+  private static synchronized void refill() {
+    while (IDLE.size() + inUse < targetSize) {
+      IDLE.addLast(startProcess(List.of()));
     }
   }
 }

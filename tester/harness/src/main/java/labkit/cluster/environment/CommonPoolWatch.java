@@ -22,11 +22,7 @@ public final class CommonPoolWatch implements AutoCloseable {
   private final Thread thread;
   private volatile Optional<String> note = Optional.empty();
 
-  public CommonPoolWatch() {
-    this(ForkJoinPool.commonPool());
-  }
-
-  CommonPoolWatch(ForkJoinPool pool) {
+  public CommonPoolWatch(ForkJoinPool pool) {
     this.pool = pool;
     thread = Thread.ofPlatform().daemon().name("common-pool-watch").start(this::watch);
   }
@@ -83,7 +79,7 @@ public final class CommonPoolWatch implements AutoCloseable {
   private static Optional<String> blockedAt(Thread worker) {
     Thread.State state = worker.getState();
     boolean isWaiting = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
-    return isWaiting && AllThreads.holderOfLockFor(worker).isEmpty()
+    return isWaiting && LockWaits.holderFor(worker).isEmpty()
         ? UserCode.innermostLine(worker.getStackTrace())
         : Optional.empty();
   }

@@ -20,10 +20,10 @@ public final class GuaranteeChecker implements ServerObserver {
   private static final List<Duration> CLOSE_POLLS =
       List.of(Duration.ZERO, Duration.ofNanos(100_000), Duration.ofNanos(400_000));
 
-  private final ObservedGroup group;
-  private final SizeRule size;
-  private final DurabilityRule durability;
+  public final ObservedGroup group;
   public final SafetyRules safety;
+  public final SizeRule size;
+  private final DurabilityRule durability;
 
   public GuaranteeChecker(Cluster cluster) {
     group = new ObservedGroup(cluster);
@@ -57,33 +57,9 @@ public final class GuaranteeChecker implements ServerObserver {
                 });
   }
 
-  public void setMaxRaftState(int bytes) {
-    size.setLimit(bytes);
-  }
-
-  public void changeMaxRaftState(int bytes) {
-    size.setLimitOfNextStart(bytes);
-  }
-
   public void onKill(int server) {
     group.cluster.run().requirements().ifPresent(it -> it.onStopped(server));
     group.server(server).isRunning = false;
-  }
-
-  public void setVoters(Collection<Integer> voters) {
-    group.voters.retainAll(voters);
-  }
-
-  public void onRemovalRequested(int server) {
-    group.possiblyRemoved.add(server);
-  }
-
-  public void onRemoved(int server) {
-    group.voters.remove(server);
-  }
-
-  public void onPromoted(int server) {
-    group.voters.add(server);
   }
 
   @Override

@@ -15,7 +15,7 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /** What {@link GuaranteeChecker} knows about the servers. Reading it runs none of their code. */
-final class ObservedGroup extends GroupProgress {
+public final class ObservedGroup extends GroupProgress {
 
   /** Enough for any rule, unless a follower has to backtrack over a long log. */
   private static final Duration TIME_FOR_A_CHECK = Duration.ofSeconds(20);
@@ -52,9 +52,9 @@ final class ObservedGroup extends GroupProgress {
   final List<Server> servers = new ArrayList<>();
 
   /** The voters after the last change that is known to be committed. */
-  final Set<Integer> voters;
+  public final Set<Integer> voters;
 
-  final Set<Integer> possiblyRemoved = new TreeSet<>();
+  public final Set<Integer> possiblyRemoved = new TreeSet<>();
 
   /** Whether any server has started for a second time. */
   boolean hasRestarted;

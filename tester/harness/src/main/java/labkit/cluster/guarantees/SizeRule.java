@@ -14,7 +14,7 @@ import labkit.events.Harm;
  * entries or a few large ones can exceed any limit, so a server is at fault only if it has gone on
  * executing commands without compacting its log.
  */
-final class SizeRule {
+public final class SizeRule {
 
   private static final int MAX_COMMANDS_OVER_LIMIT = 25;
 
@@ -28,12 +28,12 @@ final class SizeRule {
     this.group = group;
   }
 
-  void setLimit(int bytes) {
+  public void setLimit(int bytes) {
     setLimitOfNextStart(bytes);
     group.servers.forEach(this::onStart);
   }
 
-  void setLimitOfNextStart(int bytes) {
+  public void setLimitOfNextStart(int bytes) {
     limitOfNextStart = bytes;
   }
 

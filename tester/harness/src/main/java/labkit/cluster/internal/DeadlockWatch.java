@@ -19,7 +19,7 @@ import labkit.cluster.environment.RealTimeDeadlock.Kind;
  */
 final class DeadlockWatch implements AutoCloseable {
 
-  private static final Duration PERIOD = Duration.ofSeconds(5);
+  static final Duration PERIOD = Duration.ofSeconds(5);
 
   /** A chain counts as a deadlock after this many periods without an event that shows progress. */
   private static final int QUIET_PERIODS = 2;
@@ -30,10 +30,6 @@ final class DeadlockWatch implements AutoCloseable {
   private final RunParts run;
   private final Duration period;
   private final Thread thread;
-
-  DeadlockWatch(RunParts run) {
-    this(run, PERIOD);
-  }
 
   DeadlockWatch(RunParts run, Duration period) {
     this.run = run;

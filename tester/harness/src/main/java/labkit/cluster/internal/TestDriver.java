@@ -3,6 +3,7 @@ package labkit.cluster.internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.environment.ClusterControl;
 import labkit.cluster.environment.CommonPoolWatch;
@@ -98,8 +99,8 @@ public final class TestDriver {
 
   private void runInRealTime(Executable body) throws Throwable {
     try (StallWatch stalls = new StallWatch();
-        CommonPoolWatch commonPool = new CommonPoolWatch();
-        DeadlockWatch _ = new DeadlockWatch(parts)) {
+        CommonPoolWatch commonPool = new CommonPoolWatch(ForkJoinPool.commonPool());
+        DeadlockWatch _ = new DeadlockWatch(parts, DeadlockWatch.PERIOD)) {
       // Use a platform thread, so that spinning virtual threads cannot starve it.
       Thread bodyThread = startBody(Thread.ofPlatform().daemon(), body);
       Throwable failure;

@@ -170,7 +170,7 @@ public final class RequirementMonitor {
     switch (entry.event()) {
       case Event.Sent sent -> onSent(sent, nanos);
       case Event.Delivered(long rpc, int _) -> onDelivered(rpc, nanos);
-      case Event.Answered(long rpc, int _, var _) -> onAnswered(rpc, nanos);
+      case Event.Answered(long rpc, int _, var _) -> traffic.onAnswered(rpc, nanos);
       case Event.Arrived(long rpc, Caller _) -> onArrived(rpc, nanos);
       case Event.Lost(long rpc, Caller _, var _) -> traffic.onLost(rpc, nanos);
       case Event.Redelivered(Event.Sent copy) -> onRedelivered(copy, nanos);
@@ -265,13 +265,6 @@ public final class RequirementMonitor {
       }
     }
     traffic.onDelivered(flight, nanos);
-  }
-
-  private void onAnswered(long rpc, long nanos) {
-    Traffic.Flight flight = traffic.flight(rpc);
-    if (flight != null) {
-      traffic.onAnswered(flight, nanos);
-    }
   }
 
   private void onArrived(long rpc, long nanos) {

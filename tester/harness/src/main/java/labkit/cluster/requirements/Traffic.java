@@ -56,9 +56,12 @@ final class Traffic {
     flight.isInHandler = true;
   }
 
-  void onAnswered(Flight flight, long nanos) {
-    flight.isInHandler = false;
-    flight.departedNanos = nanos;
+  void onAnswered(long rpc, long nanos) {
+    Flight flight = flights.get(rpc);
+    if (flight != null) {
+      flight.isInHandler = false;
+      flight.departedNanos = nanos;
+    }
   }
 
   void onArrived(long rpc, Flight flight, long nanos) {

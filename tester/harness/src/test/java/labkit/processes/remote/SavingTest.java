@@ -49,15 +49,14 @@ class SavingTest {
             saveAndKill();
           }
         });
-    NodePool.shared().resize(0);
+    NodePool.resize(0);
   }
 
   private void saveAndKill() throws Exception {
     Files.deleteIfExists(Saving.RETURNED);
     List<Throwable> failures = new ArrayList<>();
     Persister disk = new Persister();
-    RemoteNode node =
-        new RemoteNode(TestRun.current(), "kills", NodePool.shared().take(), failures::add);
+    RemoteNode node = new RemoteNode(TestRun.current(), "kills", NodePool.take(), failures::add);
     node.awaitReady();
     RaftPeer _ =
         node.load(RaftPeer.Factory.class, new byte[0], List.of(), false)

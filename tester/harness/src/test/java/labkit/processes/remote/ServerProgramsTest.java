@@ -65,7 +65,7 @@ class ServerProgramsTest {
               cluster.servers().start(0);
               answers.add(end.call("Server.ask", new Start(0), Started.class).orElseThrow());
             });
-    NodePool.shared().resize(0);
+    NodePool.resize(0);
     assertThat(outcome.failure()).isEmpty();
     return outcome.output();
   }

@@ -35,6 +35,6 @@ class ClerkProcessTest {
                 .startsWith("clients: ");
           }
         });
-    NodePool.shared().resize(0);
+    NodePool.resize(0);
   }
 }
