@@ -29,31 +29,24 @@ import java.util.concurrent.RecursiveTask;
  * <p>Only direct subclasses are recognized. An override in an indirect subclass is missed unless it
  * calls its superclass's method.
  */
-final class TaskSubclassInstrumenter {
+record TaskSubclassInstrumenter(ClassDesc superclass) {
 
   private static final MethodTypeDesc TAKES_THROWABLE =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable);
   private static final MethodTypeDesc TAKES_THREAD_AND_THROWABLE =
       TAKES_THROWABLE.insertParameterTypes(0, TaskCall.describe(Thread.class));
 
+  private static final ClassDesc THREAD_GROUP = TaskCall.describe(ThreadGroup.class);
   private static final Set<ClassDesc> TASK_CLASSES =
       TaskCall.describeAll(
           RecursiveAction.class, RecursiveTask.class, CountedCompleter.class, ForkJoinTask.class);
   private static final Set<String> COMPUTE_METHODS = Set.of("compute", "exec");
 
-  private final boolean isForkJoinTask;
-  private final boolean isThreadGroup;
-
-  private TaskSubclassInstrumenter(ClassModel model) {
-    ClassDesc parent = model.superclass().map(ClassEntry::asSymbol).orElse(ConstantDescs.CD_Object);
-    isForkJoinTask = TASK_CLASSES.contains(parent);
-    isThreadGroup = parent.equals(TaskCall.describe(ThreadGroup.class));
-  }
-
   /** Returns the instrumented class, or empty if it has no such methods. */
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     ClassModel model = classFile.parse(bytes);
-    TaskSubclassInstrumenter rewriter = new TaskSubclassInstrumenter(model);
+    ClassDesc parent = model.superclass().map(ClassEntry::asSymbol).orElse(ConstantDescs.CD_Object);
+    TaskSubclassInstrumenter rewriter = new TaskSubclassInstrumenter(parent);
     return model.methods().stream().anyMatch(rewriter::shouldRewrite)
         ? Optional.of(
             classFile.transformClass(
@@ -64,12 +57,12 @@ final class TaskSubclassInstrumenter {
 
   private boolean shouldRewrite(MethodModel method) {
     boolean computes =
-        isForkJoinTask
+        TASK_CLASSES.contains(superclass)
             && !method.flags().has(AccessFlag.BRIDGE) // a bridge only calls the real method
             && COMPUTE_METHODS.contains(method.methodName().stringValue())
             && method.methodTypeSymbol().parameterCount() == 0;
     boolean handlesExceptions =
-        isThreadGroup
+        superclass.equals(THREAD_GROUP)
             && method.methodName().equalsString("uncaughtException")
             && method.methodTypeSymbol().equals(TAKES_THREAD_AND_THROWABLE);
     return method.code().isPresent() && (computes || handlesExceptions);
@@ -84,7 +77,7 @@ final class TaskSubclassInstrumenter {
   }
 
   private void emitInstrumented(CodeBuilder code, CodeModel body) {
-    if (isThreadGroup) {
+    if (superclass.equals(THREAD_GROUP)) {
       code.aload(1) // the thread
           .aload(2) // the exception
           .invokestatic(TaskCall.WATCHED_TASKS, "uncaught", TAKES_THREAD_AND_THROWABLE);

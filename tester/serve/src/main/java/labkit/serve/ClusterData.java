@@ -19,28 +19,16 @@ import labkit.serve.StateFormat.UnreadableException;
  * The cluster that a data folder holds. It decides whether a replica may join with the data that it
  * has: one that has forgotten a vote or an entry can make the cluster lose committed data (§5.2,
  * §5.4).
+ *
+ * @param initialProgress what the {@link ClusterFile} will start with; empty if it exists
+ * @param changedProgress the records of an existing {@link ClusterFile} that an {@link Upgrade}
+ *     will replace
  */
-final class ClusterData {
-
-  private final Layout layout;
-  private final UUID id;
-
-  /** What the {@link ClusterFile} will start with; empty if it exists. */
-  private final List<Progress> initialProgress;
-
-  /** The records of an existing {@link ClusterFile} that an {@link Upgrade} will replace. */
-  private final Map<Integer, Progress> changedProgress;
-
-  private ClusterData(
-      Layout layout,
-      UUID id,
-      List<Progress> initialProgress,
-      Map<Integer, Progress> changedProgress) {
-    this.layout = layout;
-    this.id = id;
-    this.initialProgress = initialProgress;
-    this.changedProgress = changedProgress;
-  }
+record ClusterData(
+    Layout layout,
+    UUID id,
+    List<Progress> initialProgress,
+    Map<Integer, Progress> changedProgress) {
 
   /** Returns what {@link #open} would find, without creating or changing anything. */
   static synchronized ClusterData inspect(Layout layout) throws ServeException {
@@ -166,14 +154,6 @@ final class ClusterData {
           "%s belongs to a cluster of size %s, not %s; use SERVERS=%s, or choose another DATA"
               .formatted(layout.data(), found, layout.servers(), found));
     }
-  }
-
-  Layout layout() {
-    return layout;
-  }
-
-  UUID id() {
-    return id;
   }
 
   /** Whether the folder holds no cluster yet. */

@@ -15,7 +15,7 @@ import raft.RaftPeer;
 import raft.RaftState;
 
 /** Executes requests with the solution's clerk, and translates the results into HTTP. */
-final class Operations {
+record Operations(int me, RaftPeer raft, StoreLimit limit, Clerks clerks, String advice) {
 
   /** How long a Put may keep losing to others. It gives up while its outcome is still known. */
   private static final Duration MAX_RETRY_TIME = HttpApi.TIMEOUT.minusSeconds(1);
@@ -25,12 +25,6 @@ final class Operations {
   private static final String PUT_UNKNOWN =
       "The outcome is unknown: the value may have been stored, or may still be. Read the key to"
           + " find out.";
-
-  private final int me;
-  private final RaftPeer raft;
-  private final StoreLimit limit;
-  private final Clerks clerks;
-  private final String advice;
 
   /** A request that is ready to run. Either {@link #release} or {@link #abandon} is called. */
   record Prepared(Supplier<Response> body, Clerks.Pooled clerk, String timeoutMessage) {
@@ -49,14 +43,6 @@ final class Operations {
       clerk.abandon();
       return Response.message(HttpStatus.TIMEOUT, timeoutMessage);
     }
-  }
-
-  Operations(int me, RaftPeer raft, StoreLimit limit, Clerks clerks, String advice) {
-    this.me = me;
-    this.raft = raft;
-    this.limit = limit;
-    this.clerks = clerks;
-    this.advice = advice;
   }
 
   Prepared prepare(Request request) {

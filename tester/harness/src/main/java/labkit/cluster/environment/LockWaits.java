@@ -29,26 +29,16 @@ import org.jspecify.annotations.Nullable;
  * <p>This needs {@code --add-opens java.base/java.util.concurrent.locks=ALL-UNNAMED}, which
  * build/jvm.args sets.
  */
-final class LockWaits {
+record LockWaits(Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
 
   private static final @Nullable Field LOCK_OWNER_FIELD = ownerField();
 
-  private final Collection<OwnedThread> threads;
-  private final Optional<InFlightRpcs> rpcs;
-
-  private LockWaits(Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
-    this.threads = threads;
-    this.rpcs = rpcs;
-  }
-
-  static WaitGraph<OwnedThread> graphOf(
-      Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
-    LockWaits finder = new LockWaits(threads, rpcs);
+  WaitGraph<OwnedThread> graph() {
     Map<OwnedThread, Wait<OwnedThread>> waits = new LinkedHashMap<>();
     for (OwnedThread owned : threads) {
       switch (owned.thread().getState()) {
-        case WAITING -> waits.put(owned, finder.waitOfParked(owned));
-        case BLOCKED -> waits.put(owned, finder.waitOfBlocked(owned));
+        case WAITING -> waits.put(owned, waitOfParked(owned));
+        case BLOCKED -> waits.put(owned, waitOfBlocked(owned));
         case NEW, RUNNABLE, TIMED_WAITING, TERMINATED -> {}
       }
     }

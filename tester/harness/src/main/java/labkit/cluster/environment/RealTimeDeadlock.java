@@ -49,7 +49,7 @@ public record RealTimeDeadlock(
   /** Finds the deadlocks among a test's threads, with cycles first. */
   public static List<RealTimeDeadlock> find(
       Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
-    WaitGraph<OwnedThread> graph = LockWaits.graphOf(threads, rpcs);
+    WaitGraph<OwnedThread> graph = new LockWaits(threads, rpcs).graph();
     List<RealTimeDeadlock> all = new ArrayList<>();
     graph.cycles().forEach(cycle -> all.add(cycle(cycle)));
     graph

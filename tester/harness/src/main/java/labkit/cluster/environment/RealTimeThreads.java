@@ -52,9 +52,8 @@ public final class RealTimeThreads {
             .map(it -> new Sample(it, it.thread().getState(), it.thread().getStackTrace()))
             .toList();
     List<Wait<OwnedThread>> lockWaits =
-        LockWaits.graphOf(threads, Optional.empty()).waits().values().stream()
-            .filter(wait -> wait.resource().isLock())
-            .toList();
+        new LockWaits(threads, Optional.empty())
+            .graph().waits().values().stream().filter(wait -> wait.resource().isLock()).toList();
     boolean isMonitorWanted = samples.stream().anyMatch(it -> it.state == Thread.State.BLOCKED);
     List<ThreadPosition> positions = new ArrayList<>();
     for (Sample sample : samples) {

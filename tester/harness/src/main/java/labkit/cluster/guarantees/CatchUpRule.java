@@ -16,8 +16,10 @@ import labkit.cluster.guarantees.ObservedGroup.Server;
  *
  * <p>Nothing more can be demanded: a new leader may not commit older entries until it has one of
  * its own (§5.4.2), even if a follower has already applied them.
+ *
+ * @param among the servers to check, which must all be able to reach each other
  */
-final class CatchUpRule {
+record CatchUpRule(ObservedGroup group, SafetyRules safety, Collection<Integer> among) {
 
   private static final Duration DEADLINE = Requirement.AGREEMENT.limit();
 
@@ -31,17 +33,6 @@ final class CatchUpRule {
 
   /** A server that has applied less than {@code goal}, which the leader of a term has reached. */
   private record Lag(int leader, int term, int goal, int server, int applied) {}
-
-  private final ObservedGroup group;
-  private final SafetyRules safety;
-  private final Collection<Integer> among;
-
-  /** Checks only the servers in {@code among}, which must all be able to reach each other. */
-  CatchUpRule(ObservedGroup group, SafetyRules safety, Collection<Integer> among) {
-    this.among = among;
-    this.group = group;
-    this.safety = safety;
-  }
 
   void check() throws InterruptedException {
     if (isCaughtUp() || !group.hasTimeToWait()) {

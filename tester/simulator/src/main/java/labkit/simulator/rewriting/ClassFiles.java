@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up supertypes and fields by parsing class files, without loading any class. A class is
  * <em>simulated</em> if the simulator rewrites it; see {@link CodeUnderTest}.
  */
-public final class ClassFiles {
+public record ClassFiles(ClassLoader loader) {
 
   /** What we need from a class file. {@code fields} maps name plus descriptor to access flags. */
   private record ClassInfo(
@@ -38,12 +38,6 @@ public final class ClassFiles {
   private static final ClassInfo UNKNOWN = new ClassInfo(false, null, List.of(), Map.of());
 
   private static final Map<String, ClassInfo> BY_INTERNAL_NAME = new HashMap<>();
-
-  private final ClassLoader loader;
-
-  public ClassFiles(ClassLoader loader) {
-    this.loader = loader;
-  }
 
   private ClassInfo info(String name) {
     synchronized (BY_INTERNAL_NAME) {
