@@ -60,7 +60,7 @@ final class Clerks {
 
     private KvClerk clerk() {
       if (clerk == null) {
-        clerk = factory.make(servers.stream().map(Cancelable::new).map(ClientEnd::over).toList());
+        clerk = factory.make(servers.stream().map(this::cancelable).map(ClientEnd::over).toList());
       }
       return clerk;
     }
@@ -77,25 +77,20 @@ final class Clerks {
       isAbandoned = true;
     }
 
-    private final class Cancelable implements Transport {
+    private Transport cancelable(Transport server) {
+      return new Transport() {
+        @Override
+        public byte @Nullable [] exchange(
+            String method, String argsType, String replyType, byte[] request)
+            throws InterruptedException {
+          return server.exchange(method, argsType, replyType, request);
+        }
 
-      private final Transport server;
-
-      Cancelable(Transport server) {
-        this.server = server;
-      }
-
-      @Override
-      public byte @Nullable [] exchange(
-          String method, String argsType, String replyType, byte[] request)
-          throws InterruptedException {
-        return server.exchange(method, argsType, replyType, request);
-      }
-
-      @Override
-      public boolean isClosed() {
-        return isAbandoned;
-      }
+        @Override
+        public boolean isClosed() {
+          return isAbandoned;
+        }
+      };
     }
   }
 }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import labkit.serve.StateFormat.Contents;
 import labkit.serve.StateFormat.UnreadableException;
 
-/** One replica's folder, locked against other processes until it is closed or the process dies. */
-final class DataFolder implements Closeable {
+/** Locks and reads one replica's folder. */
+final class DataFolder {
 
   /** Holds the owner's process ID. Windows cannot read locked bytes, so the lock lies beyond it. */
   private static final String LOCK_FILE = "lock";
@@ -28,14 +28,12 @@ final class DataFolder implements Closeable {
   /** Far more than a replica can write, and small enough to read into memory. */
   private static final long MAX_FILE_BYTES = 256 << 20;
 
-  private final FileChannel lock;
+  private DataFolder() {}
 
-  private DataFolder(FileChannel lock) {
-    this.lock = lock;
-  }
-
-  /** Creates the folder if necessary, and locks it. */
-  static DataFolder lock(Layout layout, int replica, Storage storage) throws ServeException {
+  /**
+   * Creates the folder if necessary, and locks it until the result is closed or the process dies.
+   */
+  static Closeable lock(Layout layout, int replica, Storage storage) throws ServeException {
     Path folder = layout.folder(replica);
     requireLockable(layout, replica);
     try {
@@ -48,7 +46,7 @@ final class DataFolder implements Closeable {
         throw inUse(folder);
       }
       file.truncate(0).write(US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
-      return new DataFolder(file);
+      return file;
     } catch (IOException e) {
       throw ServeException.cannotUse(folder, e);
     }
@@ -139,10 +137,5 @@ final class DataFolder implements Closeable {
     } catch (UnreadableException e) {
       throw e.toRefusal(file, Advice.forBadData(layout));
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    lock.close();
   }
 }

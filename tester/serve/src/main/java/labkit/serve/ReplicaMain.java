@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kvraft.KvClerk;
 import kvraft.KvService;
-import labkit.FileTree;
+import labkit.usercode.ClassList;
 import labkit.usercode.UserCode;
 import labrpc.NetworkClosedException;
 import org.apache.commons.lang3.exception.ExceptionUtils;
@@ -75,12 +75,11 @@ final class ReplicaMain {
    * {@code make clean} may have deleted it. A jar stays open, so it needs no such care.
    */
   private static void loadSolution() throws ServeException {
-    ClassLoader loader = ClassLoader.getSystemClassLoader();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       Path folder = Path.of(entry);
       if (Files.exists(folder.resolve("kvraft/KvServer.class"))) {
         try {
-          FileTree.files(folder).forEach(file -> load(folder.relativize(file).toString(), loader));
+          ClassList.namesIn(folder).forEach(ReplicaMain::load);
         } catch (IOException e) {
           throw ServeException.cannotUse(folder, e);
         }
@@ -88,11 +87,9 @@ final class ReplicaMain {
     }
   }
 
-  private static void load(String file, ClassLoader loader) {
+  private static void load(String name) {
     try {
-      if (file.endsWith(".class")) {
-        loader.loadClass(file.substring(0, file.lastIndexOf('.')).replace(File.separatorChar, '.'));
-      }
+      ClassLoader.getSystemClassLoader().loadClass(name.replace(File.separatorChar, '.'));
     } catch (ClassNotFoundException | LinkageError _) {
       // The service may never need this class. If it does, the error is reported then.
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class ClusterDataTest {
   private String run(Layout where, int replica, String... writes)
       throws IOException, ServeException {
     ClusterData cluster = ClusterData.open(where, storage);
-    try (DataFolder _ = DataFolder.lock(where, replica, storage);
+    try (Closeable _ = DataFolder.lock(where, replica, storage);
         Disk disk = Disk.open(cluster, replica, storage, notes::add, _ -> {})) {
       for (String write : writes) {
         disk.persister().append(write.getBytes(UTF_8));

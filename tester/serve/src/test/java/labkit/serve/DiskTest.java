@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class DiskTest {
 
   private void run(Storage storage, Use use) throws IOException, ServeException {
     ClusterData cluster = ClusterData.open(layout, storage);
-    try (DataFolder _ = DataFolder.lock(layout, 0, storage);
+    try (Closeable _ = DataFolder.lock(layout, 0, storage);
         Disk disk = Disk.open(cluster, 0, storage, _ -> {}, failures::add)) {
       use.of(disk);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -56,7 +57,7 @@ class UpgradeTest {
   private String run(int replica) throws IOException, ServeException {
     ClusterData.inspect(layout).admit(replica);
     ClusterData cluster = ClusterData.open(layout, storage);
-    try (DataFolder _ = DataFolder.lock(layout, replica, storage);
+    try (Closeable _ = DataFolder.lock(layout, replica, storage);
         Disk disk = Disk.open(cluster, replica, storage, _ -> {}, _ -> {})) {
       return new String(disk.persister().readRaftState(), UTF_8);
     }
@@ -176,7 +177,7 @@ class UpgradeTest {
   void waitsForTheOldKitToStop() throws Exception {
     runOldKit(all(), "before");
     ClusterData.open(layout, storage);
-    try (DataFolder _ = DataFolder.lock(layout, 1, storage)) {
+    try (Closeable _ = DataFolder.lock(layout, 1, storage)) {
       runOldKit(List.of(1), "after");
       assertThatThrownBy(() -> run(0)).hasMessageContaining("in use");
     }
