@@ -42,11 +42,7 @@ final class ServerProbe extends Probe {
   /** The source line at which Raft sent its last ApplyMsg. Guarded by the ApplyChannel. */
   private @Nullable CodePosition lastSendPosition;
 
-  ServerProbe(EventLog events, Set<String> topics) {
-    this(events, topics, null);
-  }
-
-  private ServerProbe(EventLog events, Set<String> topics, @Nullable ServerInstance instance) {
+  ServerProbe(EventLog events, Set<String> topics, @Nullable ServerInstance instance) {
     this.instance = instance;
     this.events = events;
     this.topics = topics;

@@ -93,7 +93,7 @@ public final class TestDriver {
     // Gives each server instance its own set of registered codec types.
     PerServer.keepIn(() ->
         Ownership.currentOwner() instanceof ServerInstance instance ? instance.codecTypes : null);
-    Probe.install(new ServerProbe(events, parts.settings().topics()));
+    Probe.install(new ServerProbe(events, parts.settings().topics(), /* instance= */ null));
     new RecordedRun(parts.name(), parts.settings().seed(), events).begin();
   }
 

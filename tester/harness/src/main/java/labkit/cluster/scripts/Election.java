@@ -12,8 +12,10 @@ import raft.RaftState;
  * Makes a chosen server the next candidate or the leader, whatever random timeouts the solution
  * picks. It advances that server's clock until the server requests votes. The other clocks are left
  * alone, so no other server times out because of this, and terms stay low.
+ *
+ * @param serverId unique across groups; see {@link ServerId}
  */
-final class Election {
+record Election(RaftGroup group, ScriptedNetwork network, int serverId) {
 
   private static final Optional<String> NO_ERROR = Optional.empty();
 
@@ -56,29 +58,21 @@ final class Election {
    */
   private static final int ELECTIONS_BEFORE_SILENCING = 3;
 
-  private final RaftGroup group;
-  private final ScriptedNetwork network;
-  private final int serverId; // unique across groups; see ServerId
-  private final int numberInGroup;
-
-  Election(RaftGroup group, ScriptedNetwork network, int serverId) {
-    this.group = group;
-    this.network = network;
-    this.serverId = serverId;
-    numberInGroup = ServerId.numberOf(serverId);
+  private int numberInGroup() {
+    return ServerId.numberOf(serverId);
   }
 
   boolean isLeader() {
-    return network.messageKinds.pollIsLeader(group, numberInGroup);
+    return network.messageKinds.pollIsLeader(group, numberInGroup());
   }
 
   private int term() {
-    return group.state(numberInGroup).map(RaftState::term).orElse(0);
+    return group.state(numberInGroup()).map(RaftState::term).orElse(0);
   }
 
   /** Makes the server request votes, or returns an error message. */
   Optional<String> campaign() throws InterruptedException {
-    if (!group.servers().isRunning(numberInGroup)) {
+    if (!group.servers().isRunning(numberInGroup())) {
       return Optional.of("S%d is not running".formatted(serverId));
     }
     if (isLeader()) {
@@ -87,7 +81,7 @@ final class Election {
     int term = term();
     AtomicInteger newVoteRequests = network.countVoteRequestsOf(serverId, term);
     for (int step = 1; step <= MAX_STEPS; step++) {
-      group.servers().hasten(numberInGroup, CLOCK_STEP); // advances its clock
+      group.servers().hasten(numberInGroup(), CLOCK_STEP); // advances its clock
       boolean isQuick =
           step <= QUICK_STEPS || (step <= MOSTLY_QUICK_STEPS && step % SLOW_STEP_EVERY != 0);
       Thread.sleep(isQuick ? QUICK_STEP_SLEEP : SLOW_STEP_SLEEP);

@@ -2,7 +2,6 @@ package labkit.simulator.rewriting;
 
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
-import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -14,7 +13,7 @@ import labkit.usercode.Standalone;
  * Inserts hooks at the start of selected JDK methods. The number after a hook's name is the local
  * variable that holds its first argument; see {@link #emitHook}.
  */
-final class MethodEntryPatch {
+record MethodEntryPatch(CodeBuilder code, String name, MethodTypeDesc type) {
 
   private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
   private static final ClassDesc RANDOM = ClassDesc.of("java.util.Random");
@@ -24,16 +23,6 @@ final class MethodEntryPatch {
   private static final Set<String> OVERLOADED =
       Set.of(
           "java/lang/Thread.join", "java/lang/VirtualThread.start", JUC + "ForkJoinPool.execute");
-
-  private final CodeBuilder code;
-  private final String name;
-  private final MethodTypeDesc type;
-
-  MethodEntryPatch(CodeBuilder code, MethodModel method) {
-    this.code = code;
-    name = method.methodName().stringValue();
-    type = method.methodTypeSymbol();
-  }
 
   /** Emits the method's patch, if it has one. {@code owner} is its class's internal name. */
   void emit(String owner) {
