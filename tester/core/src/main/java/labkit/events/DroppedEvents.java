@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
  */
 public final class DroppedEvents {
 
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private DroppedEvents() {}
 
   /** One sentence for each buffer that dropped events. */
@@ -47,7 +45,7 @@ public final class DroppedEvents {
   }
 
   private static String describeTime(EventLog.Gap gap) {
-    return String.format(Locale.ROOT, "before %.3f s", gap.keptFromNanos() / NANOS_PER_SECOND);
+    return "before " + LogLine.shortSeconds(gap.keptFromNanos());
   }
 
   private static String describeBuffer(int bufferId) {

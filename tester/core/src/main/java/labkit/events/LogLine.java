@@ -1,5 +1,7 @@
 package labkit.events;
 
+import java.util.Locale;
+
 /**
  * Formats the parts of a log line, the same way for live output as for the saved text log:
  *
@@ -36,6 +38,11 @@ public final class LogLine {
   /** A time for a sentence, with the same digits as in the log: {@code 1.305213 s}. */
   public static String seconds(long nanos) {
     return time(nanos).strip().replace("s", " s");
+  }
+
+  /** A time for a sentence, to the millisecond: {@code 1.305 s}. */
+  public static String shortSeconds(long nanos) {
+    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
   public static String server(int server) {

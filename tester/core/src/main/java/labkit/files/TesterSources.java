@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.FileTree;
 
 /** Where the sources of kit.jar's modules are in the kit's repository. */
 public final class TesterSources {
@@ -28,16 +29,10 @@ public final class TesterSources {
   }
 
   private static List<Path> rootsOf(Predicate<String> isWanted) throws IOException {
-    if (!Files.isDirectory(MODULES)) {
-      return List.of();
-    }
-    try (Stream<Path> modules = Files.list(MODULES)) {
-      return modules
-          .filter(module -> isWanted.test(module.getFileName().toString()))
-          .sorted()
-          .flatMap(module -> Stream.of("src/main/java", "src/main/resources").map(module::resolve))
-          .filter(Files::isDirectory)
-          .toList();
-    }
+    return FileTree.entries(MODULES).stream()
+        .filter(module -> isWanted.test(module.getFileName().toString()))
+        .flatMap(module -> Stream.of("src/main/java", "src/main/resources").map(module::resolve))
+        .filter(Files::isDirectory)
+        .toList();
   }
 }

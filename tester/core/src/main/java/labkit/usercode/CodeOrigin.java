@@ -174,7 +174,7 @@ public enum CodeOrigin {
     return false;
   }
 
-  private static String topLevelClass(String className) {
+  public static String topLevelClass(String className) {
     int nested = className.indexOf('$');
     return nested < 0 ? className : className.substring(0, nested);
   }

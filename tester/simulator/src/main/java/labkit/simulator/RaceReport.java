@@ -240,20 +240,15 @@ public record RaceReport(
 
   /** The nearest caller in another user class, which matters if the access is in a helper. */
   private static Optional<StackTraceElement> caller(Side side) {
-    String type = topLevelClassOf(site(side).type().replace('/', '.'));
+    String type = CodeOrigin.topLevelClass(site(side).type().replace('/', '.'));
     return side.stack().map(Stack::frames).orElse(List.of()).stream()
         .filter(frame -> frame.getModuleName() == null)
         .filter(frame -> CodeOrigin.of(frame.getClassName()) == CodeOrigin.USER)
-        .filter(frame -> !topLevelClassOf(frame.getClassName()).equals(type))
+        .filter(frame -> !CodeOrigin.topLevelClass(frame.getClassName()).equals(type))
         .findFirst();
   }
 
   private static String place(StackTraceElement frame) {
     return frame.getFileName() + ":" + frame.getLineNumber();
-  }
-
-  private static String topLevelClassOf(String type) {
-    int nested = type.indexOf('$');
-    return nested < 0 ? type : type.substring(0, nested);
   }
 }

@@ -2,12 +2,12 @@ package labkit.simulator;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import labkit.events.LogLine;
 import labkit.simulator.StallPoints.Arrival;
 import labkit.simulator.StallPoints.Place;
 import labkit.simulator.StallPoints.Step;
@@ -199,6 +199,6 @@ public final class ThreadStall {
   }
 
   private static String now() {
-    return String.format(Locale.ROOT, "%.3f s", Simulation.nanosSinceStart() / 1e9);
+    return LogLine.shortSeconds(Simulation.nanosSinceStart());
   }
 }

@@ -1,7 +1,6 @@
 package labkit.simulator;
 
 import java.util.function.Supplier;
-import labkit.simulator.hooks.HappensBeforeHooks;
 
 /**
  * Runs code that judges a run instead of taking part in it, such as the search through an author's
@@ -29,11 +28,9 @@ public final class UntimedWork {
     SimulatedThread me = Simulation.scheduler().running();
     boolean wasUntimed = me.isUntimed;
     me.isUntimed = true;
-    HappensBeforeHooks.ignoreEdges();
     try {
-      return work.get();
+      return Simulation.withoutSynchronizing(work);
     } finally {
-      HappensBeforeHooks.stopIgnoringEdges();
       me.isUntimed = wasUntimed;
     }
   }

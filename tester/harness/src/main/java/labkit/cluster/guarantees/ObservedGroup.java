@@ -3,12 +3,12 @@ package labkit.cluster.guarantees;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.cluster.Cluster;
 import labkit.cluster.requirements.GroupProgress;
 import labkit.cluster.requirements.ServerProgress;
+import labkit.events.LogLine;
 import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
@@ -87,7 +87,7 @@ public final class ObservedGroup extends GroupProgress {
 
   /** The time as failure reports show it, such as {@code 1.250 s}. */
   String now() {
-    return String.format(Locale.ROOT, "%.3f s", nowNanos() / 1e9);
+    return LogLine.shortSeconds(nowNanos());
   }
 
   /** A rule that waits must not be the reason why a test runs out of time. */

@@ -1,9 +1,10 @@
 package labkit.cluster.requirements;
 
+import static labkit.events.LogLine.shortSeconds;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import labkit.Requirement;
@@ -96,18 +97,13 @@ final class Deadlines {
           words.subject,
           "at %s, %s, although %s since %s; the deadline is %s"
               .formatted(
-                  seconds(nowNanos),
+                  shortSeconds(nowNanos),
                   words.problem,
                   words.condition,
-                  seconds(since),
+                  shortSeconds(since),
                   limit.equals(requirement.limit())
                       ? requirement.describeLimit()
-                      : seconds(limit.toNanos())));
+                      : shortSeconds(limit.toNanos())));
     }
-  }
-
-  /** A time or a duration as failure reports show it, such as {@code 1.250 s}. */
-  static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 }

@@ -1,6 +1,6 @@
 package labkit.cluster.requirements;
 
-import static labkit.cluster.requirements.Deadlines.seconds;
+import static labkit.events.LogLine.shortSeconds;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -126,10 +126,11 @@ final class LeaderChecks {
             .formatted(
                 ending.leader,
                 ending.term,
-                seconds(nanos),
+                shortSeconds(nanos),
                 group.describeCalm(),
-                seconds(group.calmSinceNanos()));
-    String silence = "; it had sent %s nothing for %s".formatted(neglected, seconds(silenceNanos));
+                shortSeconds(group.calmSinceNanos()));
+    String silence =
+        "; it had sent %s nothing for %s".formatted(neglected, shortSeconds(silenceNanos));
     if (silenceNanos > LONG_SILENCE_NANOS) {
       findings.fail(Requirement.STABLE_LEADER, Subject.NONE, message + silence);
     } else {
@@ -189,9 +190,9 @@ final class LeaderChecks {
               .formatted(
                   ended.leader,
                   ended.term,
-                  seconds(nanos),
+                  shortSeconds(nanos),
                   group.describeCalm(),
-                  seconds(sinceNanos)));
+                  shortSeconds(sinceNanos)));
     }
   }
 
@@ -271,8 +272,8 @@ final class LeaderChecks {
             .formatted(
                 current.leader,
                 current.term,
-                seconds(nanos),
-                seconds(medianNanos),
+                shortSeconds(nanos),
+                shortSeconds(medianNanos),
                 to,
                 Requirement.PROMPT_SEND.amount()));
   }
@@ -293,8 +294,8 @@ final class LeaderChecks {
               .formatted(
                   leader,
                   current.term,
-                  seconds(nanos - current.activeNanos),
-                  seconds(nanos),
+                  shortSeconds(nanos - current.activeNanos),
+                  shortSeconds(nanos),
                   leader.lastCommand + 1,
                   Requirement.PROMPT_SEND.amount()));
     }
@@ -312,7 +313,7 @@ final class LeaderChecks {
     String message =
         ("%s, the leader of term %d, sent S%d the same request %d times in the second before %s;"
                 + " an idle leader should send about ten heartbeats per second")
-            .formatted(leader, current.term, to, contact.count, seconds(nanos));
+            .formatted(leader, current.term, to, contact.count, shortSeconds(nanos));
     if (contact.count > MAX_HEARTBEATS && group.majority().contains(follower)) {
       findings.fail(Requirement.IDLE_RPCS, Subject.NONE, message);
     } else {

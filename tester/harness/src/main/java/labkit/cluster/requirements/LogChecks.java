@@ -1,6 +1,6 @@
 package labkit.cluster.requirements;
 
-import static labkit.cluster.requirements.Deadlines.seconds;
+import static labkit.events.LogLine.shortSeconds;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -73,7 +73,8 @@ final class LogChecks {
               new Subject.Call(
                   Caller.server(server.id), "snapshot", Subject.Call.NO_OPERATION, takenNanos)),
           "%s's service called snapshot(%d) at %s, but by %s its Raft had persisted no new snapshot"
-              .formatted(server, server.snapshotIndex, seconds(takenNanos), seconds(nanos)));
+              .formatted(
+                  server, server.snapshotIndex, shortSeconds(takenNanos), shortSeconds(nanos)));
     }
   }
 
