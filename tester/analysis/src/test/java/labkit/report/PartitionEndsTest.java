@@ -15,7 +15,7 @@ class PartitionEndsTest {
 
   @Test
   void aCrashOfTheIsolatedServerIsNotReportedAsHealing() throws IOException {
-    script.add(new Event.ScriptLine(1, "crash S2")).add(new Event.Crashed(2));
+    script.add(new Event.ScriptLine(1, "crash S2", null)).add(new Event.Crashed(2));
     script.partition(List.of(List.of(0, 1)));
 
     assertThat(ScriptTranscript.of(script.recording()))
@@ -27,7 +27,7 @@ class PartitionEndsTest {
 
   @Test
   void healingIsReported() {
-    script.add(new Event.ScriptLine(1, "heal")).partition(List.of(List.of(0, 1, 2)));
+    script.add(new Event.ScriptLine(1, "heal", null)).partition(List.of(List.of(0, 1, 2)));
 
     assertThat(ScriptTranscript.of(script.recording())).contains("    net no partition");
   }

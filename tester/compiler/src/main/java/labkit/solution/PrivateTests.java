@@ -36,7 +36,7 @@ public record PrivateTests(ProjectLayout project) {
     }
     Map<Path, String> candidates = new HashMap<>();
     for (Path file : allTests()) {
-      String text = text(project.testSources().resolve(file));
+      String text = SourceText.of(project.testSources().resolve(file)).text();
       if (unlisted.contains(file)) {
         candidates.put(file, text);
       } else {
@@ -79,9 +79,5 @@ public record PrivateTests(ProjectLayout project) {
 
   private Path testFile(Lab lab) {
     return project.testSources().relativize(project.testSource(lab.testClass()));
-  }
-
-  private static String text(Path file) {
-    return SourceText.of(file).text();
   }
 }

@@ -4,14 +4,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import labkit.events.Event;
-import labkit.usercode.CommonPool;
 import labkit.usercode.UserCode;
 
 /**
- * Notices the first task of a server that blocks in the {@link CommonPool}. The run itself shows no
- * symptom, because each task has a simulated thread of its own.
+ * Notices the first task of a server that blocks in the JDK's common pool. That pool has one thread
+ * fewer than the machine has cores, and all servers in a process share it. The run itself shows no
+ * symptom, because each task has a simulated thread of its own, so only real-time tests suffer.
  */
-final class CommonPoolBlocking {
+public final class CommonPoolBlocking {
+
+  /** Ends a sentence about a blocking task, in a simulation or in real time. */
+  public static final String FIX =
+      "run the task on your own executor, such as Executors.newVirtualThreadPerTaskExecutor()";
 
   /** A shorter wait may be a mere handoff between threads. */
   private static final long MIN_BLOCKED_NANOS = 20_000_000;
@@ -57,6 +61,6 @@ final class CommonPoolBlocking {
                 WarningCollector.warning(
                     Event.Warning.EXECUTOR_IN_DEMAND,
                     "%s at %s starves the common pool in real time; %s"
-                        .formatted(what, line, CommonPool.FIX)));
+                        .formatted(what, line, FIX)));
   }
 }

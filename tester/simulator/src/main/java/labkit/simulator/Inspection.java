@@ -1,9 +1,11 @@
 package labkit.simulator;
 
+import labkit.CpuTime;
 import java.lang.instrument.UnmodifiableClassException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import labkit.simulator.fields.RunningThread;
@@ -34,6 +36,8 @@ public final class Inspection {
   static volatile Instrumenter instrumenter =
       (_, original, _, rewriter) -> rewriter.apply(original);
 
+  static OptionalLong cpuDeadlineNanos = OptionalLong.empty();
+
   private Inspection() {}
 
   /** Applies to the classes that are loaded or {@linkplain #retransform retransformed} later. */
@@ -50,7 +54,10 @@ public final class Inspection {
    * Abandons the following runs once they have used this much CPU time in total; null for never.
    */
   public static void setCpuLimit(@Nullable Duration limit) {
-    Simulation.setCpuLimit(limit);
+    cpuDeadlineNanos =
+        limit == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(CpuTime.nanos() + limit.toNanos());
   }
 
   /** Applies to the rest of the running simulation. */

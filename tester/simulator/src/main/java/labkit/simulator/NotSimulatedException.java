@@ -5,8 +5,6 @@ import labkit.usercode.UserCode;
 /** Thrown when the code under test calls something that cannot be simulated. */
 public final class NotSimulatedException extends UnsupportedOperationException {
 
-  private static final long serialVersionUID = 1;
-
   NotSimulatedException(String operation) {
     super(
         "not supported in simulation: "

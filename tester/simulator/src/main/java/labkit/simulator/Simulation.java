@@ -1,11 +1,9 @@
 package labkit.simulator;
 
-import labkit.CpuTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
@@ -89,7 +87,6 @@ public final class Simulation {
 
   private static @Nullable StaticState preparedStaticState;
   private static volatile @Nullable Scheduler current;
-  private static OptionalLong cpuDeadlineNanos = OptionalLong.empty();
 
   static final HaltGate HALT_GATE = new HaltGate();
 
@@ -152,14 +149,6 @@ public final class Simulation {
     return run(seed, options, RunLog.hashing(), List.of(), body);
   }
 
-  /** Abandons every run once the calling thread has used this much more CPU time; null for none. */
-  static void setCpuLimit(@Nullable Duration limit) {
-    cpuDeadlineNanos =
-        limit == null
-            ? OptionalLong.empty()
-            : OptionalLong.of(CpuTime.nanos() + limit.toNanos());
-  }
-
   /** Repeats a run to collect stack traces for the races that it found. */
   public static Outcome rerunForRaceStacks(
       long seed, SimulationOptions options, Outcome earlier, Body body) {
@@ -214,7 +203,7 @@ public final class Simulation {
     try {
       Thread mainThread = JdkInternals.newThread("main", () -> runCapturingFailure(failure, body));
       mainThread.start();
-      if (!scheduler.run(mainThread, cpuDeadlineNanos)) {
+      if (!scheduler.run(mainThread, Inspection.cpuDeadlineNanos)) {
         failure.set(new DeadlockException());
       }
     } finally {

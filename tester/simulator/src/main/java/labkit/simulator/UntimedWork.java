@@ -14,10 +14,7 @@ public final class UntimedWork {
    *
    * @param isOverBudget whether a search gave up, which takes seconds of real time
    */
-  public record Cost(long steps, boolean isOverBudget) {
-
-    public static final Cost NONE = new Cost(0, false);
-  }
+  public record Cost(long steps, boolean isOverBudget) {}
 
   private UntimedWork() {}
 

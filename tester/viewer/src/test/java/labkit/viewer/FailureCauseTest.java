@@ -107,7 +107,7 @@ class FailureCauseTest {
     run.at(1).start(2).at(2).appendEntries(0, 1, 3, 0, 1, 0).deliver(1);
     String exception =
         "NullPointerException: no leader, in handler at Raft.java:7, called at Log.java:8";
-    run.add(new Event.Threw(1, exception, true, true))
+    run.add(new Event.Threw(1, exception, true, true, Optional.empty()))
         .fail("java.lang.NullPointerException: no leader");
     PageData page = build();
     assertThat(page.verdict().sentence()).isEqualTo("S1 threw " + exception);

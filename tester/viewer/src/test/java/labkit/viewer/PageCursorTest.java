@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.util.Optional;
 import labkit.events.Event;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class PageCursorTest extends BrowserTest {
     run.at(0.35).appendEntries(0, 1, 2, 5, 1, 0).at(0.399).accept(1, 2).at(0.42).arrive();
     String heartbeat = "{'term':2,'prevLogIndex':6,'prevLogTerm':2,'entries':[],'leaderCommit':6}";
     run.at(0.43).send(0, 1, "Raft.appendEntries", heartbeat);
-    run.at(0.44).add(new Event.Threw(1, "no leader", false, true));
+    run.at(0.44).add(new Event.Threw(1, "no leader", false, true, Optional.empty()));
     return run.at(0.45).add(new Event.Applied(1, 6, "x"));
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Sampled;
 import labkit.events.Caller;
@@ -226,7 +227,10 @@ class PageWriterTest extends BrowserTest {
 
   @Test
   void expandsAGroupForAServersErrorEvenIfItsTextMentionsAShard() throws IOException {
-    open(freeze(groups(), 5).add(new Event.Threw(201, "no shard 5", false, true)).fail("wrong"));
+    open(
+        freeze(groups(), 5)
+            .add(new Event.Threw(201, "no shard 5", false, true, Optional.empty()))
+            .fail("wrong"));
 
     assertThat(height("S201")).isPositive();
     assertThat(height("S100")).isZero();

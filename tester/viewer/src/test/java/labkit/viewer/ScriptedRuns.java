@@ -40,7 +40,7 @@ final class ScriptedRuns {
             # It is lost.
             """
                 .formatted(text));
-    run.add(new Event.ScriptLine(4, "elect S0")).requestVote(0, 1, 1, 0).vote(1, 1).arrive();
+    run.add(new Event.ScriptLine(4, "elect S0", null)).requestVote(0, 1, 1, 0).vote(1, 1).arrive();
     run.add(new Event.StateObserved(0, 1, true))
         .add(new Event.ScriptLine(5, "submit S0 first", new Action.Submit(0, "first")));
     for (int follower = 1; follower <= 2; follower++) {
@@ -52,9 +52,9 @@ final class ScriptedRuns {
         List.of(
             new Event.ScriptLine(8, "submit S0 unsent", new Action.Submit(0, "unsent")),
             new Event.Accepted(0, 2, 1),
-            new Event.ScriptLine(9, "partition S0 | S1 S2"),
+            new Event.ScriptLine(9, "partition S0 | S1 S2", null),
             new Event.PartitionChanged(List.of(List.of(0), List.of(1, 2))),
-            new Event.ScriptLine(10, "crash S2"),
+            new Event.ScriptLine(10, "crash S2", null),
             new Event.Crashed(2))) {
       run.at(1).add(event);
     }

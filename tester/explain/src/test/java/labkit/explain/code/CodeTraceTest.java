@@ -134,10 +134,10 @@ class CodeTraceTest {
                   EventLog log = new EventLog(Simulation::nanosSinceStart, TraceLevel.EVENTS_ONLY);
                   Journeys journeys = new Journeys();
                   for (String route : List.of("map", "queue")) {
-                    log.add(new Event.ScriptLine(1, route));
+                    log.add(new Event.ScriptLine(1, route, null));
                     journeys.travel(route);
                   }
-                  log.add(new Event.ScriptLine(3, "end"));
+                  log.add(new Event.ScriptLine(3, "end", null));
                 });
     List<String> classes = InvestigationTest.classesIn(Journeys.class);
     CodeTrace trace =

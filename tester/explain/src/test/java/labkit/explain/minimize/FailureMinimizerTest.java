@@ -164,7 +164,7 @@ class FailureMinimizerTest {
               result.time(),
               result.switches(),
               result.injected(),
-              UntimedWork.Cost.NONE);
+              new UntimedWork.Cost(0, false));
         };
 
     assertThat(ids(FailureMinimizer.minimize(test, SEED, Budget.THOROUGH)))

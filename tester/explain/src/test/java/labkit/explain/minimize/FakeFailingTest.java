@@ -26,7 +26,8 @@ final class FakeFailingTest implements TestRerun {
   private final Map<Long, Predicate<Set<Integer>>> withOtherSeeds = new HashMap<>();
   private final Set<Integer> dependentChoices = new HashSet<>();
   private long switches = 100;
-  private Function<Set<Integer>, UntimedWork.Cost> modelChecks = _ -> UntimedWork.Cost.NONE;
+  private Function<Set<Integer>, UntimedWork.Cost> modelChecks =
+      _ -> new UntimedWork.Cost(0, false);
   int runs;
 
   /**

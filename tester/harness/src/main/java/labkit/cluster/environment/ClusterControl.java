@@ -14,8 +14,6 @@ public final class ClusterControl {
   /** Unwinds a test thread that has lost control of the cluster. */
   public static final class LostError extends Error {
 
-    private static final long serialVersionUID = 1;
-
     private LostError() {
       super(
           "the test was stopped early, so that a fault could be injected where an invariant broke",

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import labkit.events.Plurals;
-import labkit.usercode.CommonPool;
+import labkit.simulator.CommonPoolBlocking;
 import labkit.usercode.UserCode;
 
 /**
- * Explains a real-time failure by noticing that the {@link CommonPool} is starved: tasks are queued
- * while all of its threads are blocked in the user's code.
+ * Explains a real-time failure by noticing that the common pool is starved: tasks are queued while
+ * all of its threads are blocked in the user's code.
  */
 public final class CommonPoolWatch implements AutoCloseable {
 
@@ -72,7 +72,8 @@ public final class CommonPoolWatch implements AutoCloseable {
         .map(line ->
             ("note: the common pool was starved: a task blocked at %s while others waited for the"
                     + " pool's %s, which all servers share; %s")
-                .formatted(line, Plurals.of(lines.size(), "thread", "threads"), CommonPool.FIX));
+                .formatted(
+                    line, Plurals.of(lines.size(), "thread", "threads"), CommonPoolBlocking.FIX));
   }
 
   /** Ignores a wait for a lock, for which the lock's holder is to blame. */

@@ -9,8 +9,6 @@ import java.util.stream.Stream;
  */
 public final class CommonCause extends Exception {
 
-  private static final long serialVersionUID = 1;
-
   CommonCause(String line) {
     super(line, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
   }

@@ -38,7 +38,6 @@ public final class ChangeHooks {
 
   /** Thrown instead of running the solution's code for the listener, which could change the run. */
   public static final class SolutionCalledException extends RuntimeException {
-    private static final long serialVersionUID = 1;
 
     SolutionCalledException() {
       super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
