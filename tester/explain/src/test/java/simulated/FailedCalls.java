@@ -1,10 +1,10 @@
 package simulated;
 
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.BlockingQueue;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /** Solutions in which one particular call fails. In each, the line with the bug is marked. */
 public final class FailedCalls {

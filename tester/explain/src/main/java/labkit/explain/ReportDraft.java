@@ -1,6 +1,5 @@
 package labkit.explain;
 
-import labkit.CpuTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import labkit.CpuTime;
 import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.events.Violation;
@@ -23,7 +23,6 @@ import labkit.timeline.SimilarRun;
 import labkit.verdict.EarlyFailure;
 import labkit.verdict.Explanation;
 import labkit.verdict.Explanations;
-import labkit.verdict.Reruns;
 import labkit.verdict.Task;
 import labkit.verdict.TaskResult.Details;
 import labkit.verdict.TaskResult.MinimizedRun;

@@ -1,8 +1,8 @@
 package labkit.grader;
 
-import labkit.CpuTime;
 import java.time.Duration;
 import java.util.Optional;
+import labkit.CpuTime;
 import labkit.grader.grades.PlainText;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 

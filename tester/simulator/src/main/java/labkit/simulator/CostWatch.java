@@ -1,6 +1,5 @@
 package labkit.simulator;
 
-import labkit.CpuTime;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.CpuTime;
 import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 

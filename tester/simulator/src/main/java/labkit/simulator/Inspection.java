@@ -1,6 +1,5 @@
 package labkit.simulator;
 
-import labkit.CpuTime;
 import java.lang.instrument.UnmodifiableClassException;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import labkit.CpuTime;
 import labkit.simulator.fields.RunningThread;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +55,7 @@ public final class Inspection {
    */
   public static void setCpuLimit(@Nullable Duration limit) {
     cpuDeadlineNanos =
-        limit == null
-            ? OptionalLong.empty()
-            : OptionalLong.of(CpuTime.nanos() + limit.toNanos());
+        limit == null ? OptionalLong.empty() : OptionalLong.of(CpuTime.nanos() + limit.toNanos());
   }
 
   /** Applies to the rest of the running simulation. */

@@ -1,6 +1,5 @@
 package labkit.explain.code;
 
-import org.apache.commons.lang3.function.FailableConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -18,6 +17,7 @@ import labkit.events.TraceLevel;
 import labkit.simulator.SimulatedHost;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
+import org.apache.commons.lang3.function.FailableConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.FailedCalls;

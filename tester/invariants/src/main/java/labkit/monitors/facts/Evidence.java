@@ -1,10 +1,10 @@
 package labkit.monitors.facts;
 
-import labkit.events.Caller;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import labkit.events.Caller;
 import labkit.events.Harm;
 import labkit.events.RecordedEvent;
 import labkit.events.RuleId;
