@@ -83,6 +83,19 @@ public final class FailedCalls {
     }
   }
 
+  public static final class Forgetful {
+    private int version;
+
+    public int put(Wire wire) throws InterruptedException {
+      int code = wire.call(this::store);
+      return code; // the bug: after a retry, a conflict may be with its own request
+    }
+
+    private int store() {
+      return ++version > 0 ? 409 : 200;
+    }
+  }
+
   public static final class Stubborn {
     public int get(Wire wire) throws InterruptedException {
       for (int server = 0; ; server = 1 - server) {

@@ -151,7 +151,7 @@ final class Suspects {
     if (!isOfAnotherCall(visit)
         && !isOfAnotherClerk(step)
         && !isBystander(visit)
-        && (step.server < 0 || !symptom.isClerksFault())
+        && (step.home().server < 0 || !symptom.isClerksFault())
         && (!starts.isDirectCall() || symptom.involves(step))
         && Facts.hasDecidingValue(visit)) {
       double strength =

@@ -173,6 +173,23 @@ class FailedCallLinesTest {
         .containsExactly("Stubborn.get: tested the reply, and sent the request again; code = 404");
   }
 
+  @Test
+  void showsNoServersLineIfTheClerkIsAtFault() {
+    Caller client = Caller.client(0);
+    Subject put = SERVER.with(new Subject.Call(client, "put", 7, 0));
+    Scenario scenario =
+        log -> {
+          log.add(new Event.Called(0, 7, "", "put"));
+          new FailedCalls.Forgetful().put(handler -> call(log, 1, handler));
+        };
+
+    assertThat(leads(put, scenario)).anyMatch(it -> it.startsWith("Forgetful.store"));
+    assertThat(leads(put.blaming(client), scenario))
+        .singleElement()
+        .asString()
+        .startsWith("Forgetful.put: returned 409");
+  }
+
   /** Fails the test at the fifth request, which follows a reply from the other server. */
   private static int call(EventLog log, int rpc, IntSupplier handler) throws InterruptedException {
     int server = (rpc - 1) % 2;
