@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.events.Notice;
 import labkit.events.Violation;
 import labkit.execution.Failure;
@@ -15,7 +13,6 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.grades.TestList;
 import labkit.rules.Rules;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.Kind;
@@ -95,10 +92,9 @@ class RunResultConverterTest {
   }
 
   @Test
-  void hidesASecretSeedThatATestPrints() throws IOException {
+  void hidesASecretSeedThatATestPrints() {
     long seed = 1L << 41;
     RunKey key = new RunKey("TestBasic4B", RaftImplementation.OWN, 1);
-    Lab lab = TestList.read(ProjectLayout.CURRENT).lab(key.test());
     TaskResult failed =
         TaskResult.of(1, Kind.FAILED, null, Failure.of(Failure.Kind.FATAL, "seed " + seed), 0);
 
