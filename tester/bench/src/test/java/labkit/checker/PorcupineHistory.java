@@ -55,7 +55,7 @@ record PorcupineHistory(Path file, Store model, List<Operation<Request, String>>
 
   static PorcupineHistory read(Path file) throws IOException {
     boolean isJepsen = file.toString().endsWith(".log");
-    History<Request, String> history = new History<>(System::nanoTime, System.nanoTime());
+    History<Request, String> history = new History<>();
     Map<Integer, History<Request, String>.Call> calls = new HashMap<>();
     for (String text : Files.readAllLines(file)) {
       Matcher line = (isJepsen ? JEPSEN : KEY_VALUE).matcher(text);
@@ -78,7 +78,7 @@ record PorcupineHistory(Path file, Store model, List<Operation<Request, String>>
   }
 
   boolean isLinearizable() {
-    return switch (ModelChecker.check(model, operations, () -> {})) {
+    return switch (ModelChecker.check(model, operations)) {
       case ModelVerdict.Legal _ -> true;
       case ModelVerdict.Illegal _ -> false;
       case ModelVerdict.Undecided(String message) ->

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,7 +139,11 @@ final class Fingerprint {
   }
 
   private static boolean overridesHashCode(Class<?> type) {
-    return Failable.get(() -> type.getMethod("hashCode")).getDeclaringClass() != Object.class;
+    try {
+      return type.getMethod("hashCode").getDeclaringClass() != Object.class;
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static @Nullable Object read(Field field, Object object) {

@@ -22,6 +22,10 @@ public final class History<I, O> {
   /** The counter that orders calls and returns; see {@link Operation}. Guarded by this. */
   private long nextStamp;
 
+  public History() {
+    this(System::nanoTime, System.nanoTime());
+  }
+
   /** Times are measured from {@code startNanos} on this clock. */
   public History(LongSupplier nanoClock, long startNanos) {
     this.nanoClock = nanoClock;

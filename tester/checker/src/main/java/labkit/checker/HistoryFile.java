@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.DuplicateKey;
-import labkit.FileTree;
 import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
@@ -114,13 +113,17 @@ public final class HistoryFile {
    */
   public static void write(Path file, List<Operation<KvInput, KvOutput>> history)
       throws IOException {
+    Path folder = file.toAbsolutePath().getParent();
+    if (folder != null) {
+      Files.createDirectories(folder);
+    }
     List<Line> lines = new ArrayList<>();
     for (Operation<KvInput, KvOutput> operation : history) {
       lines.add(callLine(operation));
       operation.returned().ifPresent(answer -> lines.add(returnLine(operation.id(), answer)));
     }
     lines.sort(BY_SEQ);
-    try (BufferedWriter out = Files.newBufferedWriter(FileTree.withParents(file))) {
+    try (BufferedWriter out = Files.newBufferedWriter(file)) {
       for (Line line : lines) {
         out.write(GSON.toJson(line));
         out.newLine();

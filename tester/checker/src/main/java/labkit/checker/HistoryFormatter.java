@@ -4,44 +4,52 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * Formats operations and times for explanations. Times have three decimals, or six if two calls or
  * returns would otherwise appear to be simultaneous.
  */
-record HistoryFormatter(int decimals) {
+public final class HistoryFormatter {
 
-  static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
-    HistoryFormatter coarse = new HistoryFormatter(3);
-    // A stamp is the sequence number that identifies a call or return.
-    Map<String, Set<Long>> stampsByText = new HashMap<>();
-    BiConsumer<Double, Long> add =
-        (seconds, stamp) ->
-            stampsByText
-                .computeIfAbsent(coarse.formatNumber(seconds), _ -> new HashSet<>())
-                .add(stamp);
-    for (Operation<?, ?> operation : operations) {
-      add.accept(operation.callSeconds(), operation.call());
-      operation.returned().ifPresent(it -> add.accept(it.seconds(), it.stamp()));
-    }
-    boolean isAmbiguous = stampsByText.values().stream().anyMatch(it -> it.size() > 1);
-    return isAmbiguous ? new HistoryFormatter(6) : coarse;
+  private final int decimals;
+
+  private HistoryFormatter(int decimals) {
+    this.decimals = decimals;
   }
 
-  String callTime(Operation<?, ?> operation) {
+  public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
+    // A stamp (call() or end()) is the sequence number that identifies a call or return.
+    Map<String, Long> stampByText = new HashMap<>();
+    HistoryFormatter coarse = new HistoryFormatter(3);
+    for (Operation<?, ?> operation : operations) {
+      if (coarse.recordAndFindCollision(stampByText, operation.callSeconds(), operation.call())
+          || operation.returned().isPresent()
+              && coarse.recordAndFindCollision(
+                  stampByText, operation.returned().get().seconds(), operation.end())) {
+        return new HistoryFormatter(6);
+      }
+    }
+    return coarse;
+  }
+
+  /** Records how a time is printed, and returns whether another call or return prints the same. */
+  private boolean recordAndFindCollision(
+      Map<String, Long> stampByText, double seconds, long stamp) {
+    Long other = stampByText.put(formatNumber(seconds), stamp);
+    return other != null && other != stamp;
+  }
+
+  public String callTime(Operation<?, ?> operation) {
     return formatNumber(operation.callSeconds()) + " s";
   }
 
-  String returnTime(Operation<?, ?> operation) {
+  public String returnTime(Operation<?, ?> operation) {
     return formatNumber(operation.returned().orElseThrow().seconds()) + " s";
   }
 
   /** Formats an operation as one line: its client, its times, and the description. */
-  String line(Operation<?, ?> operation, String description) {
+  public String line(Operation<?, ?> operation, String description) {
     return "  client %d  %s .. %s  %s"
         .formatted(
             operation.client(),

@@ -6,29 +6,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.OperationText;
-import labkit.events.Plurals;
 
 /**
  * Explains why the history of one key is not linearizable.
  *
  * <p>The proof uses only the shortest prefix of the history that is already illegal, and treats
  * operations that return later as pending. Later replies are used only for hints.
- *
- * @param keyLabel as printed, such as {@code key "a"}
- * @param firstIllegalStamp the stamp (sequence number) of the return that first made the history
- *     non-linearizable
  */
-record KeyExplainer(String keyLabel, List<KeyOperation> history, long firstIllegalStamp) {
+final class KeyExplainer {
 
   private static final int MAX_OTHER_KEYS = 3;
 
+  private final String keyLabel; // as printed, such as: key "a"
+  private final List<KeyOperation> history;
+  private final long firstIllegalStamp;
+
   /** Takes the key's operations in call order, which the caller has found non-linearizable. */
   KeyExplainer(String keyLabel, List<KeyOperation> history) {
-    this(keyLabel, history, findFirstIllegalStamp(history));
+    this.keyLabel = keyLabel;
+    this.history = history;
+    this.firstIllegalStamp = findFirstIllegalStamp();
+  }
+
+  String keyLabel() {
+    return keyLabel;
+  }
+
+  /** The stamp (sequence number) of the return that first made the history non-linearizable. */
+  long firstIllegalStamp() {
+    return firstIllegalStamp;
   }
 
   /** Uses binary search, which works because later replies cannot make an illegal history legal. */
-  private static long findFirstIllegalStamp(List<KeyOperation> history) {
+  private long findFirstIllegalStamp() {
     long[] returnStamps =
         history.stream()
             .mapToLong(KeyOperation::returnStamp)
@@ -39,7 +49,7 @@ record KeyExplainer(String keyLabel, List<KeyOperation> history, long firstIlleg
     int high = returnStamps.length - 1;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (factsUpTo(returnStamps[middle], history).isLinearizable()) {
+      if (factsUpTo(returnStamps[middle]).isLinearizable()) {
         low = middle + 1;
       } else {
         high = middle;
@@ -48,7 +58,7 @@ record KeyExplainer(String keyLabel, List<KeyOperation> history, long firstIlleg
     return returnStamps[low];
   }
 
-  private static VersionFacts factsUpTo(long stamp, List<KeyOperation> history) {
+  private VersionFacts factsUpTo(long stamp) {
     return new VersionFacts(
         history.stream().filter(it -> it.callStamp() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
@@ -75,7 +85,10 @@ record KeyExplainer(String keyLabel, List<KeyOperation> history, long firstIlleg
     }
     String commonCause = proof.kind.commonCause(conditions);
     if (!otherKeys.isEmpty()) {
-      lines.add("also not linearizable: " + Plurals.abbreviate(otherKeys, MAX_OTHER_KEYS));
+      int omitted = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);
+      String named = String.join(", ", otherKeys.subList(0, otherKeys.size() - omitted));
+      lines.add(
+          "also not linearizable: " + named + (omitted > 0 ? " and " + omitted + " more" : ""));
     }
     return new CheckResult.Illegal(
         proof.kind.label(),
@@ -90,7 +103,7 @@ record KeyExplainer(String keyLabel, List<KeyOperation> history, long firstIlleg
   }
 
   private Proof proof(KeyOperation culprit) {
-    VersionFacts facts = factsUpTo(firstIllegalStamp, history);
+    VersionFacts facts = factsUpTo(firstIllegalStamp);
     return facts
         .conflict()
         .or(() -> PairProof.of(facts, history))

@@ -9,8 +9,11 @@ import java.util.Queue;
 import labkit.checker.ModelSearch.DeadEnd;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a history for linearizability against any {@link Model}. */
-final class ModelChecker {
+/**
+ * Checks a history for linearizability against any {@link Model}. This class is internal to the
+ * kit: tests use {@code ModelHistory} or {@code SimulatedHistory}.
+ */
+public final class ModelChecker {
 
   /** Turns start short, so that every partition gets one, and double up to this length. */
   private static final int MAX_MOVES_PER_TURN = 1024;
@@ -25,9 +28,12 @@ final class ModelChecker {
   /**
    * Checks all clients' operations. They may be pending, and in any order.
    *
-   * @param onStep called before each of the model's steps
    * @throws IllegalStateException if the model breaks its contract
    */
+  public static <S, I, O> ModelVerdict check(Model<S, I, O> model, List<Operation<I, O>> history) {
+    return check(model, history, () -> {});
+  }
+
   static <S, I, O> ModelVerdict check(
       Model<S, I, O> model, List<Operation<I, O>> history, Runnable onStep) {
     GuardedModel<S, I, O> guarded = new GuardedModel<>(model, onStep);

@@ -1,7 +1,7 @@
 package labkit.checker;
 
 import java.util.Optional;
-import org.apache.commons.lang3.Validate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client's call and, unless it is pending, its return.
@@ -24,13 +24,13 @@ public record Operation<I, O>(
   /** An operation's result, with the stamp and the test time at which it returned. */
   public record Return<O>(O output, long stamp, double seconds) {
     public Return {
-      Validate.isTrue(output != null, "the output of an operation must not be null");
+      requireNonNull(output, "the output");
       requireValidTime(stamp, seconds);
     }
   }
 
   public Operation {
-    Validate.isTrue(input != null, "the input of an operation must not be null");
+    requireNonNull(input, "the input");
     requireValidTime(call, callSeconds);
     if (returned.isPresent() && returned.get().stamp() < call) {
       throw new IllegalArgumentException(
@@ -56,9 +56,18 @@ public record Operation<I, O>(
     return returned.map(Return::output);
   }
 
+  private static void requireNonNull(@Nullable Object part, String name) {
+    if (part == null) {
+      throw new IllegalArgumentException(name + " of an operation must not be null");
+    }
+  }
+
   private static void requireValidTime(long stamp, double seconds) {
-    Validate.isTrue(
-        stamp != NEVER && stamp != Long.MIN_VALUE, "sequence number %s is out of range", stamp);
-    Validate.isTrue(Double.isFinite(seconds), "a time must be finite, not %s", seconds);
+    if (stamp == NEVER || stamp == Long.MIN_VALUE) {
+      throw new IllegalArgumentException("sequence number " + stamp + " is out of range");
+    }
+    if (!Double.isFinite(seconds)) {
+      throw new IllegalArgumentException("a time must be finite, not " + seconds);
+    }
   }
 }

@@ -87,7 +87,7 @@ final class CheckerSoak {
   private static void compareWithAmbiguousOutputs(List<Operation<KvInput, KvOutput>> history) {
     List<Operation<KvInput, KvOutput>> relaxed =
         history.stream().map(it -> KvModel.isMaybe(it) ? it.with(Optional.empty()) : it).toList();
-    ModelVerdict verdict = ModelChecker.check(new KvModel(), history, () -> {});
+    ModelVerdict verdict = ModelChecker.check(new KvModel(), history);
     CheckResult result = new KvChecker().check(relaxed);
     if (isLegal(verdict, history) != result instanceof CheckResult.Legal) {
       throw failure("ModelChecker says " + verdict + ", KvChecker " + result, history);

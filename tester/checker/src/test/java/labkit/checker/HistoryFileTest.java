@@ -35,7 +35,7 @@ class HistoryFileTest {
 
   @Test
   void roundTripsUnusualStringsAndVersions() throws IOException {
-    History<KvInput, KvOutput> history = new History<>(System::nanoTime, System.nanoTime());
+    History<KvInput, KvOutput> history = new History<>();
     history.call(1, new Get("k")).returned(new NoKey());
     var slow = history.call(2, new Put("k", "a \"quoted\"\nline, \u00fc", 0));
     history.call(3, new Put("k", "b", 1)).returned(new WrongVersion());

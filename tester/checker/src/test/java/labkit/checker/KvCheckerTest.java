@@ -162,7 +162,7 @@ class KvCheckerTest {
 
   @Test
   void explainsTheFirstViolatedKeyAndListsTheOthers() {
-    History<KvInput, KvOutput> history = new History<>(System::nanoTime, System.nanoTime());
+    History<KvInput, KvOutput> history = new History<>();
     List<String> keys = List.of("u", "v", "w", "x", "y", "z");
     keys.forEach(key -> history.call(1, new Put(key, "a", 0)).returned(new Stored()));
     keys.reversed().forEach(key -> history.call(2, new Get(key)).returned(new NoKey()));

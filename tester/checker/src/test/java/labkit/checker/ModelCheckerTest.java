@@ -101,7 +101,7 @@ class ModelCheckerTest {
       int id = operations.size();
       operations.add(new Operation<>(id, id, words[2], call, call / 1e3, returned));
     }
-    return ModelChecker.check(model, operations, () -> {});
+    return ModelChecker.check(model, operations);
   }
 
   private static String repeat(int count, IntFunction<String> operation) {

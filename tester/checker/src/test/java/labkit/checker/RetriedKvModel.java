@@ -38,7 +38,7 @@ final class RetriedKvModel
         attempts.add(attempt(Kind.ONLY, operation));
       }
     }
-    return ModelChecker.check(new RetriedKvModel(), attempts, () -> {});
+    return ModelChecker.check(new RetriedKvModel(), attempts);
   }
 
   private static Operation<Attempt, KvOutput> attempt(Kind kind, Operation<KvInput, KvOutput> of) {

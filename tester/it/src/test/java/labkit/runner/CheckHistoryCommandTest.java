@@ -36,8 +36,7 @@ class CheckHistoryCommandTest {
 
   @TempDir private Path folder;
 
-  private final History<KvInput, KvOutput> history =
-      new History<>(System::nanoTime, System.nanoTime());
+  private final History<KvInput, KvOutput> history = new History<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
