@@ -152,7 +152,7 @@ public final class WrongResults {
     private int total;
 
     private void add(int amount) {
-      total = amount; // the bug
+      total -= amount; // the bug
     }
 
     private void relay(int amount) {

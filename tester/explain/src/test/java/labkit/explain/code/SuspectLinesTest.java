@@ -130,7 +130,7 @@ class SuspectLinesTest {
   @Test
   void printsNoLineThatOnlyPassesAValueOn() {
     assertThat(leads(WrongResults.Relayed::new))
-        .contains("Relayed.add: set total to 2")
+        .contains("Relayed.add: set total to -3")
         .noneMatch(it -> it.startsWith("Relayed.relay"));
   }
 
