@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.LabList;
 import labkit.ProjectLayout;
 
 /**
@@ -92,7 +91,7 @@ public record TargetFolder(ProjectLayout project) {
     return !entries.isEmpty();
   }
 
-  /** Unlike {@link LabList}, this needs no library and accepts a list with errors. */
+  /** Unlike {@code LabList}, this needs no library and accepts a list with errors. */
   private List<String> labNames() throws IOException {
     if (!Files.isRegularFile(project.labList())) {
       return List.of();

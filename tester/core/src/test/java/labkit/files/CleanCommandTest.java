@@ -51,6 +51,22 @@ class CleanCommandTest {
     return CleanCommand.run(new ProjectLayout(root), new PrintStream(messages, true, UTF_8));
   }
 
+  /** Even an import that only a comment needs makes the launcher compile that class. */
+  @Test
+  void runsFromItsSourceWithoutLibraries() throws IOException, InterruptedException {
+    Path source = Path.of("tester/core/src/main/java/labkit/files/CleanCommand.java");
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    Process process =
+        new ProcessBuilder(java.toString(), source.toAbsolutePath().toString())
+            .directory(root.toFile())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEmpty();
+    assertThat(process.waitFor()).isZero();
+    assertThat(root.resolve("target")).doesNotExist();
+  }
+
   @Test
   void deletesEverythingThatTheKitGenerated() {
     assertThat(clean()).isZero();
