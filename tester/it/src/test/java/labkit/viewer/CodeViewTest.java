@@ -241,10 +241,12 @@ class CodeViewTest extends BrowserTest {
   @Test
   @MoreOf("followsAReplyToTheLineThatHandedItOver")
   void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
-    replay(
-        "index-stored-as-text",
-        INDEX_STORED_AS_TEXT,
-        "RUN='-run TestContractSnapshotIndex4C' rsm1");
+    String report =
+        replay(
+            "index-stored-as-text",
+            INDEX_STORED_AS_TEXT,
+            "RUN='-run TestContractSnapshotIndex4C' rsm1");
+    assertThat(report).containsPattern("if \\(index <= lastApplied\\).*\n.*lastApplied = \\d{8}");
     assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ").contains(" on S");
     browser()
         .evaluate(

@@ -74,6 +74,7 @@ final class Suspects {
   private final Starts starts;
   private final Map<String, Line> lines = new LinkedHashMap<>();
   private final Map<Method, Step.Call> closestCalls = new HashMap<>();
+  private final Map<Method, Step.Call> closestCallsAstray = new HashMap<>();
   private final List<Starts.Origin> origins;
 
   private final Facts facts;
@@ -148,7 +149,9 @@ final class Suspects {
   private Line offer(Visit visit, double merit) {
     Line line = lineOf(visit.step().site);
     Step step = visit.step();
-    if (!isOfAnotherCall(visit)
+    // A wrong value can come from anywhere, but what is stuck is stuck here and now.
+    boolean isAstray = symptom.stuckSinceNanos.isPresent() && !isInFocus(step);
+    if (!isOfAnotherCall(visit, isAstray ? closestCallsAstray : closestCalls)
         && !isOfAnotherClerk(step)
         && !isBystander(visit)
         && (step.home().server < 0 || !symptom.isClerksFault())
@@ -156,8 +159,6 @@ final class Suspects {
         && Facts.hasDecidingValue(visit)) {
       double strength =
           merit * visit.closeness() * (visit.write() != null || visit.skip() != null ? 2 : 1);
-      // A wrong value can come from anywhere, but what is stuck is stuck here and now.
-      boolean isAstray = symptom.stuckSinceNanos.isPresent() && !isInFocus(step);
       line.offer(visit, isAstray ? -1 / (1 + strength) : strength);
     }
     return line;
@@ -167,9 +168,9 @@ final class Suspects {
    * If a closer call of the method has run the same line, that is the one which the subject stands
    * for. Another is of interest only if it has lost data. Call this for the closest visits first.
    */
-  private boolean isOfAnotherCall(Visit visit) {
+  private boolean isOfAnotherCall(Visit visit, Map<Method, Step.Call> calls) {
     Step step = visit.step();
-    Step.Call closest = closestCalls.computeIfAbsent(step.site.method, _ -> step.call);
+    Step.Call closest = calls.computeIfAbsent(step.site.method, _ -> step.call);
     return symptom.question.subject().call().isPresent()
         && !closest.equals(step.call)
         && (visit.write() == null || !visit.write().isLoss())

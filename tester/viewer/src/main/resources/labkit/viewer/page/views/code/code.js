@@ -56,11 +56,14 @@ export const CODE_KEYS = {
   v: () => visit(placeOfStart(0)),
 };
 
-/** Prefers the current server, and the past. */
+/** Prefers the current server, then the time between its restarts, and then the past. */
 function visitNearest(...tests) {
   const { step } = codePlace;
+  const near = [-1, 1].flatMap((by) => tests.map((test) => nearestStep(step, by, test)));
+  const { incarnation } = callOfStep(step);
   const target = [
-    ...[-1, 1].flatMap((by) => tests.map((test) => nearestStep(step, by, test))),
+    ...near.filter((it) => it >= 0 && callOfStep(it).incarnation === incarnation),
+    ...near,
     ...tests.map((test) => trace.steps.findLastIndex((_, it) => test(it))),
   ].find((it) => it >= 0);
   if (target === undefined) moveWithin(step, 'This page has no call of that method.');
