@@ -109,6 +109,8 @@ final class ManualPictures {
             "#code-path li:nth-last-child(2) button",
             "[data-name=values] .name",
             "#code-changes button")) {
+      browser.evaluate(
+          "document.querySelector('%s').scrollIntoView({ block: 'nearest' })".formatted(link));
       browser.clickOn(link);
       browser.frame();
     }
