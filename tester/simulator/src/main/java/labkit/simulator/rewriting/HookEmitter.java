@@ -35,6 +35,7 @@ import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
+import labkit.simulator.hooks.MethodTypeHashes;
 import labkit.simulator.hooks.ObjectHooks;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.hooks.StaticFieldHooks;
@@ -59,6 +60,7 @@ public final class HookEmitter {
           InitializerHooks.class,
           MapHooks.class,
           MessageHooks.class,
+          MethodTypeHashes.class,
           ObjectHooks.class,
           RandomHooks.class,
           StaticFieldHooks.class,

@@ -50,6 +50,7 @@ record MethodEntryPatch(CodeBuilder code, String name, MethodTypeDesc type) {
       case "java/lang/VirtualThread.parkOnCarrierThread" -> emitHook("onPinned", 0);
       case "java/lang/VirtualThread.toString" -> emitHook("describeThread", 0);
       case "java/lang/Thread$ThreadIdentifiers.next" -> emitHook("nextThreadId", 0);
+      case "java/lang/invoke/MethodType.hashCode" -> emitHook("hashOfMethodType", 0);
       case "java/util/Random.seedUniquifier" -> emitHook("randomLong", 0);
       case "java/security/SecureRandom.nextBytes" -> emitHook("tryFill", 1);
       case "java/security/SecureRandom.generateSeed" -> emitHook("randomBytes", 1);
@@ -119,6 +120,7 @@ record MethodEntryPatch(CodeBuilder code, String name, MethodTypeDesc type) {
     switch (TypeKind.from(hook.type().returnType())) {
       case VOID -> {}
       case BOOLEAN -> code.ifeq(original).return_().labelBinding(original);
+      case INT -> code.dup().ifeq(original).ireturn().labelBinding(original).pop();
       case LONG ->
           code.dup2().lconst_0().lcmp().ifeq(original).lreturn().labelBinding(original).pop2();
       default ->
