@@ -1,5 +1,7 @@
 package labkit.solution;
 
+import labkit.KitJar;
+import java.util.stream.Collectors;
 import com.sun.source.util.JavacTask;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -138,10 +140,10 @@ public record Compilation(
     return status == 0 ? Optional.empty() : Optional.of(output.toString(StandardCharsets.UTF_8));
   }
 
-  /** This JVM's class path, followed by the extra entries. */
+  /** The kit's class path, in the order that the JVM caches need, and then the extra entries. */
   public static String classPath(List<Path> extraEntries) {
-    List<String> entries = new ArrayList<>(List.of(System.getProperty("java.class.path")));
-    extraEntries.forEach(entry -> entries.add(entry.toString()));
-    return String.join(File.pathSeparator, entries);
+    return Stream.concat(KitJar.classPath().stream(), extraEntries.stream())
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -23,7 +23,9 @@ public final class Jvm {
     /** For the worker processes that run tests in real time. */
     RUN,
     /** For servers and clerks that run in their own processes. */
-    NODE;
+    NODE,
+    /** For the worker processes that simulate; see {@link SimulationArchive}. */
+    SIM;
 
     public Path file() {
       return KitJar.HOME.target().resolve(name().toLowerCase(Locale.ROOT) + ".aot");
@@ -36,7 +38,8 @@ public final class Jvm {
 
     /** The options that make a JVM use this cache; none if it is missing or outdated. */
     public List<String> options() {
-      return isUpToDate() ? List.of("-XX:AOTCache=" + file()) : List.of();
+      String option = this == SIM ? "-XX:SharedArchiveFile=" : "-XX:AOTCache=";
+      return isUpToDate() ? List.of(option + file()) : List.of();
     }
   }
 

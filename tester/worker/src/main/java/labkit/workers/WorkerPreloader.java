@@ -45,15 +45,23 @@ public final class WorkerPreloader {
     if (!Boolean.getBoolean(PROPERTY)) {
       return;
     }
-    try (JarFile jar = new JarFile(KitJar.path().toFile())) {
-      List<String> files = jar.stream().map(JarEntry::getName).toList();
-      for (String prefix : PACKAGES) {
-        for (String file : files) {
-          if (file.startsWith(prefix) && file.endsWith(CLASS_SUFFIX) && requests.available() == 0) {
-            link(file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.'));
-          }
-        }
+    for (String name : classNames()) {
+      if (requests.available() > 0) {
+        return;
       }
+      link(name.replace('/', '.'));
+    }
+  }
+
+  /** The internal names of the kit's classes that a worker may need, the likeliest first. */
+  static List<String> classNames() throws IOException {
+    try (JarFile jar = new JarFile(KitJar.path().toFile())) {
+      List<String> files =
+          jar.stream().map(JarEntry::getName).filter(it -> it.endsWith(CLASS_SUFFIX)).toList();
+      return PACKAGES.stream()
+          .flatMap(prefix -> files.stream().filter(file -> file.startsWith(prefix)))
+          .map(file -> file.substring(0, file.length() - CLASS_SUFFIX.length()))
+          .toList();
     }
   }
 

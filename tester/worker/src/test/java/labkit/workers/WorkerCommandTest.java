@@ -13,7 +13,9 @@ class WorkerCommandTest {
   @Test
   void hidesTheMachineOnlyUnderTheNewerRules() {
     assertThat(WorkerCommand.optionsFor(Rules.V1_6_0)).isEmpty();
-    assertThat(WorkerCommand.optionsFor(Rules.V1_7_0)).contains("-Xshare:off");
+    assertThat(WorkerCommand.optionsFor(Rules.V1_7_0))
+        .contains("-XX:ActiveProcessorCount=2")
+        .containsAnyOf("-Xshare:off", "-XX:SharedArchiveFile=" + Jvm.Cache.SIM.file());
   }
 
   @ParameterizedTest

@@ -43,6 +43,7 @@ public abstract sealed class Sandbox implements AutoCloseable
           "target/hooks.jar",
           "target/lab.aot",
           "target/node.aot",
+          "target/sim.aot",
           "target/simulated.classes");
 
   private static final boolean UTF8_FILE_NAMES =

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps the linking of lambdas quick in a JVM without a class archive. There, every class has the
+ * Keeps the linking of lambdas quick in a JVM without the JDK's class archive. There, every class has the
  * identity hash 1, so the JDK's table of method types would be searched entry by entry. Hashing
  * them by their classes' names changes no run, because the table's order is never visible.
  */
