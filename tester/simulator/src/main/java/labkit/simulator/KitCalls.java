@@ -123,9 +123,10 @@ final class KitCalls {
 
   /** The channel on which the thread is sending right now, if any. */
   @Nullable Object sendingChannel() {
-    return lastSendChannel != null && KitMethod.SEND.isOnStack(thread.stackTrace())
-        ? lastSendChannel
-        : null;
+    if (lastSendChannel != null && !KitMethod.SEND.isOnStack(thread.stackTrace())) {
+      lastSendChannel = null; // saves taking a stack trace until the next send
+    }
+    return lastSendChannel;
   }
 
   /** Whether the thread consumes this channel, but is doing something other than receiving. */

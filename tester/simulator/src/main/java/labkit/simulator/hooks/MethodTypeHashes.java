@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps the linking of lambdas quick in a JVM without the JDK's class archive. There, every class has the
+ * Keeps the linking of lambdas quick. In a simulating JVM, nearly every class has the
  * identity hash 1, so the JDK's table of method types would be searched entry by entry. Hashing
  * them by their classes' names changes no run, because the table's order is never visible.
  */
@@ -27,11 +27,6 @@ public final class MethodTypeHashes {
       hash = 31 * hash + type.parameterType(i).getName().hashCode();
     }
     return hash == 0 ? 1 : hash;
-  }
-
-  /** Whether the JDK's own classes all have the same hash. */
-  public static boolean areNeeded() {
-    return Object.class.hashCode() == String.class.hashCode();
   }
 
   /**
