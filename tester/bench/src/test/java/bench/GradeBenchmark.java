@@ -32,7 +32,7 @@ public final class GradeBenchmark implements Callable<Integer> {
   private static final Path OUTPUT = Path.of("target", "grade-bench").toAbsolutePath();
   private static final Path REFERENCE = Path.of("src", "main", "java");
   private static final int CORES = 2;
-  private static final int COMPARED_ROUNDS = 3;
+  static final int COMPARED_ROUNDS = 3;
   private static final List<String> LABS = List.of("3", "4", "5");
   private static final String VERDICT = "Test\\w+ (still )?fails\\.";
   private static final String REPLAY = "    replay: ";
@@ -281,11 +281,18 @@ public final class GradeBenchmark implements Callable<Integer> {
       String lab = LABS.get(i % LABS.size());
       PatchedSolution mutant = GradeSample.of(lab).get(i / LABS.size());
       Path sources = written(mutant);
+      boolean isCompared = baseline != null && i % perBaseline == 0;
+      boolean isBaselineFirst = isCompared && compared.size() % 2 == 1; // they take turns
       List<ProcessCost> row = new ArrayList<>();
-      row.add(untilVerdict(handouts.getFirst(), sources, lab, MAX_CPU_PER_MUTANT));
-      all.add(List.copyOf(row));
-      if (baseline != null && i % perBaseline == 0) {
+      if (isBaselineFirst) {
         row.add(untilVerdict(handouts.getLast(), sources, lab, MAX_BASELINE_CPU_PER_MUTANT));
+      }
+      row.addFirst(untilVerdict(handouts.getFirst(), sources, lab, MAX_CPU_PER_MUTANT));
+      if (isCompared && !isBaselineFirst) {
+        row.add(untilVerdict(handouts.getLast(), sources, lab, MAX_BASELINE_CPU_PER_MUTANT));
+      }
+      all.add(List.of(row.getFirst()));
+      if (isCompared) {
         compared.add(row);
       }
       printRow("Lab %s, %s: the verdict".formatted(lab, mutant), row);

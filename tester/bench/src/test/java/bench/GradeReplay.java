@@ -28,6 +28,8 @@ final class GradeReplay {
   /** An exploration with less left gets no more helpers. */
   private static final double MIN_SECONDS_TO_SHARE = 1;
 
+  private static final double MAX_SECONDS_TO_START_ALL = 2;
+
   private static final class Job {
     final double cores;
     final boolean isShareable;
@@ -59,13 +61,7 @@ final class GradeReplay {
     double cpu = workers.stream().mapToDouble(Usage::cpuSeconds).sum();
     coresPerWorker = cpu / (cpu - workers.stream().mapToDouble(Usage::jitSeconds).sum());
     threads = threadsOf(faked);
-    // The first worker boots while the solution compiles, and the second afterward.
-    compileSeconds =
-        real.stream()
-            .filter(Usage::isSimulating)
-            .mapToDouble(Usage::startSeconds)
-            .sorted()
-            .toArray()[1];
+    compileSeconds = endOfCompiling(real);
     double graderCpu = faked.stream().filter(Usage::isGrader).mapToDouble(Usage::cpuSeconds).sum();
     graderSeconds = Math.max(0, graderCpu - compileSeconds);
 
@@ -84,12 +80,20 @@ final class GradeReplay {
     addChecks(real);
   }
 
-  /** The threads' own workers do far more than those that check determinism. */
+  /** Each thread starts a worker once the solution has compiled. Other workers start much later. */
   static int threadsOf(List<Usage> processes) {
-    List<Double> times =
-        processes.stream().filter(Usage::isSimulating).map(Usage::cpuSeconds).toList();
-    double most = times.stream().reduce(0.0, Math::max);
-    return (int) times.stream().filter(it -> it > most / 2).count();
+    double limit = endOfCompiling(processes) + MAX_SECONDS_TO_START_ALL;
+    return (int)
+        processes.stream().filter(it -> it.isSimulating() && it.startSeconds() <= limit).count();
+  }
+
+  /** The first worker boots while the solution compiles, and the second afterward. */
+  private static double endOfCompiling(List<Usage> processes) {
+    return processes.stream()
+        .filter(Usage::isSimulating)
+        .mapToDouble(Usage::startSeconds)
+        .sorted()
+        .toArray()[1];
   }
 
   private Job workersJob(double cpuSeconds, boolean isShareable) {

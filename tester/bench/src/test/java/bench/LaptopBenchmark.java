@@ -1,5 +1,11 @@
 package bench;
 
+import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.Map;
 import bench.ProcessCost.Meter.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,52 +26,67 @@ record LaptopBenchmark(BenchHandout handout, Optional<BenchHandout> baseline, Pa
 
   private record Pass(ProcessCost cost, List<Usage> processes) {}
 
-  /** Prints rows of the benchmark's table. */
+  /** Prints rows of the benchmark's table: each round's, and then the medians of their ratios. */
   void measurePasses(String lab) throws IOException, InterruptedException {
-    String onTwoCores = GradeBenchmark.grade(lab);
-    String command = "make RUN='-run %s' grade".formatted(lab);
-    List<ProcessCost> costs = new ArrayList<>();
-    Pass real = pass(handout, onTwoCores);
-    costs.add(real.cost);
-    if (baseline.isPresent()) {
-      costs.add(pass(baseline.get(), onTwoCores).cost);
+    Map<String, List<Double>> ratios = new LinkedHashMap<>();
+    for (int round = 0; round < GradeBenchmark.COMPARED_ROUNDS; round++) {
+      measureRound(lab, round)
+          .forEach((what, ratio) -> ratios.computeIfAbsent(what, _ -> new ArrayList<>()).add(ratio));
     }
+    ratios.forEach((what, values) ->
+        printRemark(
+            "Lab %s, %s: %.2f (%.2f to %.2f)",
+            lab, what, GradeBenchmark.median(values), Collections.min(values), Collections.max(values)));
+  }
+
+  /** Returns ratios by their descriptions. The two checkouts take turns at going first. */
+  private Map<String, Double> measureRound(String lab, int round)
+      throws IOException, InterruptedException {
+    String onTwoCores = GradeBenchmark.grade(lab);
+    List<BenchHandout> both = Stream.concat(Stream.of(handout), baseline.stream()).toList();
+    Map<BenchHandout, Pass> passes = new HashMap<>();
+    for (BenchHandout each : round % 2 == 0 ? both : both.reversed()) {
+      passes.put(each, pass(each, onTwoCores));
+    }
+    Pass real = Objects.requireNonNull(passes.get(handout));
+    List<ProcessCost> costs = both.stream().map(passes::get).map(Pass::cost).toList();
     GradeBenchmark.printRow("Lab %s passes on two cores".formatted(lab), costs);
 
+    String command = "make RUN='-run %s' grade".formatted(lab);
     Pass large = pass(handout, LARGE.run(command, folder));
-    GradeBenchmark.printRow("With 8 cores and 8 GB faked", List.of(large.cost));
+    GradeBenchmark.printRow(
+        "With 8 cores and 8 GB faked: %d threads, and %d simulating JVMs in all"
+            .formatted(
+                GradeReplay.threadsOf(large.processes),
+                large.processes.stream().filter(Usage::isSimulating).count()),
+        List.of(large.cost));
     GradeReplay.Estimate estimate =
         new GradeReplay(large.processes, handout.storedRuns(), real.processes).on(LARGE.cores());
     printRemark(
-        String.format(
-            Locale.ROOT,
-            "Lab %s with 8 cores and 8 GB faked: %d threads, %d simulating JVMs in all, %.1f GB, and %.2f times the CPU time of two threads.",
-            lab,
-            GradeReplay.threadsOf(large.processes),
-            large.processes.stream().filter(Usage::isSimulating).count(),
-            large.cost.peakMb() / 1024,
-            large.cost.cpuSeconds() / real.cost.cpuSeconds()));
-    printRemark(
-        String.format(
-            Locale.ROOT,
-            "An estimate for eight cores: %.1f s, or %.2f of the %s on two. That is %s.",
-            estimate.seconds(),
-            estimate.seconds() / costs.getLast().elapsedSeconds(),
-            baseline.isPresent() ? "baseline's time" : "time",
-            estimate.bounds()));
+        "An estimate for eight cores: %.1f s. That is %s.", estimate.seconds(), estimate.bounds());
+
+    Map<String, Double> ratios = new LinkedHashMap<>();
+    double usualSeconds = costs.getLast().elapsedSeconds();
+    String usual = baseline.isPresent() ? "the baseline's time on two" : "the time on two";
+    if (baseline.isPresent()) {
+      ratios.put("two cores, against " + usual, real.cost.elapsedSeconds() / usualSeconds);
+    }
+    ratios.put("the estimate for eight cores, against " + usual, estimate.seconds() / usualSeconds);
+    ratios.put(
+        "CPU time with 8 cores faked, against two threads",
+        large.cost.cpuSeconds() / real.cost.cpuSeconds());
     if (lab.startsWith("4")) {
       ProcessCost small = pass(handout, SMALL.run(command, folder)).cost;
       GradeBenchmark.printRow("With 2 GB faked", List.of(small));
-      printRemark(
-          String.format(
-              Locale.ROOT,
-              "With 2 GB faked: %.2f times the usual CPU time.",
-              small.cpuSeconds() / real.cost.cpuSeconds()));
+      ratios.put(
+          "CPU time with 2 GB faked, against the usual",
+          small.cpuSeconds() / real.cost.cpuSeconds());
     }
+    return ratios;
   }
 
-  private static void printRemark(String text) {
-    GradeBenchmark.printRow(text, List.of());
+  private static void printRemark(String format, Object... arguments) {
+    GradeBenchmark.printRow(String.format(Locale.ROOT, format, arguments), List.of());
   }
 
   private static Pass pass(BenchHandout in, String command)
@@ -90,10 +111,10 @@ record LaptopBenchmark(BenchHandout handout, Optional<BenchHandout> baseline, Pa
               .filter(it -> !it.contains("also failing:"))
               .toList());
     }
-    printRemark(
-        reports.stream().distinct().count() == 1
-            ? "%s: the same with 1, 2 and 8 threads. %s"
-                .formatted(name, reports.getFirst().getLast())
-            : "%s: DIFFERENT with 1, 2 and 8 threads: %s".formatted(name, reports));
+    if (reports.stream().distinct().count() == 1) {
+      printRemark("%s: the same with 1, 2 and 8 threads. %s", name, reports.getFirst().getLast());
+    } else {
+      printRemark("%s: DIFFERENT with 1, 2 and 8 threads: %s", name, reports);
+    }
   }
 }
