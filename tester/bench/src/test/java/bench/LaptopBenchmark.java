@@ -1,18 +1,18 @@
 package bench;
 
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Map;
 import bench.ProcessCost.Meter.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.FileTree;
 
 /** The part of {@code make grade-bench} that grades on other hardware and with other threads. */
@@ -31,12 +31,17 @@ record LaptopBenchmark(BenchHandout handout, Optional<BenchHandout> baseline, Pa
     Map<String, List<Double>> ratios = new LinkedHashMap<>();
     for (int round = 0; round < GradeBenchmark.COMPARED_ROUNDS; round++) {
       measureRound(lab, round)
-          .forEach((what, ratio) -> ratios.computeIfAbsent(what, _ -> new ArrayList<>()).add(ratio));
+          .forEach(
+              (what, ratio) -> ratios.computeIfAbsent(what, _ -> new ArrayList<>()).add(ratio));
     }
     ratios.forEach((what, values) ->
         printRemark(
             "Lab %s, %s: %.2f (%.2f to %.2f)",
-            lab, what, GradeBenchmark.median(values), Collections.min(values), Collections.max(values)));
+            lab,
+            what,
+            GradeBenchmark.median(values),
+            Collections.min(values),
+            Collections.max(values)));
   }
 
   /** Returns ratios by their descriptions. The two checkouts take turns at going first. */

@@ -3,6 +3,7 @@ package labkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +30,22 @@ class SampleTest {
     assertThat(samples).allSatisfy(it -> assertThat(it).startsWith("last").hasSize(1 + 3));
     assertThat(samples.stream().flatMap(List::stream)).containsAll(CASES);
     assertThat(sample("last", 4, "e377db7")).isEqualTo(samples.getFirst());
+  }
+
+  @Test
+  void anyThreeWeeksInARowRunEachOtherCaseOnce() {
+    List<String> due = new ArrayList<>();
+    for (long week = 2975; week < 2975 + Sample.WEEKS; week++) {
+      try (Sample sample = new Sample("last", 0, "e377db7")) {
+        for (String name : CASES) {
+          if (!sample.offer(name) && sample.isDueIn(week)) {
+            due.add(name);
+          }
+        }
+      }
+    }
+
+    assertThat(due).containsExactlyInAnyOrderElementsOf(CASES.subList(1, CASES.size()));
   }
 
   @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A parameterized test whose cases are slow and take the same path through the kit. CI runs a
- * sample of them, and the weekly suite runs the rest.
+ * sample of them, and the weekly suite goes through the rest in {@value Sample#WEEKS} weeks.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -17,6 +17,9 @@ final class SamplingCondition implements ExecutionCondition {
   /** The configuration parameter that chooses the sample. Make sets it to the commit's hash. */
   static final String SEED = "labkit.sample";
 
+  /** The configuration parameter that chooses a share of the rest. If it is empty, all run. */
+  static final String WEEK = "labkit.week";
+
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     ExtensionContext parent = context.getParent().orElseThrow();
@@ -34,8 +37,12 @@ final class SamplingCondition implements ExecutionCondition {
                 sampled -> new Sample(sampled.value(), sampled.oneIn(), seed),
                 Sample.class);
     boolean isInSample = sample.offer(context.getDisplayName());
-    return isInSample == cases.equals("sample")
+    if (isInSample != cases.equals("sample")) {
+      return disabled(isInSample ? "left to CI" : "left to the weekly suite");
+    }
+    String week = context.getConfigurationParameter(WEEK).orElse("");
+    return isInSample || week.isEmpty() || sample.isDueIn(Long.parseLong(week))
         ? enabled("in this suite")
-        : disabled(isInSample ? "left to CI" : "left to the weekly suite");
+        : disabled("left to another week");
   }
 }

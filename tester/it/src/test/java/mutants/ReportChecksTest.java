@@ -34,7 +34,7 @@ class ReportChecksTest {
   @Test
   @MoreOf("findsNothingFalseInASample")
   void findsNothingFalseWithThisWeeksSeeds() throws Exception {
-    assertThat(TableOptions.exitStatus(ReportCheckTable::print, "-of", "2")).isZero();
+    assertThat(TableOptions.exitStatus(ReportCheckTable::print, "-of", "1")).isZero();
   }
 
   @ParameterizedTest

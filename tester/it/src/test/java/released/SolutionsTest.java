@@ -25,6 +25,7 @@ import labkit.runner.ChildProcess;
 import labkit.runner.ShellCommand;
 import labkit.solution.SolutionBuild;
 import labkit.workers.Jvm;
+import mutants.Week;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +91,7 @@ class SolutionsTest {
   }
 
   /** Each lab with every release whose code for it differs from today's, which make test runs. */
-  static List<Arguments> distinctSolutions() throws IOException {
+  private static List<Arguments> distinctSolutions() throws IOException {
     DistinctSolutions solutions = new DistinctSolutions();
     List<Arguments> cases = new ArrayList<>();
     for (Lab lab : Lab.all(ProjectLayout.CURRENT)) {
@@ -106,8 +107,12 @@ class SolutionsTest {
     return cases;
   }
 
+  static List<Arguments> thisWeeksSolutions() throws IOException {
+    return Week.current().shareOf(distinctSolutions(), 3);
+  }
+
   @ParameterizedTest
-  @MethodSource("distinctSolutions")
+  @MethodSource("thisWeeksSolutions")
   @MoreOf("compiledRaftsPassLab4A")
   void passEachLabSimulated(Path sources, String lab) throws Exception {
     assertPasses("make SOLUTION=%s J=1 SEEDS=1-1 %s".formatted(sources, lab));

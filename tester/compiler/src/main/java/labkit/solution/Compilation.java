@@ -1,7 +1,5 @@
 package labkit.solution;
 
-import labkit.KitJar;
-import java.util.stream.Collectors;
 import com.sun.source.util.JavacTask;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -15,12 +13,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ForwardingJavaFileObject;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.SourceText;

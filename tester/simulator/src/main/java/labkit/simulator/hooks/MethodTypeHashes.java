@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps the linking of lambdas quick. In a simulating JVM, nearly every class has the
- * identity hash 1, so the JDK's table of method types would be searched entry by entry. Hashing
- * them by their classes' names changes no run, because the table's order is never visible.
+ * Keeps the linking of lambdas quick. In a simulating JVM, nearly every class has the identity hash
+ * 1, so the JDK's table of method types would be searched entry by entry. Hashing them by their
+ * classes' names changes no run, because the table's order is never visible.
  */
 public final class MethodTypeHashes {
 
