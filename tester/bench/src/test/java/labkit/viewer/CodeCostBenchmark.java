@@ -28,7 +28,7 @@ public final class CodeCostBenchmark {
 
   private static final Path FOLDER = Path.of("target", "code-bench").toAbsolutePath();
   private static final Path PAGE = FOLDER.resolve("page.html");
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = 5;
 
   /** What the timed lines of output contain. */
   private static final List<String> MILESTONES =
