@@ -3,8 +3,10 @@ package labkit.grader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -24,8 +26,9 @@ final class CheckWorkers implements AutoCloseable {
     this.maxCount = maxCount;
   }
 
-  /** Prefers the worker that was used last, because it is the warmest. */
-  synchronized CachedWorker borrow(Supplier<CachedWorker> newWorker) {
+  /** Prefers a suitable worker, and then the one that was used last, because it is the warmest. */
+  synchronized CachedWorker borrow(
+      Predicate<CachedWorker> isSuitable, Supplier<CachedWorker> newWorker) {
     try {
       while (idle.isEmpty() && lent > 0 && lent >= maxCount.getAsInt()) {
         wait();
@@ -35,7 +38,10 @@ final class CheckWorkers implements AutoCloseable {
       throw new CancellationException();
     }
     lent++;
-    return idle.isEmpty() ? newWorker.get() : idle.pop();
+    Optional<CachedWorker> found =
+        idle.stream().filter(isSuitable).findFirst().or(() -> idle.stream().findFirst());
+    found.ifPresent(idle::remove);
+    return found.orElseGet(newWorker);
   }
 
   /** Takes back a borrowed worker, or another in its place. */

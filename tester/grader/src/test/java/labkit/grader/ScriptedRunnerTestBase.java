@@ -32,6 +32,9 @@ public abstract class ScriptedRunnerTestBase {
   private static final Lab LAB =
       new Lab(ProjectLayout.CURRENT, "dice", "dice", "dice.Test", Set.of("dice"), Set.of(), "");
 
+  static final InitializerOrders.Program PROGRAM =
+      new InitializerOrders.Program(ADA_CLASS_PATH, LAB.testClass());
+
   protected final ScriptedMachine machine = new ScriptedMachine();
 
   protected SubmissionRunner runner = newRunner(16_384);

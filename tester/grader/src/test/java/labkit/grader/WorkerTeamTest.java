@@ -10,9 +10,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.grader.WorkerTeam.RetiredException;
+import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.sandbox.InconclusiveException;
+import labkit.rules.Rules;
+import labkit.workers.Jit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +84,35 @@ class WorkerTeamTest extends ScriptedRunnerTestBase implements WorkerTeam.Listen
 
     assertThat(runOnEachThread()).isEqualTo(3);
     assertThat(workersUsed()).containsExactly(1, 2, 3, 2, 4, 2);
+  }
+
+  @Test
+  void aThreadThatStartsToOptimizeTakesTheCheckWorkerThatAlreadyDoes() throws Exception {
+    startTeam(8192, 2);
+    run();
+    CachedWorker optimizing = startCheckWorker(Jit.LIGHT);
+    CachedWorker quick = startCheckWorker(Jit.QUICK);
+    team.checkWorkers().giveBack(optimizing);
+    team.checkWorkers().giveBack(quick);
+
+    runner.tune(Jit.LIGHT, Jit.LIGHT, new InitializerOrders(List.of(), 2));
+    run();
+
+    assertThat(workersUsed()).containsExactly(1, 2);
+    assertThat(machine.runningWorkers()).isEqualTo(3);
+  }
+
+  private CachedWorker startCheckWorker(Jit jit) throws Exception {
+    CachedWorker worker =
+        team.checkWorkers()
+            .borrow(
+                _ -> true,
+                () ->
+                    new CachedWorker(
+                        machine, LIMITS, Isolation.NONE, Rules.LATEST, REFERENCE_CLASS_PATH));
+    worker.compileWith(jit);
+    worker.ensureStarted(PROGRAM);
+    return worker;
   }
 
   @Test
