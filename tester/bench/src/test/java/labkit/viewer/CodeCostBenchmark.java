@@ -32,7 +32,7 @@ public final class CodeCostBenchmark {
 
   /** What the timed lines of output contain. */
   private static final List<String> MILESTONES =
-      List.of("seed 1: ", Report.SUSPECTS_HEADING, "info: wrote");
+      List.of("=== RUN", "seed 1: ", Report.SUSPECTS_HEADING, "info: wrote");
 
   private record Replay(PatchedSolution solution, String test, String lab) {}
 
@@ -47,8 +47,8 @@ public final class CodeCostBenchmark {
             new Replay(failingAfter(30), "TestFigure8Unreliable3C", "raft1"));
     List<String> checkouts = Stream.concat(Stream.of(baselines), Stream.of(".")).toList();
     System.out.println(
-        "| bug | checkout | verdict s | suspect lines s | page s | MB | opens in s |");
-    System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: |");
+        "| bug | checkout | first line s | verdict s | suspect lines s | page s | MB | opens in s |");
+    System.out.println("| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |");
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
       for (Replay replay : replays) {
         Map<String, List<double[]>> rounds = new LinkedHashMap<>();
@@ -84,12 +84,13 @@ public final class CodeCostBenchmark {
                     + ");")));
   }
 
-  /** Times count from the test's first line, since compiling is no part of this. */
+  /** Times count from the start of the command. Only the first round has to compile. */
   private static double[] measure(Replay replay, String checkout, Chromium browser)
       throws IOException, InterruptedException {
     Files.deleteIfExists(PAGE);
     double[] figures = new double[MILESTONES.size() + 2];
     Arrays.fill(figures, Double.NaN);
+    long startNanos = System.nanoTime();
     Process make =
         new ProcessBuilder(
                 "make",
@@ -104,9 +105,7 @@ public final class CodeCostBenchmark {
             .redirectErrorStream(true)
             .start();
     try (BufferedReader output = make.inputReader()) {
-      long startNanos = 0;
       for (String line = output.readLine(); line != null; line = output.readLine()) {
-        startNanos = line.startsWith("=== RUN") ? System.nanoTime() : startNanos;
         for (int i = 0; i < MILESTONES.size(); i++) {
           figures[i] =
               line.contains(MILESTONES.get(i))
