@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import labkit.rules.Rules;
@@ -58,7 +57,7 @@ class SimulationArchiveTest {
               1,
               SimulationOptions.DEFAULT,
               () -> {
-                Map<Object, Integer> byIdentity = new IdentityHashMap<>();
+                IdentityHashMap<Object, Integer> byIdentity = new IdentityHashMap<>();
                 shared.forEach(it -> byIdentity.put(it, 0));
                 shared.forEach(it -> lines.add(System.identityHashCode(it)));
                 lines.add(byIdentity.keySet().toString());
