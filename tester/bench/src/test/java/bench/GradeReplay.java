@@ -3,7 +3,6 @@ package bench;
 import bench.ProcessCost.Meter.Usage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -18,8 +17,9 @@ import java.util.Set;
  *
  * <p>The solution is compiled first. Each thread then pays its share of the workers' time outside
  * stored runs: booting, switching labs, previews and determinism checks. The runs follow, and an
- * idle thread helps with an exploration. The audit and the race check start halfway. JIT compilers
- * run beside their workers, and whenever the jobs want more cores than there are, all slow down.
+ * idle thread helps with an exploration. The audit and the race check start once every test has had
+ * a seed. JIT compilers run beside their workers, and whenever the jobs want more cores than there
+ * are, all slow down.
  */
 final class GradeReplay {
 
@@ -48,6 +48,7 @@ final class GradeReplay {
   private final double coresPerWorker;
   private final Deque<Job> runs = new ArrayDeque<>();
   private final Deque<Job> checks = new ArrayDeque<>();
+  private final List<Job> firstSeeds = new ArrayList<>(); // also in runs
 
   /**
    * Takes the jobs of two grades.
@@ -70,13 +71,14 @@ final class GradeReplay {
       runs.add(workersJob(overhead / threads, /* isShareable= */ false));
     }
     Set<String> begun = new HashSet<>();
-    List<BenchHandout.Run> firstSeeds = new ArrayList<>();
-    List<BenchHandout.Run> rest = new ArrayList<>();
-    stored.forEach(it -> (!it.isExploration() && begun.add(it.test()) ? firstSeeds : rest).add(it));
-    rest.sort(Comparator.comparing(it -> !it.isExploration()));
-    for (List<BenchHandout.Run> step : List.of(firstSeeds, rest)) {
-      step.forEach(it -> runs.add(workersJob(it.cpuMs() / 1000, it.isExploration())));
+    List<Job> rest = new ArrayList<>();
+    for (BenchHandout.Run run : stored) {
+      Job job = workersJob(run.cpuMs() / 1000, run.isExploration());
+      (!run.isExploration() && begun.add(run.test()) ? firstSeeds : rest).add(job);
     }
+    rest.sort(Comparator.comparing(it -> !it.isShareable));
+    runs.addAll(firstSeeds);
+    runs.addAll(rest);
     addChecks(real);
   }
 
@@ -119,7 +121,7 @@ final class GradeReplay {
   record Estimate(double seconds, String bounds) {}
 
   Estimate on(int cores) {
-    double runSeconds = secondsOf(runs);
+    double runSeconds = runs.stream().mapToDouble(it -> it.secondsLeft).sum();
     double graderCores = graderSeconds / (runSeconds / threads);
     List<Job> running = new ArrayList<>();
     List<Job> checking = new ArrayList<>();
@@ -128,10 +130,9 @@ final class GradeReplay {
     double busySeconds = 0;
     while (runs.size() + running.size() + checks.size() + checking.size() > 0) {
       start(runs, running, threads);
-      start(
-          checks,
-          checking,
-          secondsOf(runs) + secondsOf(running) <= runSeconds / 2 ? threads / 2 : 0);
+      if (firstSeeds.stream().allMatch(it -> it.secondsLeft <= 0)) {
+        start(checks, checking, threads / 2);
+      }
       List<Job> active = new ArrayList<>(running);
       running.stream()
           .filter(it -> it.isShareable && it.secondsLeft > MIN_SECONDS_TO_SHARE)
@@ -164,9 +165,5 @@ final class GradeReplay {
     while (running.size() < limit && !waiting.isEmpty()) {
       running.add(waiting.remove());
     }
-  }
-
-  private static double secondsOf(Collection<Job> jobs) {
-    return jobs.stream().mapToDouble(it -> it.secondsLeft).sum();
   }
 }

@@ -8,8 +8,9 @@ import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.StoredRun;
 
 /**
- * Decides when the audit and the race check start beside the last runs. They are a few long jobs,
- * so after the runs they would leave most of a laptop's cores idle.
+ * Decides when the audit and the race check start beside the runs. They are a few long jobs, so
+ * after the runs they would leave most of a laptop's cores idle. They wait only until every test
+ * has passed a seed, because most bugs have shown by then.
  *
  * <p>A head start only fills the {@link RunCache}, so it changes no result. A busy machine can fail
  * an audit but cannot make it pass, and an early failure is ignored. Thread-safe.
@@ -19,15 +20,11 @@ final class HeadStart {
   /** With fewer, the runs would starve the audit, and too few cores would be idle to matter. */
   private static final int MIN_CORES = 4;
 
-  /** By then a failure is unlikely, and the remaining runs take about as long as the audit. */
-  private static final double MIN_SHARE_DONE = 0.5;
-
   private final AtomicBoolean hasBegun = new AtomicBoolean();
 
   /** Returns true at most once. */
-  boolean tryBegin(int cores, List<PartProgress> selected, double shareDone) {
+  boolean tryBegin(int cores, List<PartProgress> selected) {
     return cores >= MIN_CORES
-        && shareDone >= MIN_SHARE_DONE
         && !selected.stream().allMatch(PartProgress::isFinished)
         && selected.stream().flatMap(it -> it.tests().stream()).allMatch(HeadStart::looksFine)
         && hasBegun.compareAndSet(false, true);

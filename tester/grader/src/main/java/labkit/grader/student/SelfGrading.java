@@ -361,7 +361,7 @@ final class SelfGrading {
     }
     if (live.isSettled(runs.progress())) {
       runQueue.stop(); // another thread may be running a test that no longer matters
-    } else if (headStart.tryBegin(cores(), selected, work.shareDone(selected, unfinished))) {
+    } else if (headStart.tryBegin(cores(), selected)) {
       auditEarly(selected);
     }
   }

@@ -48,11 +48,8 @@ final class WorkShare {
    * @param unfinished the selected parts that need more runs
    */
   String describe(List<PartProgress> selected, List<PartProgress> unfinished) {
-    return Math.clamp(Math.round(100 * shareDone(selected, unfinished)), 0, 99) + "% done";
-  }
-
-  double shareDone(List<PartProgress> selected, List<PartProgress> unfinished) {
-    return 1 - sum(unfinished, this::shareLeft) / sum(selected, _ -> 1);
+    double shareDone = 1 - sum(unfinished, this::shareLeft) / sum(selected, _ -> 1);
+    return Math.clamp(Math.round(100 * shareDone), 0, 99) + "% done";
   }
 
   private double sum(List<PartProgress> parts, ToDoubleFunction<TestProgress> share) {

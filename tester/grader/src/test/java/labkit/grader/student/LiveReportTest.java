@@ -199,13 +199,12 @@ class LiveReportTest {
   void theAuditStartsEarlyOnlyOnManyCoresOnceEveryTestHasPassedASeed() throws IOException {
     HeadStart headStart = new HeadStart();
     journal.add(RunFixtures.passed("TestBasic4A", 1));
-    assertThat(headStart.tryBegin(8, parts(), 0.9)).isFalse();
+    assertThat(headStart.tryBegin(8, parts())).isFalse();
 
     journal.add(RunFixtures.passed("TestBasic4B", 2));
-    assertThat(headStart.tryBegin(2, parts(), 0.9)).isFalse();
-    assertThat(headStart.tryBegin(8, parts(), 0.2)).isFalse();
-    assertThat(headStart.tryBegin(8, parts(), 0.9)).isTrue();
-    assertThat(headStart.tryBegin(8, parts(), 0.9)).as("only once").isFalse();
+    assertThat(headStart.tryBegin(2, parts())).isFalse();
+    assertThat(headStart.tryBegin(8, parts())).isTrue();
+    assertThat(headStart.tryBegin(8, parts())).as("only once").isFalse();
   }
 
   @Test
