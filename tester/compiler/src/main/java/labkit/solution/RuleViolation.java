@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.events.Plurals;
 
 /**
  * All the findings for one rule. A single feature, such as Java serialization, involves many
@@ -66,6 +67,6 @@ record RuleViolation(Finding first, String others) {
   }
 
   private static String listAllButFirst(List<String> items) {
-    return SourceNames.abbreviate(items.subList(1, items.size()), MAX_LISTED);
+    return Plurals.abbreviate(items.subList(1, items.size()), MAX_LISTED);
   }
 }

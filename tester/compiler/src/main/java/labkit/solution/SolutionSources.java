@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import labkit.Lab;
 import labkit.SourceText;
+import labkit.events.Plurals;
 
 /**
  * The source files to compile: the solution's, with its Raft replaced by the one that the make
@@ -169,7 +170,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       List<Path> edited = KitFiles.editedCopies(copies);
       if (!edited.isEmpty()) { // a single note, because a solution may include a whole older kit
         String names =
-            SourceNames.abbreviate(
+            Plurals.abbreviate(
                 edited.stream().map(SourceFolder::quoteIfUnprintable).toList(), /* maxListed= */ 3);
         notes.add("note: ignoring these files, because the kit uses its own versions: " + names);
       }

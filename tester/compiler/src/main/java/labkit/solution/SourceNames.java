@@ -1,9 +1,8 @@
 package labkit.solution;
 
 import java.io.File;
-import java.util.List;
 
-/** Validates and lists the names of a solution's files, for both local builds and the grader. */
+/** Validates the names of a solution's files, for both local builds and the grader. */
 public final class SourceNames {
 
   private SourceNames() {}
@@ -18,13 +17,5 @@ public final class SourceNames {
         .allMatch(c ->
             (Character.isJavaIdentifierPart(c) && !Character.isIdentifierIgnorable(c))
                 || "-./".indexOf(c) >= 0);
-  }
-
-  /** Such as {@code a, b and 3 more}. */
-  static String abbreviate(List<String> names, int maxListed) {
-    int unlisted = names.size() - maxListed;
-    return unlisted > 0
-        ? String.join(", ", names.subList(0, maxListed)) + " and " + unlisted + " more"
-        : String.join(", ", names);
   }
 }
