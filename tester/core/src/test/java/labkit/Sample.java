@@ -5,9 +5,6 @@ import java.util.regex.Pattern;
 /** Chooses among the cases of one {@link Sampled} test, which must be offered in order. */
 final class Sample implements AutoCloseable {
 
-  /** The weekly suite takes this many weeks to go through the cases that CI leaves out. */
-  static final int WEEKS = 3;
-
   private final String regex;
   private final int oneIn;
 
@@ -35,7 +32,7 @@ final class Sample implements AutoCloseable {
 
   /** Whether this is the week of the case that {@link #offer} has just left out. */
   boolean isDueIn(long week) {
-    return Math.floorMod(week + otherCases, WEEKS) == 0;
+    return Math.floorMod(week + otherCases, Sampled.WEEKS) == 0;
   }
 
   /** Fails the test if CI would silently skip it, as could happen after a case is renamed. */

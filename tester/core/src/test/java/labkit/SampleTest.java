@@ -35,7 +35,7 @@ class SampleTest {
   @Test
   void anyThreeWeeksInARowRunEachOtherCaseOnce() {
     List<String> due = new ArrayList<>();
-    for (long week = 2975; week < 2975 + Sample.WEEKS; week++) {
+    for (long week = 2975; week < 2975 + Sampled.WEEKS; week++) {
       try (Sample sample = new Sample("last", 0, "e377db7")) {
         for (String name : CASES) {
           if (!sample.offer(name) && sample.isDueIn(week)) {

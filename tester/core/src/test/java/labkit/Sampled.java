@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A parameterized test whose cases are slow and take the same path through the kit. CI runs a
- * sample of them, and the weekly suite goes through the rest in {@value Sample#WEEKS} weeks.
+ * sample of them, and the weekly suite goes through the rest in {@value #WEEKS} weeks.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -17,6 +17,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("sampled")
 @ExtendWith(SamplingCondition.class)
 public @interface Sampled {
+
+  /** The weekly suite takes this many weeks to go through the cases that CI leaves out. */
+  int WEEKS = 3;
 
   /** Cases whose display name contains this regular expression are always in the sample. */
   String value() default "";

@@ -107,12 +107,15 @@ class SolutionsTest {
     return cases;
   }
 
-  static List<Arguments> thisWeeksSolutions() throws IOException {
-    return Week.current().shareOf(distinctSolutions(), 3);
+  /** All of them unless a week is given, as for a {@link Sampled} test. */
+  static List<Arguments> dueSolutions() throws IOException {
+    return System.getenv().getOrDefault("WEEK", "").isEmpty()
+        ? distinctSolutions()
+        : Week.current().shareOf(distinctSolutions(), Sampled.WEEKS);
   }
 
   @ParameterizedTest
-  @MethodSource("thisWeeksSolutions")
+  @MethodSource("dueSolutions")
   @MoreOf("compiledRaftsPassLab4A")
   void passEachLabSimulated(Path sources, String lab) throws Exception {
     assertPasses("make SOLUTION=%s J=1 SEEDS=1-1 %s".formatted(sources, lab));
