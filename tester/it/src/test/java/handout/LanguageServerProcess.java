@@ -52,7 +52,7 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
   LanguageServerProcess(Path home, Path project, Map<String, Object> settings) throws IOException {
     Path workspace = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "workspace-");
     log = workspace.resolve(".metadata/.log");
-    process =
+    ProcessBuilder command =
         ChildProcess.of(
                 List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -66,8 +66,9 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
                     home.resolve("config_linux").toString(),
                     "-data",
                     workspace.toString()))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    command.environment().put("XDG_CACHE_HOME", cacheIn(workspace).toString());
+    process = command.start();
     process
         .onExit()
         .thenRun(() -> ready.completeExceptionally(new IOException("the server has exited")));
@@ -84,6 +85,14 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
     server.initialize(parameters).join();
     server.initialized(new InitializedParams());
     ready.join();
+  }
+
+  /** Without a cached list of Gradle's versions, the server would download one as it starts. */
+  private static Path cacheIn(Path workspace) throws IOException {
+    Path cache = workspace.resolve(".cache");
+    Path gradle = Files.createDirectories(cache.resolve("tooling/gradle"));
+    Files.writeString(gradle.resolve("versions.json"), "[]");
+    return cache;
   }
 
   private static Path launcher(Path home) throws IOException {
