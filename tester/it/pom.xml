@@ -167,6 +167,27 @@
         </configuration>
         <executions>
           <execution>
+            <!-- One JVM, so that these tests share their handouts and the term. A third thread fills the others' waits. -->
+            <id>concurrent</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>(${suite}) &amp; concurrent</groups>
+              <forkCount>1</forkCount>
+              <properties>
+                <!-- Without a maximum, the pool would add a thread whenever a test waits for a process. -->
+                <configurationParameters>
+                  ${junit.parameters}
+                  junit.jupiter.execution.parallel.enabled=true
+                  junit.jupiter.execution.parallel.config.strategy=fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism=3
+                  junit.jupiter.execution.parallel.config.fixed.max-pool-size=3
+                </configurationParameters>
+              </properties>
+            </configuration>
+          </execution>
+          <execution>
             <!-- A cluster of JVMs saturates two cores: it would starve the other fork's tests, and they would starve it. -->
             <id>exclusive</id>
             <goals>

@@ -9,7 +9,6 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -17,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import ownlab.KitCopy;
 
-/** Builds a copy of the kit whose reference Raft does not compile. */
+/** Builds a copy of the kit whose reference Raft does not compile, with macOS's metadata files. */
 @Tag("long")
+@Tag("concurrent")
 class BuildTest {
 
   private static final String BUILD = "make target/kit.jar";
@@ -33,6 +33,10 @@ class BuildTest {
   static void startTwoBuildsAtOnce() throws Exception {
     kit = KitCopy.create(folder);
     Files.writeString(folder.resolve("src/main/java/raft/Log.java"), "package raft; class Log {");
+    for (String module :
+        List.of("src/main/java/raft", "tester/grader/src/main/java/labkit/grader")) {
+      Files.writeString(folder.resolve(module).resolve("._package-info.java"), "\0\5Mac OS X");
+    }
     Files.delete(folder.resolve("target/kit.jar"));
     concurrentBuilds = kit.run("{ %1$s & %1$s && wait $!; }".formatted(BUILD));
   }
@@ -58,11 +62,10 @@ class BuildTest {
   }
 
   @Test
-  @MoreOf("buildsDespiteABrokenSolution")
   void aContractCannotUseASolution() throws Exception {
     Path contract = folder.resolve("src/main/java/labrpc/Leak.java");
     Files.writeString(contract, "package labrpc; class Leak { kvsrv.KvServer server; }");
-    ShellCommand.Result refused = ShellCommand.runIn(folder, BUILD);
+    ShellCommand.Result refused = kit.run(BUILD);
     Files.delete(contract);
 
     assertThat(refused.status()).isNotZero();
@@ -70,7 +73,6 @@ class BuildTest {
   }
 
   @Test
-  @MoreOf("buildsDespiteABrokenSolution")
   void noticesFilesThatWereDeletedOrReplacedByOlderOnes() throws Exception {
     Path script = folder.resolve("scripts/raft/added.play");
     Path source = folder.resolve("tester/grader/src/main/java/labkit/grader/Added.java");
@@ -90,7 +92,7 @@ class BuildTest {
   }
 
   private static String build() throws IOException, InterruptedException {
-    ShellCommand.Result printed = ShellCommand.runIn(folder, BUILD);
+    ShellCommand.Result printed = kit.run(BUILD);
     assertThat(printed.status()).as(printed.text()).isZero();
     return printed.text();
   }

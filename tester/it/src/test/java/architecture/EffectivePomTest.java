@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import javax.xml.parsers.DocumentBuilderFactory;
 import labkit.FileTree;
-import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -80,7 +79,6 @@ class EffectivePomTest {
   }
 
   @Test
-  @MoreOf("EditorsTest.mavenRunsATest")
   void everyModuleCompilesWithPlainJavac() throws IOException {
     for (PomModule module : modules) {
       // Eclipse hides every module's tests from main code, even those of a compile dependency.
@@ -95,7 +93,6 @@ class EffectivePomTest {
   }
 
   @Test
-  @MoreOf("EditorsTest.mavenRunsATest")
   void eachSourceFolderBelongsToOneModule() {
     assertThat(modules.stream().flatMap(module -> Stream.of(module.sources, module.testSources)))
         .contains(Path.of("src/main/java").toAbsolutePath())

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commits and clones a handout, then runs the steps of its GitHub workflow in the clone. */
 @Tag("long")
+@Tag("concurrent")
 class CloneTest {
 
   private static final Pattern STEP = Pattern.compile("(?m)^ +- run: (.*)$");

@@ -1,6 +1,9 @@
 package handout;
 
+import static handout.HandoutCopy.ALL_LABS;
+import static handout.HandoutCopy.DEFAULT_LABS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,37 +11,43 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every command in the students' documents, and compares its output with the text. */
 @Tag("long")
+@Tag("concurrent")
 class DocumentsTest {
-
-  private static final HandoutCopy ALL_LABS = HandoutCopy.build("documents", "PARTS='1 2 3 4 5 6'");
 
   private static final String MUTANT_PREFIX = "mistake ";
 
-  /** Cached by the solution that they contain. */
+  /** Cached by their labs and the solution that they contain. */
   private static final Map<String, HandoutCopy> HANDOUTS = new HashMap<>();
 
-  static List<Transcript> transcripts() throws IOException {
-    List<Transcript> transcripts = new ArrayList<>();
-    for (Path file : ALL_LABS.files()) {
+  /** Each transcript, with the labs of the handout to run it in. */
+  static List<Arguments> transcripts() throws IOException {
+    HandoutCopy all = HandoutCopy.shared(ALL_LABS);
+    List<Path> inDefaultHandout = HandoutCopy.shared(DEFAULT_LABS).files();
+    List<Arguments> transcripts = new ArrayList<>();
+    for (Path file : all.files()) {
       if (file.toString().endsWith(".md")) {
-        transcripts.addAll(Transcript.readAll(ALL_LABS.folder().resolve(file)));
+        // The default handout is quicker, because its JVM caches are already recorded.
+        String parts = inDefaultHandout.contains(file) ? DEFAULT_LABS : ALL_LABS;
+        Transcript.readAll(all.folder().resolve(file)).stream()
+            .filter(transcript -> !transcript.solution().isEmpty())
+            .forEach(transcript -> transcripts.add(arguments(transcript, parts)));
       }
     }
-    return transcripts.stream().filter(transcript -> !transcript.solution().isEmpty()).toList();
+    return transcripts;
   }
 
   @ParameterizedTest
   @MethodSource("transcripts")
-  @MoreOf("FirstStepsTest.theFirstTestFailsAsDocumented")
-  void printsWhatTheDocumentShows(Transcript transcript) throws IOException {
-    List<String> printed = handoutWith(transcript.solution()).run(transcript.fastCommand()).out();
+  void printsWhatTheDocumentShows(Transcript transcript, String parts) throws IOException {
+    List<String> printed =
+        handoutWith(parts, transcript.solution()).run(transcript.fastCommand()).out();
 
     assertThat(transcript.matches(printed))
         .withFailMessage(
@@ -47,12 +56,13 @@ class DocumentsTest {
         .isTrue();
   }
 
-  private static HandoutCopy handoutWith(String solution) throws IOException {
-    HandoutCopy cached = HANDOUTS.get(solution);
+  private static HandoutCopy handoutWith(String parts, String solution) throws IOException {
+    String name = String.join("-", "documents", parts, solution).replace(' ', '-');
+    HandoutCopy cached = HANDOUTS.get(name);
     if (cached != null) {
       return cached;
     }
-    HandoutCopy handout = ALL_LABS.copy("documents-" + solution.replace(' ', '-'));
+    HandoutCopy handout = HandoutCopy.shared(parts).copy(name).withJvmCaches();
     if (solution.equals("reference")) {
       handout.withReference();
     } else if (solution.startsWith(MUTANT_PREFIX)) {
@@ -60,7 +70,7 @@ class DocumentsTest {
     } else if (!solution.equals("skeleton")) {
       throw new IllegalArgumentException("there is no solution " + solution);
     }
-    HANDOUTS.put(solution, handout);
+    HANDOUTS.put(name, handout);
     return handout;
   }
 }

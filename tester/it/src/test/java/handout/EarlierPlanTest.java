@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A handout grades and replays with the tests of its plan's rules. */
 @Tag("long")
+@Tag("concurrent")
 class EarlierPlanTest {
 
   /** Version 1.4.0 added the first test, and made the second start its commands more slowly. */

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** After any sequence of edits, {@code make grade} finds what it would with an empty cache. */
 @Tag("long")
+@Tag("concurrent")
 class EditSequenceTest {
 
   /** TestTortureSubmits4A runs in a worker that also initializes the classes of kvraft. */

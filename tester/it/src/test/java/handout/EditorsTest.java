@@ -20,6 +20,7 @@ import ownlab.KitCopy;
 
 /** Editors import the checkout and a handout as Maven projects. This handout has a given Raft. */
 @Tag("long")
+@Tag("concurrent")
 class EditorsTest {
 
   private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
@@ -63,7 +64,7 @@ class EditorsTest {
   }
 
   @Test
-  @MoreOf("mavenRunsATest")
+  @MoreOf("EffectivePomTest.everyModuleCompilesWithPlainJavac")
   void vsCodeImportsTheCheckoutWithoutErrors(@TempDir Path folder) throws Exception {
     assumeLanguageServer();
     Path checkout = KitCopy.create(folder.toRealPath()).folder();

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Variables and files that other programs leave behind do not disturb the kit's commands. */
 @Tag("long")
+@Tag("concurrent")
 class EnvironmentTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run ^TestInitialElection3A$' raft1";

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.spi.ToolProvider;
-import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs make on solutions outside src/main/java, with SOLUTION, RAFT and LIBS. */
 @Tag("long")
+@Tag("concurrent")
 class ExternalSolutionsTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1";
@@ -114,7 +114,6 @@ class ExternalSolutionsTest {
   // ---- Libraries
 
   @Test
-  @MoreOf("treatsAJarInLibAsALibrary")
   void aLibraryIsSimulatedAndNamedInTheReplay() throws IOException {
     Path folder = Files.createDirectories(HANDOUT.folder().resolve("target/library"));
     Path source = folder.resolve("Pause.java");

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import org.apache.commons.lang3.StringUtils;
@@ -19,6 +18,7 @@ import ownlab.KitCopy;
 
 /** Runs a newcomer's first commands exactly as the READMEs give them. */
 @Tag("long")
+@Tag("concurrent")
 class FirstStepsTest {
 
   private static final Path README = Path.of("README.md");
@@ -34,7 +34,6 @@ class FirstStepsTest {
   }
 
   @Test
-  @MoreOf("theFirstTestFailsAsDocumented")
   void theReadmeLeadsToAFailingTestAndNeverErasesTheWork(@TempDir Path parent)
       throws IOException, InterruptedException {
     List<String> commands =

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code make lab4a} and its siblings refuse, and what they warn about. */
 @Tag("long")
+@Tag("concurrent")
 class HandInTest {
 
   private static final String LIBRARY = "package com.acme; public class Text {}";

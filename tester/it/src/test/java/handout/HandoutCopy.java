@@ -1,24 +1,25 @@
 package handout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 import static labkit.ProjectLayout.CURRENT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.rules.Rules;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.concurrent.ConcurrentUtils;
+import org.apache.commons.lang3.concurrent.LazyInitializer;
 
 /** A handout in its own folder, in which tests run commands as a student would. */
 public record HandoutCopy(Path folder) {
@@ -26,9 +27,11 @@ public record HandoutCopy(Path folder) {
   /** The parent folder of all handouts that tests build. */
   private static final Path ROOT = Path.of("target", "handouts");
 
-  /** The same in all JVMs of one Maven run, and different in the next run. */
-  private static final String RUN =
-      System.getProperty("labkit.run", Long.toString(ProcessHandle.current().pid()));
+  private static final Map<String, LazyInitializer<HandoutCopy>> SHARED = new ConcurrentHashMap<>();
+
+  // Values of PARTS.
+  static final String DEFAULT_LABS = "3 4";
+  static final String ALL_LABS = "1 2 3 4 5 6";
 
   /** A command's output, errors and exit status. */
   public record Output(List<String> out, String err, int status) {
@@ -65,7 +68,7 @@ public record HandoutCopy(Path folder) {
 
   /** The default handout, with Labs 3 and 4; see {@link #shared(String)}. */
   static HandoutCopy shared() {
-    return shared("3 4");
+    return shared(DEFAULT_LABS);
   }
 
   /**
@@ -73,23 +76,14 @@ public record HandoutCopy(Path folder) {
    * {@link #copy}.
    */
   static HandoutCopy shared(String parts) {
-    String name = "shared-%s-%s".formatted(RUN, parts.replace(" ", ""));
-    runOnce(name, () -> build(name, "PARTS='" + parts + "'"));
-    return at(name);
+    return share("shared-" + parts.replace(" ", ""), name -> build(name, "PARTS='" + parts + "'"));
   }
 
-  /** Does the work unless this JVM or another of Surefire's already has. */
-  private static synchronized void runOnce(String name, Runnable work) {
-    try (FileChannel done =
-        FileChannel.open(FileTree.withParents(ROOT.resolve(name + ".done")), CREATE, WRITE)) {
-      done.lock(); // until the channel is closed
-      if (done.size() == 0) {
-        work.run();
-        done.write(ByteBuffer.allocate(1));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Creates the handout with this name, unless another test has. */
+  private static HandoutCopy share(String name, Function<String, HandoutCopy> create) {
+    LazyInitializer<HandoutCopy> handout =
+        LazyInitializer.<HandoutCopy>builder().setInitializer(() -> create.apply(name)).get();
+    return ConcurrentUtils.initializeUnchecked(SHARED.computeIfAbsent(name, _ -> handout));
   }
 
   /** The existing handout in the folder with this name. */
@@ -113,15 +107,19 @@ public record HandoutCopy(Path folder) {
    */
   public HandoutCopy withJvmCaches() {
     String kit = run("cksum <lib/kit.jar").out().getFirst().replace(' ', '-');
-    String name = "caches-%s-%s".formatted(RUN, kit);
-    runOnce(name, () -> shell("sh '%s/lab' record-caches".formatted(copy(name).folder)));
+    HandoutCopy recorded = share("caches-" + kit, name -> copy(name).recordJvmCaches());
     shell(
         """
         for jar in '%1$s'/lib/*.jar; do touch -c -r "$jar" '%2$s/lib/'"${jar##*/}"; done &&
         mkdir -p '%2$s/target' &&
         find '%1$s/target' -maxdepth 1 -type f -exec ln -f {} '%2$s/target' ';'
         """
-            .formatted(at(name).folder, folder));
+            .formatted(recorded.folder, folder));
+    return this;
+  }
+
+  private HandoutCopy recordJvmCaches() {
+    shell("sh '%s/lab' record-caches".formatted(folder));
     return this;
   }
 

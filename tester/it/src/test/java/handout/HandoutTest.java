@@ -13,7 +13,6 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
-import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.files.TesterSources;
 import labkit.handout.UnpackedFiles;
@@ -29,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handout has what students need, and nothing that they must not see. */
 @Tag("long")
+@Tag("concurrent")
 class HandoutTest {
 
   /** The number of path elements in src/main/java. */
@@ -197,7 +197,6 @@ class HandoutTest {
   }
 
   @Test
-  @MoreOf("leaksNoLineOfTheReference")
   void lab6ComesWithSkeletonsAndNoPartOfItsSolution() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("6");
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "production/Node.java")) {
@@ -349,7 +348,6 @@ class HandoutTest {
   }
 
   @Test
-  @MoreOf("helpOffersRaftsTestsOnlyToAStudentWhoWritesRaft")
   void aStudentsOwnRaftOverridesTheCompiledOne() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("4").copy("own-raft").withJvmCaches();
     assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasicAgree3B' raft1").out())
@@ -364,7 +362,6 @@ class HandoutTest {
   }
 
   @Test
-  @MoreOf("helpOffersRaftsTestsOnlyToAStudentWhoWritesRaft")
   void omitsLab4TargetsWithoutLab4() throws IOException {
     HandoutCopy handout = HandoutCopy.shared("3").copy("lab3");
     assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
@@ -374,7 +371,6 @@ class HandoutTest {
   }
 
   @Test
-  @MoreOf("shipsACompiledRaftWithoutLab3")
   void shipsTheInstructorsOwnRaft() throws IOException {
     HandoutCopy handout = HandoutCopy.build("own", "RAFT=src/skeleton/java");
     assertThat(handout.run("make SIM=1 RAFT=lib/raft.jar RUN='-run InitialElection' raft1").out())

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a handout's {@code lab} program in each of the ways that students do. */
 @Tag("long")
+@Tag("concurrent")
 class LabProgramTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

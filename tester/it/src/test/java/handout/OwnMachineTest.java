@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a student is told does not depend on the folder, the locale, the JDK or the machine. */
 @Tag("long")
+@Tag("concurrent")
 class OwnMachineTest {
 
   /** No machine has this much memory, so the runs get a reduced heap. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** For any choice of labs, {@code make test} fails on the skeleton and passes on the reference. */
 @Tag("long")
+@Tag("concurrent")
 class PartsTest {
 
   /** Runs one test of each lab. */
@@ -20,10 +21,17 @@ class PartsTest {
       "./lab J=1 SOME_SEEDS=1 test -run '^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A"
           + "|Basic4[AB]|InitQuery5A|ReplicatedStore5D)$'";
 
+  @Test
+  void everyLabFailsOnTheSkeletonAndPassesOnTheReference() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared(HandoutCopy.ALL_LABS).copy("parts-all");
+
+    assertReferencePasses(handout, RUN_FIRST_TESTS, assertSkeletonFails(handout));
+  }
+
   /** SkeletonTest and {@code make more-seeds} run the rest of these labs' tests. */
   @ParameterizedTest
   @ValueSource(strings = {"1", "2", "3", "5"})
-  @MoreOf("CloneTest.workflowPassesOnTheReference")
+  @MoreOf("everyLabFailsOnTheSkeletonAndPassesOnTheReference")
   void skeletonFailsAndReferencePasses(String part) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part);
     int labs = assertSkeletonFails(handout);
@@ -31,9 +39,9 @@ class PartsTest {
   }
 
   @Test
-  @MoreOf("CloneTest.workflowPassesOnTheReference")
+  @MoreOf("everyLabFailsOnTheSkeletonAndPassesOnTheReference")
   void lab4PassesEveryTestOnTheGivenRaft() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared("4").copy("parts-4");
+    HandoutCopy handout = HandoutCopy.shared("4").copy("parts-4").withJvmCaches();
     int labs = assertSkeletonFails(handout);
     assertThat(assertReferencePasses(handout, "make J=1 SOME_SEEDS=1 test", labs).getLast())
         .matches("Next: (everything passes|no test fails), so .*");
@@ -42,7 +50,7 @@ class PartsTest {
   /** Most other tests of the handout use the default choice, Labs 3 and 4. */
   @ParameterizedTest
   @CsvSource({"2 5, 3", "2 4 5, 5", "1 2 3 4 5, 7"})
-  @MoreOf("CloneTest.workflowPassesOnTheReference")
+  @MoreOf("everyLabFailsOnTheSkeletonAndPassesOnTheReference")
   void labsCanBeCombined(String parts, int labs) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("parts");
     assertThat(handout.run("./lab J=1 grade").out())

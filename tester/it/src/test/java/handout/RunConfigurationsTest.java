@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Launches the editors' "Simulated test" configurations as the editors do. */
 @Tag("long")
+@Tag("concurrent")
 class RunConfigurationsTest {
 
   private static final HandoutCopy HANDOUT =

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
-import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.course.GradeCommand;
 import labkit.course.results.ClassResults;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code make grade} and {@code make lab4a}, in a handout that has an instructor's plan. */
 @Tag("long")
+@Tag("concurrent")
 class SelfGradingTest {
 
   /** Part 3A is not in the handout, so it stands for tests that students lack. */
@@ -70,7 +70,7 @@ class SelfGradingTest {
   void aPlanThatCouldNotCompileTheStudentsWorkIsRefused() throws IOException {
     Path other = Files.writeString(folder.resolve("other.json"), PLAN.replace("[\"raft\"]", "[]"));
 
-    Output refusal = HandoutCopy.tryToBuild("refused", "PARTS=4", "PLAN='" + other + "'");
+    Output refusal = HandoutCopy.tryToBuild("refused-plan", "PARTS=4", "PLAN='" + other + "'");
 
     assertThat(refusal.status()).isEqualTo(2);
     assertThat(refusal.err()).contains("\"given\": [\"raft\"]");
@@ -191,7 +191,6 @@ class SelfGradingTest {
   }
 
   @Test
-  @MoreOf("aSharedFieldAndARaceAreNotesThatCostNoPoints")
   void showsNotesFromStoredRunsButNeverWithAnOldLineNumber() throws IOException {
     HandoutCopy handout = original.copy("self-grading-notes").withJvmCaches().withReference();
     Files.writeString(
@@ -330,8 +329,6 @@ class SelfGradingTest {
   }
 
   @Test
-  @Tag("exclusive")
-  @MoreOf("AuditTest.serversThatNeedEachOthersMemoryNeedReview")
   void aClerkThatNeedsAStaticMapFailsTheAudit() throws IOException {
     HandoutCopy handout = original.copy("self-grading-audit").withJvmCaches().withReference();
     edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");

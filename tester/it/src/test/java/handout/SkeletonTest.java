@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The starter code matches the contracts, compiles without warnings, and fails every test. */
 @Tag("long")
+@Tag("concurrent")
 class SkeletonTest {
 
   private static final Pattern PLACEHOLDER =

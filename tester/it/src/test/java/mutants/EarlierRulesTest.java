@@ -74,7 +74,6 @@ class EarlierRulesTest {
   }
 
   @Test
-  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void aJoinWithoutEffectFailsAtOnceOnlyUnderTheNewerRules() {
     Path classes =
         PatchedSolution.ofReference(
@@ -128,7 +127,6 @@ class EarlierRulesTest {
   }
 
   @Test
-  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void aScriptTestIsAttackedLikeItsScriptOnlyUnderTheNewerRules() {
     Optional<Path> classes = Optional.of(Catalog.mutant("committed-by-a-minority").compile());
     String test = "TestScriptShorterLog3B";
@@ -231,7 +229,6 @@ class EarlierRulesTest {
 
   /** A new leader has to backtrack over 120 entries. */
   @Test
-  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
   void oneRejectionPerHeartbeatIsEnoughUntilPart3cUnderAllRules() {
     Patch byOne =
         new Patch(

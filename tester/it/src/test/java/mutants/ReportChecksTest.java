@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.MoreOf;
+import labkit.Sampled;
 import labkit.events.Report;
 import labkit.mutation.Claim;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class ReportChecksTest {
           raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes (
           raft/Raft.java | log.lastIndex(), currentTerm, true | log.lastIndex(), currentTerm - 1, true | raft1 | TestContractStart3B | Raft.start (
           """)
-  @MoreOf("findsNothingFalseInASample")
+  @Sampled(oneIn = 3)
   void startsWithTheCallThatHasFailed(
       String file, String correct, String wrong, String lab, String test, String place) {
     PatchedSolution mutant =

@@ -96,7 +96,7 @@ class ReportsTest {
   /** The first test submits a counter's requests, and the second a ledger's numbered ones. */
   @ParameterizedTest
   @ValueSource(strings = {"TestBasic4A", "TestContractSubmit4A"})
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
+  @Sampled(oneIn = 2)
   void givesASubmitOneNumber(String test) throws IOException {
     Patch bug = new Patch("rsm/Rsm.java", "deliverResult(op, index, value);", "");
 
@@ -134,7 +134,7 @@ class ReportsTest {
         "req",
         "req instanceof PutArgs it ? new PutArgs(it.key(), it.value(), it.version()) : req"
       })
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
+  @Sampled(oneIn = 2)
   void followsAHangThroughADelegatingSubmit(String passedOn) throws IOException {
     Patch wrapper =
         new Patch(
@@ -168,7 +168,7 @@ class ReportsTest {
           raft/Applier.java | return List.of(snapshot); | return List.of(); | rsm1 | TestScriptSkippedIndex4C | nor delivered one
           kvraft/Clerk.java | ? Err.ErrMaybe | ? Err.OK | kvraft1 | TestUnreliable4B | the clerk last got ErrVersion from S
           """)
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
+  @Sampled(oneIn = 4)
   void showsWhatCrossedTheBrokenContract(
       String file, String correct, String wrong, String lab, String test, String evidence)
       throws IOException {
@@ -207,7 +207,6 @@ class ReportsTest {
   }
 
   @Test
-  @MoreOf("ScriptsTest.generatedScriptReproducesTheFailure")
   void savedScriptNamesTheLabOfAnIncludedTest() throws IOException {
     assertThat(probedLog(Catalog.mutant("given-up-means-done")))
         .anyMatch(it -> it.matches("# +script: .* rsm1"));
@@ -235,7 +234,6 @@ class ReportsTest {
 
   /** The test's own state machine rejects the operation, so the failure is not a panic. */
   @Test
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void tracesAFailedCheckToTheCallThatTriggeredIt() throws IOException {
     PatchedSolution mutant = Catalog.mutant("no-op-reaches-the-service");
     Path classes = mutant.compileIn(folder);

@@ -155,7 +155,7 @@ class ScriptsTest {
    * as a message of its own, so there is no reply for late-vote.play to hold.
    */
   @Test
-  @MoreOf("EarlierRulesTest.scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules")
+  @Tag("long")
   void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(

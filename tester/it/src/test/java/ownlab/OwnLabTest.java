@@ -9,7 +9,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
-import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +52,8 @@ class OwnLabTest {
   }
 
   @Test
-  @MoreOf("AdaptedLabTest.theLastReleasesCustomLabStillPasses")
+  @Tag("long")
+  @Tag("concurrent")
   void theCommandsPrintWhatThePageShows() throws IOException, InterruptedException {
     KitCopy.create(folder);
     for (PageStep step : PageStep.readAll(PAGE)) {

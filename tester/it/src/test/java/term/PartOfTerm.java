@@ -5,13 +5,16 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A test class that uses the term. These classes share one JVM, so that the term is played once,
- * and they run alone, because the audits run in real time.
+ * A test class that uses the term. These classes take turns on one thread, because they share the
+ * term's folders, while other tests use the time that its audits spend waiting.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")
-@Tag("exclusive")
+@Tag("concurrent")
+@Execution(ExecutionMode.SAME_THREAD)
 @interface PartOfTerm {}

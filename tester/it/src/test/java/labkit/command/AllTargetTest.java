@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import labkit.FileTree;
 import labkit.Lab;
-import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
@@ -57,7 +56,7 @@ class AllTargetTest {
   }
 
   @Test
-  @MoreOf("skipsALabInWhichThePatternSelectsNoTest")
+  @Tag("long")
   void aPatternMustSelectATestInSomeLabAndInEachNamedLab() throws Exception {
     SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
     String make = "make SOLUTION='%s' ".formatted(solution);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.course.GradeCommand.Output;
 import labkit.course.results.ClassResults;
@@ -69,7 +68,7 @@ class UploadStylesTest extends GradingTestBase {
 
   @ParameterizedTest
   @ValueSource(strings = {"C", "tr_TR.UTF-8"})
-  @MoreOf("InterruptedGradingTest.aSignalStopsGradingAndKeepsCompletedRuns")
+  @Sampled(oneIn = 2)
   void compilesAndRunsSourcesThatAreNotAsciiInEveryLocale(String locale) throws Exception {
     String id = "Muller-a7842989"; // one of its files is in Windows-1252
     String[] arguments = ArrayUtils.add(arguments(out, 0), "--only=" + id);

@@ -127,7 +127,6 @@ class FieldHistoryTest {
   }
 
   @Test
-  @MoreOf("namesTheRpcBehindACommitInEveryStyle")
   void theHooksLeaveEveryEventAsItWas() throws Exception {
     String command = "RACE=1 VIS_ENABLE=always production -run TestTransfer6B";
     run(command);

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
-import labkit.MoreOf;
 import labkit.runner.ShellCommand;
 import mutants.Patch;
 import mutants.PatchedSolution;
@@ -239,7 +238,6 @@ class CodeViewTest extends BrowserTest {
   }
 
   @Test
-  @MoreOf("followsAReplyToTheLineThatHandedItOver")
   void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
     String report =
         replay(

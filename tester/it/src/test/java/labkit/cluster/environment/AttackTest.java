@@ -93,7 +93,6 @@ class AttackTest {
 
   /** Targeted faults crash servers, but persistence is not required until 3C. */
   @Test
-  @MoreOf("failsIfATargetedFaultCausesVisibleHarm")
   void part3BTestsDoNotRequirePersistence() {
     Patch savesNothing =
         new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");

@@ -65,7 +65,6 @@ class MixedClassTest {
   }
 
   @Test
-  @MoreOf("GradingTest.gradesSkeletonHalfASolutionAndForger")
   void forbiddenCodeIsRefusedBeforeItRuns() throws Exception {
     ScriptedMachine scripted = new ScriptedMachine();
     scripted.useTools(Sandbox::forOwnCode);
