@@ -28,6 +28,7 @@ import org.w3c.dom.NodeList;
  * dependencies, with no plugin and no filter. Maven only resolves the dependencies.
  */
 @Tag("long")
+@Tag("concurrent")
 class EffectivePomTest {
 
   /** Maven resolves one module for another only if it has reached test-compile. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import labkit.MoreOf;
+import labkit.Sampled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,27 +22,23 @@ class PartsTest {
       "./lab J=1 SOME_SEEDS=1 test -run '^Test(Wc|ReliablePut|OneClientReliable|InitialElection3A"
           + "|Basic4[AB]|InitQuery5A|ReplicatedStore5D)$'";
 
-  @Test
-  void everyLabFailsOnTheSkeletonAndPassesOnTheReference() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared(HandoutCopy.ALL_LABS).copy("parts-all");
-
-    assertReferencePasses(handout, RUN_FIRST_TESTS, assertSkeletonFails(handout));
-  }
-
   /** SkeletonTest and {@code make more-seeds} run the rest of these labs' tests. */
   @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3", "5"})
-  @MoreOf("everyLabFailsOnTheSkeletonAndPassesOnTheReference")
+  @ValueSource(strings = {"1", "2", "3", "4", "5"})
+  @Sampled(value = "] (part=)?4$", oneIn = 4)
   void skeletonFailsAndReferencePasses(String part) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part);
+    if (part.equals("4")) {
+      handout.withJvmCaches(); // other tests need the same ones
+    }
     int labs = assertSkeletonFails(handout);
     assertReferencePasses(handout, RUN_FIRST_TESTS, labs);
   }
 
   @Test
-  @MoreOf("everyLabFailsOnTheSkeletonAndPassesOnTheReference")
+  @MoreOf("skeletonFailsAndReferencePasses")
   void lab4PassesEveryTestOnTheGivenRaft() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared("4").copy("parts-4").withJvmCaches();
+    HandoutCopy handout = HandoutCopy.shared("4").copy("parts-4-in-full").withJvmCaches();
     int labs = assertSkeletonFails(handout);
     assertThat(assertReferencePasses(handout, "make J=1 SOME_SEEDS=1 test", labs).getLast())
         .matches("Next: (everything passes|no test fails), so .*");
@@ -50,7 +47,7 @@ class PartsTest {
   /** Most other tests of the handout use the default choice, Labs 3 and 4. */
   @ParameterizedTest
   @CsvSource({"2 5, 3", "2 4 5, 5", "1 2 3 4 5, 7"})
-  @MoreOf("everyLabFailsOnTheSkeletonAndPassesOnTheReference")
+  @MoreOf("skeletonFailsAndReferencePasses")
   void labsCanBeCombined(String parts, int labs) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(parts).copy("parts");
     assertThat(handout.run("./lab J=1 grade").out())
