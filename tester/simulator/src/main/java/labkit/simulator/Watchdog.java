@@ -15,19 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects, in real time, a simulated thread that is stuck in a library's endless loop or blocked in
- * native code. Such a thread stops all the others, and virtual time with them.
- *
- * <p>A busy machine may not schedule this process for minutes, so an endless loop is detected by
- * CPU time. A blocked thread uses none, so we also ask the operating system whether any of our
- * threads is runnable. If one is, the machine is merely busy.
+ * native code. Such a thread stops all the others, and virtual time with them. {@link HangTimer}
+ * tells it from a thread that only waits for a busy machine.
  *
  * <p>A stuck thread cannot be stopped, so the listener has to end the process. The watchdog is off
  * under a debugger, where a thread may sit at a breakpoint.
  */
 public final class Watchdog {
 
-  private static final int CHECKS_PER_TIMEOUT = 10;
-  private static final int TIMEOUTS_UNTIL_ASSUMED_BLOCKED = 10;
   private static final Path LINUX_THREADS_DIRECTORY = Path.of("/proc/self/task");
 
   private final Duration timeout;
@@ -35,15 +30,12 @@ public final class Watchdog {
 
   private @Nullable SimulatedThread lastThread;
   private long lastProgress;
-  private int checksSinceSwitch; // counted instead of timed, so that a pause does not count
-  private long cpuNanosAtLastSwitch = cpuNanos();
-
-  /** The real time since the last context switch during which no thread was runnable. */
-  private Duration blockedTime = Duration.ZERO;
+  private HangTimer timer;
 
   private Watchdog(Duration timeout, Consumer<Throwable> onHang) {
     this.timeout = timeout;
     this.onHang = onHang;
+    timer = new HangTimer(timeout, cpuTime());
   }
 
   /**
@@ -57,7 +49,7 @@ public final class Watchdog {
    */
   public static void start(Duration timeout, Consumer<Throwable> onHang) {
     Watchdog watchdog = new Watchdog(timeout, onHang);
-    watchdog.checkForHang(Duration.ZERO);
+    watchdog.checkForHang();
     Thread.ofPlatform().daemon().name("simulation-watchdog").start(watchdog::watch);
   }
 
@@ -66,10 +58,9 @@ public final class Watchdog {
       return;
     }
     try {
-      Duration interval = Duration.ofNanos(timeout.toNanos() / CHECKS_PER_TIMEOUT);
       do {
-        Thread.sleep(interval);
-      } while (!checkForHang(interval));
+        Thread.sleep(timer.checkInterval());
+      } while (!checkForHang());
     } catch (InterruptedException _) {
       return;
     }
@@ -80,35 +71,23 @@ public final class Watchdog {
   }
 
   /** Accounts for the time since the previous check, and returns whether a thread is stuck. */
-  private boolean checkForHang(Duration interval) {
-    checksSinceSwitch++;
-    blockedTime = isProcessRunnable() ? blockedTime : blockedTime.plus(interval);
+  private boolean checkForHang() {
+    Duration cpu = cpuTime();
+    timer.addCheck(cpu, isOtherThreadRunnable());
     Scheduler scheduler = Simulation.schedulerOrNull();
     SimulatedThread running = scheduler == null ? null : scheduler.runningOrNull();
     long progress = scheduler == null ? 0 : scheduler.log.switches() + scheduler.untimedSteps;
     if (running == null || running != lastThread || progress != lastProgress) {
       lastThread = running;
       lastProgress = progress;
-      checksSinceSwitch = 0;
-      cpuNanosAtLastSwitch = cpuNanos();
-      blockedTime = Duration.ZERO;
+      timer = new HangTimer(timeout, cpu);
     }
-    return running != null && (isLooping() || blockedTime.compareTo(timeout) > 0);
+    return timer.isExpired();
   }
 
   private static boolean isDebugged() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .anyMatch(argument -> argument.contains("jdwp"));
-  }
-
-  private boolean isLooping() {
-    return cpuNanos() - cpuNanosAtLastSwitch > timeout.toNanos();
-  }
-
-  /** If the operating system cannot tell us, assumes true until several timeouts have passed. */
-  private boolean isProcessRunnable() {
-    return isOtherThreadRunnable()
-        .orElseGet(() -> checksSinceSwitch < TIMEOUTS_UNTIL_ASSUMED_BLOCKED * CHECKS_PER_TIMEOUT);
   }
 
   private Throwable describe(SimulatedThread hanging) {
@@ -118,10 +97,10 @@ public final class Watchdog {
             "%s is stuck: it has %s of real time%s"
                 .formatted(
                     hanging,
-                    isLooping()
+                    timer.isLooping()
                         ? "been running for %d s".formatted(timeout.toSeconds())
                         : "been blocked%s for %d s"
-                            .formatted(blockedIn(stack), blockedTime.toSeconds()),
+                            .formatted(blockedIn(stack), timer.blockedTime().toSeconds()),
                     hanging.locationSuffix()));
     hang.setStackTrace(stack);
     return hang;
@@ -135,9 +114,10 @@ public final class Watchdog {
   }
 
   /** The CPU time of all threads. The simulation accounts for nearly all of it. */
-  private static long cpuNanos() {
+  private static Duration cpuTime() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    return Arrays.stream(threads.getAllThreadIds()).map(threads::getThreadCpuTime).sum();
+    return Duration.ofNanos(
+        Arrays.stream(threads.getAllThreadIds()).map(threads::getThreadCpuTime).sum());
   }
 
   /** Ignores the calling thread. Empty if the operating system does not expose thread states. */
