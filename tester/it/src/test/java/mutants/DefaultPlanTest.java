@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import labkit.MoreOf;
 import labkit.TestName;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
+import mutants.LabSweep.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No mutant earns full points under the default plan. {@link GradeTable} measures the grades. */
@@ -76,6 +80,64 @@ class DefaultPlanTest {
     assertThat(DefaultPlan.of(tests, List.of("3C", "6")).tests().map(PlannedTest::name))
         .containsAll(torture)
         .doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3B, 3C, raft1",
+    "3C, 3D, raft1",
+    "4B, 4C, kvraft1",
+    "5A, 5B, shardkv",
+    "5B, 5C, shardkv"
+  })
+  @Tag("long")
+  void aTestThatPassesWithoutItsPartHasAFloor(String implemented, String missing, String lab)
+      throws IOException {
+    assertNonePasses(
+        LabSweep.run(
+            PartialSolutions.implementedThrough(implemented),
+            List.of(lab),
+            testsWithoutFloor(missing)::contains,
+            Seeds.through(1)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2A, 2B, lock1 torture2",
+    "3A, 3B, raft1 torture",
+    "3B, 3C, raft1 torture",
+    "3C, 3D, raft1 torture",
+    "4B, 4C, rsm1 kvraft1 torture4",
+    "5A, 5B, shardkv torture5",
+    "5B, 5C, shardkv torture5",
+    "6A, 6B, production",
+    "6B, 6C, production"
+  })
+  @MoreOf("aTestThatPassesWithoutItsPartHasAFloor")
+  void anyKindOfTestThatPassesWithoutItsPartHasAFloor(
+      String implemented, String missing, String labs) throws IOException {
+    assertNonePasses(
+        LabSweep.runWithExplorations(
+            PartialSolutions.implementedThrough(implemented),
+            List.of(labs.split(" ", -1)),
+            testsWithoutFloor(missing)::contains,
+            Seeds.through(1)));
+  }
+
+  private static List<String> testsWithoutFloor(String part) throws IOException {
+    return DefaultPlan.of(TestList.read(CURRENT), List.of(part))
+        .tests()
+        .filter(test -> test.points() > 0 && test.floor() == 0)
+        .map(PlannedTest::name)
+        .toList();
+  }
+
+  private static void assertNonePasses(LabSweep sweep) {
+    assertThat(sweep.failed())
+        .map(LabSweep.Failed::test)
+        .as("a test that neither fails nor is skipped needs a floor in tests.txt")
+        .isNotEmpty()
+        .hasSize(sweep.runs() - sweep.skips().total());
   }
 
   // Otherwise a part could earn points even though every test that counts has failed.
