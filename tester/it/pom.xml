@@ -162,8 +162,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Many of these tests spend their time waiting. -->
-          <forkCount>2</forkCount>
+          <forkCount>${it.forks}</forkCount>
         </configuration>
         <executions>
           <execution>
@@ -188,7 +187,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- A cluster of JVMs saturates two cores: it would starve the other fork's tests, and they would starve it. -->
+            <!-- A cluster of JVMs saturates two cores: it would starve the other forks' tests, and they would starve it. -->
             <id>exclusive</id>
             <goals>
               <goal>test</goal>

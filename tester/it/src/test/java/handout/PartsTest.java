@@ -25,7 +25,7 @@ class PartsTest {
   /** SkeletonTest and {@code make more-seeds} run the rest of these labs' tests. */
   @ParameterizedTest
   @ValueSource(strings = {"1", "2", "3", "4", "5"})
-  @Sampled(value = "] (part=)?4$", oneIn = 4)
+  @Sampled(oneIn = 5)
   void skeletonFailsAndReferencePasses(String part) throws IOException {
     HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part);
     if (part.equals("4")) {
