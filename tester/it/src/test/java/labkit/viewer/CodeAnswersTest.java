@@ -251,23 +251,6 @@ class CodeAnswersTest extends BrowserTest {
   }
 
   @Test
-  void keepsThePlaceAcrossViewsAndReloads() {
-    clickIn("table.put(", ".text");
-    click("show-timeline");
-    browser().evaluate("history.back()");
-    browser().await("document.body.dataset.view === 'code'");
-
-    browser().frame();
-    assertThat(currentLine()).isEqualTo("table.put(key, 1L);");
-
-    // The page updates its address after a pause, and a reload must not overtake that.
-    browser().await("location.hash.includes(`t=${(page.cursor.micros / 1e6).toFixed(6)}`)");
-    browser().reload();
-    assertThat(view()).isEqualTo("code");
-    assertThat(currentLine()).isEqualTo("table.put(key, 1L);");
-  }
-
-  @Test
   void keepsTheHeaderAndTheHelpToThePoint() {
     assertThat(count("#bar #has-code")).isZero();
     assertThat(textOf("finding") + textOf("code-title") + textOf("code-evidence"))

@@ -15,24 +15,17 @@ import {
 } from './data/run.js';
 import { indexService } from './data/service.js';
 import { finalStep, indexSteps, momentOfStep, steps } from './data/steps.js';
-import {
-  addressValue,
-  cursor,
-  followCursor,
-  readAddress,
-  resetCursor,
-  statesInWords,
-  stopPlaying,
-} from './state/cursor.js';
+import { cursor, followCursor, resetCursor, statesInWords, stopPlaying } from './state/cursor.js';
 import { shown, startFilters } from './state/filters.js';
 import { drawNow, redraw } from './state/frames.js';
 import { extendWith, selectedServers, toggleServer } from './state/mode.js';
 import { goToStep, stepPosition } from './state/navigation.js';
 import { drawn, lanes, pane } from './state/pane.js';
 import { panes, startPanes } from './state/panes.js';
-import { codePlace, resetPlace, restorePlace, startPlaces } from './state/place.js';
+import { codePlace, resetPlace } from './state/place.js';
 import { selected } from './state/selection.js';
 import { follow, followed } from './state/story.js';
+import { followAddress, startTrail } from './state/trail.js';
 import { showStart, view, zoom } from './state/viewport.js';
 import { fillHeader } from './views/header.js';
 import { closeMenu, startMenus } from './views/menu.js';
@@ -123,7 +116,7 @@ async function start() {
   startShell();
   startMenus();
   startCode();
-  startPlaces(setView);
+  startTrail(setView);
   startStories();
   startTools();
   startPointer();
@@ -133,10 +126,7 @@ async function start() {
   const hasPicture = hasLogs() || isScript() || hasProof() || followed !== null;
   // An exception is a line of code.
   const hasThrown = trace?.starts[0].reason === 'EXCEPTION';
-  const usual = hasThrown ? 'code' : hasPicture ? 'cluster' : 'timeline';
-  const wanted = restorePlace() ? history.state.view : (addressValue('view') ?? usual);
-  setView(wanted === 'timeline' || (wanted === 'code' && trace) ? wanted : 'cluster');
-  if (wanted !== 'code') readAddress();
+  followAddress(hasThrown ? 'code' : hasPicture ? 'cluster' : 'timeline');
   drawNow();
   await new Promise(requestAnimationFrame);
   timings.firstFrameMillis = performance.now();

@@ -5,8 +5,7 @@ import { at } from '../lib/text.js';
 import { serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { redraw } from './frames.js';
-import { currentView, playground } from './mode.js';
-import { bringIntoView, moment, show, view } from './viewport.js';
+import { bringIntoView, moment, view } from './viewport.js';
 
 /** @type {Moment} */
 export let cursor = { micros: 0, event: Infinity };
@@ -18,7 +17,7 @@ export function onCursorMove(listener) {
   cursorListener = listener;
 }
 
-/** Puts the cursor where a new run opens, without recording that in the address. */
+/** Puts the cursor where a new run opens. */
 export function resetCursor(moment) {
   cursor = moment;
 }
@@ -26,7 +25,6 @@ export function resetCursor(moment) {
 export function setCursor(micros, event = Infinity, step = undefined) {
   cursor = { micros: clamp(micros, 0, mainRun.endMicros), event, step };
   cursorListener();
-  if (!playback) saveAddress();
   redraw();
 }
 
@@ -45,42 +43,6 @@ export function followCursor() {
   }
 }
 
-// ---- The address holds the view, the cursor and the range: #view=timeline&t=2.8348&from=2.4&to=3
-
-let addressTimer;
-
-/** Waits for a pause, because browsers limit how often a page may change its address. */
-export function saveAddress() {
-  if (playground.server) return; // its next run may be a different one
-  clearTimeout(addressTimer);
-  addressTimer = setTimeout(() => {
-    const seconds = (micros) => (micros / 1e6).toFixed(6);
-    const address = new URLSearchParams({ view: currentView, t: seconds(cursor.micros) });
-    if (Number.isFinite(cursor.event)) address.set('event', String(cursor.event));
-    if (view.scale !== undefined) {
-      address.set('from', seconds(view.fromMicros));
-      address.set('to', seconds(view.toMicros));
-    }
-    try {
-      history.replaceState(history.state, '', '#' + address);
-    } catch {
-      // Some browsers do not allow this for files.
-    }
-  }, 100);
-}
-
-export const addressValue = (name) => new URLSearchParams(location.hash.slice(1)).get(name);
-
-export function readAddress() {
-  const number = (name) => Number.parseFloat(addressValue(name));
-  const micros = (name) => Math.round(number(name) * 1e6);
-  if (currentView === 'timeline' && micros('to') > micros('from'))
-    show(micros('from'), micros('to'));
-  if (Number.isFinite(micros('t'))) {
-    setCursor(micros('t'), Number.isFinite(number('event')) ? number('event') : Infinity);
-  }
-}
-
 /** While playing: {frame, lastMillis, restMillis, isWaiting}. */
 export let playback = null;
 
@@ -95,7 +57,6 @@ export function stopPlaying() {
   cancelAnimationFrame(playback.frame);
   playback = null;
   redraw();
-  saveAddress();
 }
 
 /** Every server's state at the cursor, for screen readers. */

@@ -1,10 +1,8 @@
-// Where the Code view is, and the trail that the browser's Back button retraces.
+// Where the Code view is.
 
 import { trace } from '../data/code.js';
-import { mainRun } from '../data/run.js';
-import { cursor, jumpTo, readAddress } from './cursor.js';
+import { cursor, jumpTo } from './cursor.js';
 import { redraw } from './frames.js';
-import { currentView, playground } from './mode.js';
 
 /**
  * A step, and what the user asked to get there: where a `value` came from, or how the `field` of a
@@ -15,25 +13,8 @@ import { currentView, playground } from './mode.js';
  */
 export let codePlace;
 
-let showView;
-
-export function startPlaces(setView) {
-  showView = setView;
-  addEventListener('popstate', () => {
-    if (!restorePlace()) return;
-    showView(history.state.view);
-    if (currentView !== 'code') readAddress();
-  });
-}
-
-/** The file may have been rewritten since an entry of the browser's history was made. */
-const fingerprint = () => `${mainRun?.endMicros} ${trace?.steps.length} ${trace?.values.length}`;
-
-/** Returns false unless the user has been here before, as after Back or a reload. */
-export function restorePlace() {
-  if (history.state?.fingerprint !== fingerprint()) return false;
-  codePlace = history.state.place;
-  return true;
+export function setCodePlace(place) {
+  codePlace = place;
 }
 
 /** If the failure is a wrong result, its path is open from the start. */
@@ -60,28 +41,4 @@ export function resetPlace() {
 export function shareMoment() {
   if (trace.isSameRun) jumpTo(trace.steps[codePlace.step].micros);
   redraw();
-}
-
-/** Follows a link, which Back undoes. */
-export function visit(place, view = 'code') {
-  remember('replaceState');
-  codePlace = place;
-  showView(view);
-  remember('pushState');
-}
-
-/** Moves a little, without lengthening the trail. */
-export function moveWithin(step, note = undefined) {
-  codePlace = { ...codePlace, step, note, isEntry: false, expanded: undefined };
-  shareMoment();
-  remember('replaceState');
-}
-
-function remember(method) {
-  if (playground.server) return; // its next run may be a different one
-  try {
-    history[method]({ view: currentView, place: codePlace, fingerprint: fingerprint() }, '');
-  } catch {
-    // Browsers limit how often a page may do this.
-  }
 }

@@ -6,7 +6,7 @@ import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
 import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
 import { areIndexesShifted } from '../data/service.js';
 import { steps } from '../data/steps.js';
-import { cursor, followCursor, saveAddress, setCursor, stopPlaying } from '../state/cursor.js';
+import { cursor, followCursor, setCursor, stopPlaying } from '../state/cursor.js';
 import { redraw, startFrames } from '../state/frames.js';
 import { currentView, playground, selectedServers, setCurrentView } from '../state/mode.js';
 import {
@@ -19,10 +19,11 @@ import {
   stepCursor,
 } from '../state/navigation.js';
 import { enter } from '../state/pane.js';
-import { codePlace, placeAtCursor, shareMoment, visit } from '../state/place.js';
+import { codePlace, placeAtCursor, shareMoment } from '../state/place.js';
 import { togglePlaying } from '../state/playback.js';
 import { selected, selectedIn } from '../state/selection.js';
 import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
+import { updateAddress, visit } from '../state/trail.js';
 import { goToClickedChange } from './fields.js';
 import { readColors } from './colors.js';
 import { copyReplay } from './header.js';
@@ -59,10 +60,12 @@ export const timings = { firstFrameMillis: 0, lastDrawMillis: 0 };
 
 function drawPage() {
   if (!mainRun) return;
-  if (currentView === 'code') {
-    drawCode();
-    return;
-  }
+  if (currentView === 'code') drawCode();
+  else drawClusterOrTimeline();
+  updateAddress();
+}
+
+function drawClusterOrTimeline() {
   const beginMillis = performance.now();
   const groups = groupsAt(cursor);
   const isCluster = currentView === 'cluster';
@@ -160,7 +163,6 @@ export function setView(name) {
 
 function switchView(name) {
   if (name !== currentView) visit(name === 'code' ? placeAtCursor() : codePlace, name);
-  saveAddress();
 }
 
 function togglePresenting() {

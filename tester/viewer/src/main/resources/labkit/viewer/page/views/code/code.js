@@ -15,7 +15,8 @@ import {
 } from '../../data/code.js';
 import { mainRun } from '../../data/run.js';
 import { linesAround } from '../../data/lines.js';
-import { codePlace, moveWithin, placeOfStart, visit } from '../../state/place.js';
+import { codePlace, placeOfStart } from '../../state/place.js';
+import { moveWithin, visit } from '../../state/trail.js';
 import { placeOfAbsence } from './absences.js';
 import { evidenceParts } from './evidence.js';
 import { statePane, toggleRow } from './fields.js';

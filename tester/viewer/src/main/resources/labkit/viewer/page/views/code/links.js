@@ -13,7 +13,7 @@ import {
 } from '../../data/code.js';
 import { statementText } from '../../data/statements.js';
 import { mainRun } from '../../data/run.js';
-import { visit } from '../../state/place.js';
+import { visit } from '../../state/trail.js';
 
 /** @param {Place} place */
 export const placeLink = (place, attributes, ...children) =>
