@@ -70,6 +70,15 @@ class CloneTest {
     }
   }
 
+  /** GitHub charges more for other systems, so a class would soon run out of free minutes. */
+  @Test
+  void workflowRunsOnlyOnLinux() {
+    assertThat(clone.folder().resolve(".github/workflows/ci.yml"))
+        .content()
+        .contains("runs-on: ubuntu-")
+        .doesNotContain("macos-", "windows-");
+  }
+
   private static List<String> workflowSteps() throws IOException {
     return STEP.matcher(Files.readString(clone.folder().resolve(".github/workflows/ci.yml")))
         .results()

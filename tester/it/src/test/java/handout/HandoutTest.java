@@ -271,6 +271,10 @@ class HandoutTest {
         .content()
         .contains("### Lab 4")
         .doesNotContain("votedFor", "leaderCommit");
+    assertThat(handout.folder().resolve("docs/students/submission-rules.md"))
+        .content()
+        .contains("| 4 | `raft`, `rsm`, `kvraft` |")
+        .doesNotContain("`shardkv`");
     assertThat(handout.folder().resolve("src/test/java/raft")).doesNotExist();
     assertThat(handout.folder().resolve("lib/given-tests/raft/RaftTest.java")).exists();
     assertLinksResolve(handout);

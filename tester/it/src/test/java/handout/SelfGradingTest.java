@@ -88,6 +88,9 @@ class SelfGradingTest {
         .as("a part that did not run is never shown as passed")
         .containsSequence("4A PASS 4 of 4", "4B not graded - of 6", "4C not graded - of 5")
         .contains("total 4 of 15 so far", "Next: pack 4A for upload with make lab4a");
+    assertThat(handout.run("./lab J=1 grade -run '4A|4C'").rows())
+        .as("the zip should hold every part that has passed")
+        .contains("Next: pack 4A and 4C for upload with ./lab lab4c");
     assertThat(handout.run("./lab grade -run 9Z").status()).isEqualTo(2);
 
     Output graded = handout.run("./lab J=1 grade");

@@ -161,6 +161,21 @@ class SlurmScriptsTest {
     assertThat(folder.resolve("asked")).doesNotExist();
   }
 
+  /** A node could replace the cache while other nodes have it mapped. */
+  @Test
+  void aJobWritesNoSharedClassCache() throws Exception {
+    command("java", "echo \"$@\"");
+    Path grade = FileTree.withParents(folder.resolve("build/grade"));
+    Files.copy(Path.of("build", "grade"), grade);
+    Files.writeString(grade.resolveSibling("jdk"), "pwd");
+    String[] run = {"sh", grade.toString(), "run"};
+
+    assertThat(GradeCommand.shell(Map.of("SLURM_JOB_ID", ""), run)).contains("grade.jsa");
+    assertThat(GradeCommand.shell(Map.of("SLURM_JOB_ID", "1"), run))
+        .contains("GraderCommand run")
+        .doesNotContain("grade.jsa");
+  }
+
   @Test
   void rejectsInvalidOptions() throws Exception {
     cluster.write(List.of("ada"));

@@ -56,6 +56,16 @@ class VariablesTest {
     "DEBUG_SERVER, http://localhost, 1",
     "DEBUG, 1, 0",
     "WATCH, 1, 0",
+    "SCRIPT, typescript, 0", // script(1) exports it
+    "PORT, 8080, 0",
+    "DATA, /data, 0",
+    "FOLDER, docs, 0",
+    "SERVERS, 3, 0",
+    "REPLICA, 1, 0",
+    "RULES, 1.2.0, 0",
+    "HASH, ab12, 0",
+    "FIELD, name, 0",
+    "STOP, 1, 0",
   })
   void ignoresVariablesOfOtherPrograms(String name, String value, int notes) {
     Variables variables = Variables.of(Map.of(), Map.of(name, value));
