@@ -144,6 +144,28 @@ class ScorerTest {
     assertThat(result(plan, SEEDS, SEEDS, 10).parts().getLast().points()).isLessThan(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "TestPersist13C, TestScriptBelowSnapshot3D, 3D",
+    "TestSnapshotBasic3D, TestScriptSkippedIndex4C, 4C"
+  })
+  void theDefaultPlanExcusesAScriptThatNeedsAFailingPart(String cause, String script, String part)
+      throws IOException {
+    Plan plan = DefaultPlan.of(testList, List.of("3", "4"), 1).withSeeds(1);
+    plan.tests()
+        .map(PlannedTest::name)
+        .forEach(test ->
+            journal.add(
+                test.equals(cause) || test.equals(script)
+                    ? RunFixtures.failed(test, 1, "lost an entry")
+                    : RunFixtures.passed(test, 1)));
+
+    assertThat(result(plan, journal).parts())
+        .filteredOn(each -> each.name().equals(part))
+        .singleElement()
+        .satisfies(each -> assertThat(each.points()).isPositive().isEqualTo(each.maxPoints()));
+  }
+
   /** These tests run on the kit's Raft, so bugs in the submission's Raft excuse nothing. */
   @ParameterizedTest
   @CsvSource({"OWN, 4, 8", "GIVEN, 3.09, 8", "BOTH, 3.09, 8"})
