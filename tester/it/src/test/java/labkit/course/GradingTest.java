@@ -12,6 +12,7 @@ import labkit.course.GradeCommand.Output;
 import labkit.grader.Reply;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.ScriptedMachine.Run;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -188,6 +189,30 @@ class GradingTest extends GradingTestBase {
 
     assertThat(grade("reveal", out.toString(), "--key", key).status()).isZero();
     assertThat(Files.readString(feedback)).contains("SEED=" + seed);
+  }
+
+  @Test
+  void revealingNeitherPreventsNorErasesPublicCommands() throws Exception {
+    scripted.replyInTurn(Reply.failure("no leader"));
+    submitStubs("wrong", "raft");
+    assertThat(grade(arguments(out, 0)).status()).isZero();
+    String[] reveal = {"reveal", out.toString(), "--key", folder + "/plan.json.key"};
+    assertThat(grade(reveal).status()).isZero();
+    assertThat(publicCommands("wrong")).isEmpty();
+
+    assertThat(run().status()).isZero();
+    List<String> found = publicCommands("wrong");
+    assertThat(found).singleElement().asString().contains(" SEED=1 ");
+
+    assertThat(grade(reveal).status()).isZero();
+    assertThat(publicCommands("wrong")).isEqualTo(found);
+  }
+
+  /** The commands that may go into the feedback that is uploaded to an LMS. */
+  private List<String> publicCommands(String id) throws IOException {
+    return ReplaysFile.read(out.resolve(id), result(id)).withoutRevealed().replays().stream()
+        .map(ReplaysFile.Replay::command)
+        .toList();
   }
 
   private Output replay(String id, int seedIndex, String key) throws Exception {

@@ -18,6 +18,8 @@ import labkit.grader.sandbox.Sandboxes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Submissions that contain only some labs' packages. */
 @Tag("long")
@@ -80,6 +82,24 @@ class SeveralLabsTest extends GradingTestBase {
           .content()
           .contains("make SIM=1 SEED=1 RUN=");
     }
+  }
+
+  /** A command has to fail on the Raft that the student will run it on. */
+  @ParameterizedTest
+  @CsvSource({"rsm, given", "raft rsm, own"})
+  void searchesPublicSeedsOnTheRaftThatTheStudentHas(String packages, String raft)
+      throws Exception {
+    writeLatestPlan(LABS_2_AND_4.replaceFirst(".*2A.*", "").replace("given", "both"));
+    scripted.useTools(Sandboxes::acceptingEverything);
+    scripted.replyInTurn(Reply.failure("wrong value"));
+    submitStubs("ada", packages.split(" ", -1));
+
+    run();
+
+    assertThat(scripted.runs())
+        .filteredOn(run -> run.task().seed() == 1)
+        .isNotEmpty()
+        .allMatch(run -> run.classes().endsWith(raft));
   }
 
   @Test
