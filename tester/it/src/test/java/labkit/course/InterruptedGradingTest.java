@@ -60,7 +60,10 @@ class InterruptedGradingTest extends GradingTestBase {
     }
 
     assertThat(grader.exitValue()).isEqualTo(143);
-    assertThat(folder.resolve("killed.out")).content().containsPattern("(?m)^interrupted;.*\n\\z");
+    assertThat(folder.resolve("killed.out"))
+        .content()
+        .containsPattern("(?m)^interrupted;.*\n\\z")
+        .doesNotContain("Exception");
     assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
     assertThat(result("ada").cost().runs()).isPositive();
     assertThat(journalLines()).allMatch(line -> line.contains("PASSED"));

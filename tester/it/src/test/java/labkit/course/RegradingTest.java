@@ -186,6 +186,24 @@ class RegradingTest {
   }
 
   @Test
+  void announcesALateBatchOnlyIfItIsAccepted() throws Exception {
+    Output refused =
+        GradeCommand.captureOutput(() -> {
+          assertThatThrownBy(() -> gradeAll(new Metadata("new", "key"), "s03"))
+              .isInstanceOf(UsageException.class);
+          return 0;
+        });
+    Output accepted =
+        GradeCommand.captureOutput(() -> {
+          gradeAll(METADATA, "s03");
+          return 0;
+        });
+
+    assertThat(refused.err()).isEmpty();
+    assertThat(accepted.err()).contains("earlier grades stay in the tables: s01, s02");
+  }
+
+  @Test
   void anotherKeyOrKitNeedsAnotherFolder() {
     assertThatThrownBy(() -> choosePlan(new Metadata("kit", "new"), "s01"))
         .isInstanceOf(UsageException.class)
