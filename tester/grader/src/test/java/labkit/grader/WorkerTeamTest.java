@@ -5,10 +5,12 @@ import static labkit.grader.Reply.OUT_OF_MEMORY;
 import static labkit.grader.Reply.PASS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import labkit.grader.WorkerTeam.RetiredException;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
@@ -100,6 +102,26 @@ class WorkerTeamTest extends ScriptedRunnerTestBase implements WorkerTeam.Listen
 
     assertThat(workersUsed()).containsExactly(1, 2);
     assertThat(machine.runningWorkers()).isEqualTo(3);
+  }
+
+  @Test
+  void aThreadWaitsForOneOfTwoCheckWorkersUntilARunIsSlow() throws Exception {
+    startTeam(16_384, 8);
+    List<CachedWorker> busy = List.of(startCheckWorker(Jit.QUICK), startCheckWorker(Jit.QUICK));
+    FutureTask<CachedWorker> third = new FutureTask<>(() -> startCheckWorker(Jit.QUICK));
+    Thread borrower = Thread.ofPlatform().start(third);
+    try {
+      await().until(() -> borrower.getState() == Thread.State.WAITING || third.isDone());
+      assertThat(machine.runningWorkers()).isEqualTo(2);
+
+      team.join().onSlow("TestRoll", List.of());
+
+      await().until(third::isDone);
+      assertThat(third.get()).isNotIn(busy);
+    } finally {
+      busy.forEach(team.checkWorkers()::giveBack);
+      team.checkWorkers().giveBack(third.get());
+    }
   }
 
   private CachedWorker startCheckWorker(Jit jit) throws Exception {
