@@ -32,7 +32,10 @@ class PartsTest {
       handout.withJvmCaches(); // other tests need the same ones
     }
     int labs = assertSkeletonFails(handout);
-    assertReferencePasses(handout, RUN_FIRST_TESTS, labs);
+    assertThat(assertReferencePasses(handout, RUN_FIRST_TESTS, labs))
+        .filteredOn(line -> line.startsWith("ok  \t"))
+        .as("a lab that fails does not keep the later ones from running")
+        .hasSize(labs);
   }
 
   @Test

@@ -17,6 +17,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.events.Notice;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.execution.Failure;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
@@ -28,8 +31,10 @@ import labkit.grader.grades.TestList;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.runner.ProgressLine;
 import labkit.verdict.Search;
+import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -239,6 +244,25 @@ class LiveReportTest {
         new FailureLines(SampleHandout.replays(), empty, () -> List.of("javac warns"));
     assertThat(lines.explanation(RunFixtures.failed("TestInitialElection3A", 1, "no")))
         .contains("    note: javac warns");
+  }
+
+  @Test
+  void keepsSourceTextIndentedBelowItsPlace(@TempDir Path folder) throws IOException {
+    Report report =
+        Report.of(Role.MESSAGE, 0, "Fatal: early")
+            .plus(Role.SUSPECT, Report.INDENT, "Rsm.java:7")
+            .plus(Role.FACT, Report.INDENT + 2, "| index++;");
+    Failure failure = Failure.of(Failure.Kind.FATAL, "early").with(report);
+    TaskResult result = TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0);
+    RunCache.Subject subject = new RunCache.Subject("TestBasic4A", RaftImplementation.OWN);
+    try (RunCache cache =
+        new RunCache(folder, new RunCacheTest.Lines("text", true), List.of(subject))) {
+      cache.read();
+      cache.update(FAILS_4A, FailureReport.of(FAILS_4A, result));
+
+      assertThat(new FailureLines(SampleHandout.replays(), cache, List::of).explanation(FAILS_4A))
+          .startsWith("    Rsm.java:7", "      | index++;");
+    }
   }
 
   private LiveReport report(LikeliestFirst order) throws IOException {
