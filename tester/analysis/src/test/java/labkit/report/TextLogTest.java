@@ -49,6 +49,16 @@ class TextLogTest {
   }
 
   @Test
+  void namesTheViolationOfARunThatPassed() throws IOException {
+    SyntheticRun run = SyntheticRun.watched().start(3).requestVote(0, 1, 1, 0).vote(1, 1);
+    assertThat(run.textLog(PASSED)).contains("# passed\n");
+
+    run.requestVote(2, 1, 1, 0).vote(1, 1);
+
+    assertThat(run.textLog(PASSED)).contains("# passed, but S1 votes twice in term 1");
+  }
+
+  @Test
   void namesTheSenderOfADuplicateRequest() throws IOException {
     script.start(2);
     var request = SyntheticRun.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}");
