@@ -3,6 +3,7 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Exits;
+import fixtures.Interruptions;
 import fixtures.Threads;
 import fixtures.Verdicts;
 import java.io.IOException;
@@ -131,6 +132,19 @@ class RunEndTest {
         .contains("fixtures.Threads.waitForever(Threads.java:")
         .contains("signal: interrupt\n", "--- STOPPED: TestHangs")
         .doesNotContain("--- FAIL", "failing seed:");
+  }
+
+  @Test
+  void survivesAnInterruptAndDoesNotPassATestThatEndsAfterCtrlC() throws Exception {
+    Child child = Child.start(Interruptions.class).awaitOutput("waiting for the stop");
+
+    child.interrupt();
+
+    child
+        .assertExitsWith(130)
+        .contains("--- PASS: TestInterruptsTheKeepAliveThread")
+        .contains("--- STOPPED: TestEndsDuringTheStop")
+        .doesNotContain("--- PASS: TestEndsDuringTheStop");
   }
 
   @Test

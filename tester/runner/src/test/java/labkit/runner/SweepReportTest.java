@@ -1,12 +1,14 @@
 package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
 import labkit.execution.Failure;
@@ -75,6 +77,25 @@ class SweepReportTest {
         .runAll(new Suite("some.Tests", unknown, unknown, List.of()));
 
     assertThat(end()).contains("panic: java.lang.NullPointerException").contains("\nFAIL\n");
+  }
+
+  @Test
+  void failsIfItIsStoppedAfterItsLastRun() {
+    begin("TestX");
+    run("TestX", 1, PASSED);
+    run("TestX", 2, PASSED);
+    // Throwing keeps the stop from halting this JVM.
+    RunShutdown.Stopper stopper =
+        (_, _) -> {
+          throw new CancellationException();
+        };
+    RunShutdown shutdown = new RunShutdown(report, stopper, () -> {});
+    assertThatThrownBy(shutdown::shuttingDown).isInstanceOf(CancellationException.class);
+
+    assertThat(shutdown.finishNormally()).isEqualTo(1);
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .contains("panic: the process exited", "\nFAIL\n")
+        .doesNotContain("PASS");
   }
 
   @Tag("golden")
