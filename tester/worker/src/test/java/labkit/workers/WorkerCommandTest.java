@@ -2,8 +2,13 @@ package labkit.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import labkit.cluster.ProcessMode.Which;
 import labkit.rules.Rules;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.verdict.WorkerSetup.SimulationSetup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +21,20 @@ class WorkerCommandTest {
     assertThat(WorkerCommand.optionsFor(Rules.V1_7_0))
         .contains("-XX:ActiveProcessorCount=2")
         .containsAnyOf("-Xshare:off", "-XX:SharedArchiveFile=" + Jvm.Cache.SIM.file());
+  }
+
+  /** Without them, the JVM can hang when the simulator inspects a thread blocked on a monitor. */
+  @Test
+  void keepsVirtualThreadTransitionsInASimulation() {
+    WorkerSetup setup =
+        WorkerSetup.forSweep("some.Tests", SimulationSetup.defaults(Duration.ofSeconds(1)));
+    String flag = "-XX:-DoJVMTIVirtualThreadTransitions";
+
+    assertThat(WorkerCommand.forSingleWorker(setup, "classes", List.of())).doesNotContain(flag);
+    for (Jit jit : Jit.values()) {
+      assertThat(WorkerCommand.withJit(jit, WorkerCommand.forSweep(RaceDetection.OFF, "classes")))
+          .doesNotContain(flag);
+    }
   }
 
   @ParameterizedTest
