@@ -251,6 +251,14 @@ public final class HostSamples {
     return Simulation.blockers().stream().map(found -> found.summary().text()).toList();
   }
 
+  /** The same on several servers, which all block at the same place. */
+  public static List<String> blockedReceivers(int servers) throws InterruptedException {
+    for (int i = 1; i < servers; i++) {
+      blockedReceiver(Duration.ZERO);
+    }
+    return blockedReceiver(Duration.ofSeconds(5));
+  }
+
   private static void receiveOne(ApplyChannel channel) throws InterruptedException {
     if (channel.receive().isPresent()) {
       new CountDownLatch(1).await();
@@ -293,6 +301,18 @@ public final class HostSamples {
         lock.lock();
       }
       CompletableFuture.supplyAsync(rpc, Thread::startVirtualThread).join();
+    });
+    return findingLines();
+  }
+
+  /** A thread makes an RPC inside the monitor of an object whose class belongs to the JDK. */
+  public static List<String> callsInsideMonitor() throws InterruptedException {
+    Supplier<Object> rpc = echoRpc();
+    List<Object> replies = new ArrayList<>();
+    onHost(() -> {
+      synchronized (replies) {
+        replies.add(rpc.get());
+      }
     });
     return findingLines();
   }

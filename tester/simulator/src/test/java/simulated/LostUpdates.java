@@ -58,6 +58,20 @@ public final class LostUpdates {
     return it.count + array.get(0) + counter.get() + elements[0];
   }
 
+  /** Whether a thread's increment ever comes between two reads through a method reference. */
+  public static boolean changesBetweenGetterCalls() throws Throwable {
+    AtomicInteger counter = new AtomicInteger();
+    IntSupplier get = counter::get;
+    boolean[] hasChanged = {false};
+    twice(() -> {
+      int first = get.getAsInt();
+      int second = get.getAsInt();
+      hasChanged[0] |= first != second;
+      counter.incrementAndGet();
+    });
+    return hasChanged[0];
+  }
+
   private static void twice(Increment increment) throws InterruptedException {
     Runnable task =
         () -> {

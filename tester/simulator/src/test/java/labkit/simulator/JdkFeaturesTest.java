@@ -43,6 +43,16 @@ class JdkFeaturesTest {
     assertThat(counts).containsExactlyInAnyOrder(1, 2);
   }
 
+  /** The labs' tests use such references, so a switch there would change their seeds' runs. */
+  @Test
+  void threadsDoNotSwitchAtAReferenceToAnAtomicsGetter() {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Set<Boolean> results = new HashSet<>();
+      Samples.runTwice(seed, () -> results.add(LostUpdates.changesBetweenGetterCalls()));
+      assertThat(results).as("seed %d", seed).containsExactly(false);
+    }
+  }
+
   @Test
   void lambdaClassNamesHaveAFixedAddress() {
     assertThat(Samples.result(LambdaNames::all))

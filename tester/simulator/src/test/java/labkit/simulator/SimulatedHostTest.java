@@ -155,8 +155,21 @@ class SimulatedHostTest {
   }
 
   @Test
+  void reportsServersThatBlockAtTheSamePlaceOnce() {
+    assertThat(result(() -> HostSamples.blockedReceivers(3))).hasSize(1);
+  }
+
+  @Test
   void doesNotReportABriefWaitForTheService() {
     assertThat(result(() -> HostSamples.blockedReceiver(Duration.ofMillis(100)))).isEmpty();
+  }
+
+  @Test
+  void reportsTheMonitorOfAJdkObjectHeldAcrossAnRpc() {
+    assertThat(result(HostSamples::callsInsideMonitor))
+        .singleElement()
+        .asString()
+        .startsWith("a lock is held across an RPC in HostSamples.");
   }
 
   @Test

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import labkit.simulator.Samples;
 import labkit.simulator.Simulation;
+import labkit.simulator.SimulationOptions;
+import labkit.simulator.SimulationOptions.Preemption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import simulated.races.FirstUse;
 
 /** Race detection must not change a seed's run. */
 @Tag("long")
@@ -31,6 +37,34 @@ class HashesTest {
     assertThat(printed.subList(1, printed.size()))
         .hasSizeGreaterThan(400)
         .containsExactlyElementsOf(hashes());
+  }
+
+  /** The JDK fills such caches when it first links a lambda or loads a class. */
+  @Test
+  void fillingACacheOfTheJdkChangesNoHash() {
+    Programs.prepare();
+    SimulationOptions options = SimulationOptions.DEFAULT.with(Preemption.BEFORE_UNLOCKED_ACCESS);
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      // These keys share a bin. This class is not rewritten, so its map is like the JDK's own.
+      Map<String, Integer> cache = new ConcurrentHashMap<>(Map.of("AaAa", 0));
+      Simulation.Body body =
+          () -> {
+            Iterator<String> keys = List.of("AaBB", "BBBB").iterator();
+            FirstUse.readAround(() -> fill(cache, keys.next()));
+          };
+      Simulation.Outcome first = Simulation.run(seed, options, body);
+
+      assertThat(first.failure()).isNull();
+      assertThat(Simulation.run(seed, options, body).hash())
+          .as("seed %d", seed)
+          .isEqualTo(first.hash());
+    }
+  }
+
+  private static void fill(Map<String, Integer> cache, String key) {
+    if (!cache.containsKey(key)) {
+      cache.put(key, 0);
+    }
   }
 
   public static void main(String[] arguments) {

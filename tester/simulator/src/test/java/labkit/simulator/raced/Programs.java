@@ -13,6 +13,7 @@ import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import simulated.Styles;
 import simulated.Threads.Code;
+import simulated.races.FirstUse;
 import simulated.races.OrderedHandles;
 import simulated.races.OrderedJdkObjects;
 import simulated.races.OrderedLocks;
@@ -49,7 +50,7 @@ final class Programs {
 
   static {
     Simulation.prepare(
-        Stream.of(List.of(Styles.class, StaticFields.class), RACY, ORDERED)
+        Stream.of(List.of(Styles.class, StaticFields.class, FirstUse.class), RACY, ORDERED)
             .flatMap(List::stream)
             .map(Class::getName)
             .toArray(String[]::new));
