@@ -136,15 +136,18 @@ class RunEndTest {
 
   @Test
   void survivesAnInterruptAndDoesNotPassATestThatEndsAfterCtrlC() throws Exception {
-    Child child = Child.start(Interruptions.class).awaitOutput("waiting for the stop");
+    Child child = Child.start(Interruptions.class);
+    try {
+      child.awaitOutput("waiting for the stop").interrupt();
 
-    child.interrupt();
-
-    child
-        .assertExitsWith(130)
-        .contains("--- PASS: TestInterruptsTheKeepAliveThread")
-        .contains("--- STOPPED: TestEndsDuringTheStop")
-        .doesNotContain("--- PASS: TestEndsDuringTheStop");
+      child
+          .assertExitsWith(130)
+          .contains("--- PASS: TestInterruptsTheKeepAliveThread")
+          .contains("--- STOPPED: TestEndsDuringTheStop")
+          .doesNotContain("--- PASS: TestEndsDuringTheStop");
+    } finally {
+      child.kill(); // after a failure, the fixture may spin forever
+    }
   }
 
   @Test
