@@ -23,6 +23,7 @@ import labkit.workers.Jvm.Cache;
 import org.apache.commons.lang3.concurrent.ConcurrentUtils;
 import org.apache.commons.lang3.concurrent.LazyInitializer;
 import org.assertj.core.api.AbstractStringAssert;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Runs the runner, or another main class, in a child JVM with a small heap and captures its output.
@@ -120,7 +121,11 @@ final class Child {
 
   /** Waits until standard output contains the text. */
   Child awaitOutput(String text) {
-    await().atMost(TIMEOUT).until(() -> Files.readString(out).contains(text));
+    try {
+      await().atMost(TIMEOUT).until(() -> Files.readString(out).contains(text));
+    } catch (ConditionTimeoutException _) {
+      throw timedOut();
+    }
     return this;
   }
 

@@ -137,17 +137,13 @@ class RunEndTest {
   @Test
   void survivesAnInterruptAndDoesNotPassATestThatEndsAfterCtrlC() throws Exception {
     Child child = Child.start(Interruptions.class);
-    try {
-      child.awaitOutput("waiting for the stop").interrupt();
+    child.awaitOutput("waiting for the stop").interrupt();
 
-      child
-          .assertExitsWith(130)
-          .contains("--- PASS: TestInterruptsTheKeepAliveThread")
-          .contains("--- STOPPED: TestEndsDuringTheStop")
-          .doesNotContain("--- PASS: TestEndsDuringTheStop");
-    } finally {
-      child.kill(); // after a failure, the fixture may spin forever
-    }
+    child
+        .assertExitsWith(130)
+        .contains("--- PASS: TestInterruptsTheKeepAliveThread")
+        .contains("--- STOPPED: TestEndsDuringTheStop")
+        .doesNotContain("--- PASS: TestEndsDuringTheStop");
   }
 
   @Test
