@@ -13,6 +13,8 @@ import mutants.PatchedSolution;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The user's place in a run survives Back, Forward, a reload and a copied address. */
 class PlaceTest extends BrowserTest {
@@ -75,10 +77,12 @@ class PlaceTest extends BrowserTest {
   }
 
   /** Otherwise, reloading after the next run would open at this run's failure. */
-  @Test
-  void openingAPageLeavesItsAddressAlone() {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "#view=timeline", "#view=code"})
+  void openingAPageLeavesItsAddressAlone(String fragment) {
+    browser().open(URI.create(PAGE.toUri() + fragment), WIDTH, HEIGHT);
     awaitPageTimers();
-    assertThat(text("location.hash")).isEmpty();
+    assertThat(text("location.hash")).isEqualTo(fragment);
   }
 
   @Test
