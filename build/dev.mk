@@ -56,8 +56,8 @@ kit-tests long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests:
 	@rm -rf target/surefire-reports target/handouts
 	@echo "Building and testing the kit..."
 	@sh build/kit test -T2 $(SUITE) -Dsampled.seed='$(SAMPLE_SEED)' -Dsampled.week='$(WEEK)' \
-	  $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
-	  sh build/test-results $(if $(IS_SAMPLE),'$(SAMPLE_SEED)') && exit $$built
+	  $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; \
+	  sh build/test-results $$? $(if $(IS_SAMPLE),'$(SAMPLE_SEED)')
 
 # These suites start hundreds of JVMs, so the JVM caches pay off.
 long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests: jvm-caches

@@ -122,6 +122,24 @@ class MakefileTest {
         .doesNotContain("-Dsampled.cases", "SAMPLE=");
   }
 
+  @Test
+  void aBuildThatStopsEarlyIsNeverReportedAsOk() throws Exception {
+    copyMakefiles();
+    Files.copy(Path.of("build/test-results"), folder.resolve("build/test-results"));
+    Files.writeString(
+        folder.resolve("build/kit"),
+        """
+        mkdir -p target/surefire-reports
+        echo '<testcase/>' >target/surefire-reports/TEST-a.RunsTest.xml
+        exit 1
+        """);
+
+    ShellCommand.Result printed = ShellCommand.runIn(folder, "make kit-tests");
+
+    assertThat(printed.status()).isNotZero();
+    assertThat(printed.text()).contains("the build stopped early").doesNotContain("ok  ");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "verbose"})
   void aFailedBuildLeavesMavensMessagesInALog(String mode) throws Exception {
