@@ -78,7 +78,9 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
     }
     SortedMap<Path, String> tests = read(project.testSources(), _ -> true);
     ShortHash hash = new ShortHash().add("Java " + Runtime.version().feature());
-    hash.add(FileChecksum.of(KitJar.path()));
+    if (Files.exists(KitJar.path())) { // Maven tests this module before it assembles the jar
+      hash.add(FileChecksum.of(KitJar.path()));
+    }
     labs.forEach(lab -> hash.add(lab.testClass()).add(String.join(",", lab.packages())));
     for (SortedMap<Path, String> files : List.of(reference, tests)) {
       files.forEach((file, text) -> hash.add(file.toString()).add(text));
