@@ -199,7 +199,7 @@ class SolutionsTest {
   }
 
   @Test
-  @MoreOf("AllTargetTest.skipsALaterLabUntilTheSolutionHasCodeForIt")
+  @MoreOf("AllTargetTest.skipsALabThatExtendsRaftIfAnotherRaftIsChosen")
   void targetAllSkipsLab6WithAnotherRaft() throws Exception {
     assertPasses(
         "make RAFT=src/test/fixtures/monitors J=1 SEEDS=1-1 RUN='-run Basic4B|Transfer6B' all");

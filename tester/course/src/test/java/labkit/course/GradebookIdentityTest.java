@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.grader.grades.StudentsFile;
@@ -51,6 +52,32 @@ class GradebookIdentityTest {
     assertThat(grades("Student ID").keySet()).containsExactlyElementsOf(expected);
     assertThat(LmsImporters.pages(course.feedback)).hasSameSizeAs(expected);
     assertThat(findings.lines(Kind.UNCERTAIN)).hasSize(doubts);
+  }
+
+  // Canvas's own number is trusted over an unrelated name, which may be a group's.
+  @ParameterizedTest
+  @CsvSource({
+    CANVAS + ", Anna Quill, Cy Lee, true, 0",
+    CANVAS + ", Boris Yelt, Anna Quill, false, 0",
+    CANVAS + ", Boris Yelt, Cy Lee, true, 1",
+    "team7_410177_9001_lab4.zip, Boris Yelt, Cy Lee, true, 0",
+  })
+  void checksACanvasUsersNumberAgainstTheNames(
+      String upload, String numbered, String other, boolean isMatched, int doubts)
+      throws IOException {
+    course.grade(Map.of(upload, 70, "leezed_1_9002_lab4.zip", 1));
+    String rows = "Zed Lee,1,,,\n%s,410177,,,\n%s,773012,,,".formatted(numbered, other);
+    Set<String> expected = isMatched ? Set.of("1", "410177") : Set.of("1");
+
+    GradebookFindings inCanvas =
+        course.export(
+            "Student,ID,SIS User ID,SIS Login ID,Lab (7)\nPoints Possible,,,,100\n" + rows);
+    assertThat(LmsImporters.grades(course.graded, "ID", "Lab (7)").keySet()).isEqualTo(expected);
+    assertThat(inCanvas.lines(Kind.UNCERTAIN)).hasSize(doubts);
+
+    GradebookFindings inRoster = course.export("Name,Canvas ID,Section,Room,Grade\n" + rows);
+    assertThat(grades("Canvas ID").keySet()).isEqualTo(expected);
+    assertThat(inRoster.lines(Kind.UNCERTAIN)).hasSize(doubts);
   }
 
   @Test

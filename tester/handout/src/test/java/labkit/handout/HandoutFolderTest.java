@@ -59,6 +59,13 @@ class HandoutFolderTest {
   }
 
   @Test
+  void leavesEverythingElseInTheOutputFolderAlone() throws IOException {
+    Path notes = Files.writeString(FileTree.withParents(root.resolve("out/notes.txt")), "mine");
+    build();
+    assertThat(notes).hasContent("mine");
+  }
+
+  @Test
   void anEditedZipIsWorkAndVouchesForNothing() throws IOException {
     HandoutFolder handout = build();
     try (FileSystem zip = FileSystems.newFileSystem(handout.zip())) {

@@ -42,6 +42,13 @@ class AllTargetTest {
   }
 
   @Test
+  void skipsALabThatExtendsRaftIfAnotherRaftIsChosen() throws IOException {
+    assertThat(labsWith(Map.of("RAFT", "src/test/fixtures/monitors")))
+        .contains("kvraft1", "shardkv")
+        .doesNotContain("production");
+  }
+
+  @Test
   @Tag("long")
   void skipsALabInWhichThePatternSelectsNoTest() throws Exception {
     SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");

@@ -85,8 +85,15 @@ class ResultFileTest {
 
   @Test
   void usesDefaultFilePermissions() throws IOException {
-    assertThat(Files.getPosixFilePermissions(file))
-        .isEqualTo(Files.getPosixFilePermissions(Files.createFile(out.resolve("other"))));
+    Path json = out.resolve("any.json");
+    JsonFile.writeText(json, "{}");
+    Path other = Files.createFile(out.resolve("other"));
+
+    for (Path written : List.of(file, json)) {
+      assertThat(Files.getPosixFilePermissions(written))
+          .as("%s", written)
+          .isEqualTo(Files.getPosixFilePermissions(other));
+    }
   }
 
   @Test
