@@ -20,6 +20,11 @@ public final class LoopSamples {
 
   private LoopSamples() {}
 
+  /** Reads the clock twice without a loop, whose iterations would take time themselves. */
+  public static List<Long> consecutiveClockReads() {
+    return List.of(System.nanoTime(), System.nanoTime());
+  }
+
   /** Returns whether waits time out that are so short that the JDK spins instead of parking. */
   public static boolean briefWaitsTimeOut() throws InterruptedException {
     return new SynchronousQueue<>().poll(500, TimeUnit.NANOSECONDS) == null

@@ -36,6 +36,12 @@ class SpinningTest {
     }
   }
 
+  // Solutions derive client IDs from the clock.
+  @Test
+  void timePassesBetweenTwoClockReads() {
+    assertThat(result(LoopSamples::consecutiveClockReads)).doesNotHaveDuplicates();
+  }
+
   @Test
   void timePassesWhileTheJdkSpinsOnTheClock() {
     assertThat(result(LoopSamples::briefWaitsTimeOut)).isTrue();
