@@ -17,6 +17,7 @@ import labkit.grader.grades.Isolation;
 import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -120,8 +121,8 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void allowsReadingGivenFiles(Isolation isolation) throws Exception {
-    Path given = Files.createTempFile(Files.createTempDirectory("given"), "a", ".txt");
+  void allowsReadingGivenFiles(Isolation isolation, @TempDir Path folder) throws Exception {
+    Path given = Files.createTempFile(folder, "a", ".txt");
     Files.writeString(given, "given"); // readable only by its owner
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       Output output =
@@ -129,7 +130,7 @@ class SandboxTest {
               sandbox,
               sandbox.newFolder(),
               ProcessLimits.forCompiler(),
-              List.of(given.getParent()),
+              List.of(folder),
               "cat '" + given + "'; cat < build/jvm.args > /dev/null");
       assertThat(output).isEqualTo(new Output(0, "given", ""));
     }
