@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.MoreOf;
 import labkit.Sampled;
 import labkit.events.Headlines;
 import labkit.events.Screen;
@@ -56,7 +55,6 @@ class ReportsTest {
   }
 
   @Test
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void blamesRaftRatherThanSubmitForAnEntryThatItDeliversAgain() throws IOException {
     Patch bug =
         new Patch(
@@ -69,7 +67,6 @@ class ReportsTest {
   }
 
   @Test
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void followsASnapshotThatRsmCopies() throws IOException {
     Patch bug =
         new Patch(
@@ -83,7 +80,6 @@ class ReportsTest {
   }
 
   @Test
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void blamesASubmitThatDisownsAnExecutedOperation() throws IOException {
     Patch bug =
         new Patch("rsm/Rsm.java", "waiter.id == op.id()", "waiter.id == op.id() && index != 3");
@@ -115,7 +111,6 @@ class ReportsTest {
 
   /** In Lab 6, Node.submit() passes each request on to Rsm.submit(). */
   @Test
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void recordsADelegatedSubmitOnceAndDoesNotClaimThatAnUnloggedReadHasAnEntry() throws IOException {
     PatchedSolution mutant = Catalog.mutant("read-never-signaled");
 
@@ -180,7 +175,6 @@ class ReportsTest {
   }
 
   @Test
-  @MoreOf("blamesRsmForAWrongSnapshotIndex")
   void diagnosesAServiceWhoseCommandsHaveUuids() throws IOException {
     Patch bug = new Patch("kvraft/KvState.java", "old.version() + 1", "old.version() + 2");
     List<String> log = probedLog(mutant(BaseSolution.EXECUTORS, bug, "kvraft1", "TestSpeed4B"));

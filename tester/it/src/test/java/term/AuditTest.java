@@ -8,7 +8,6 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.MoreOf;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.rules.Rules;
@@ -56,7 +55,6 @@ class AuditTest {
   }
 
   @Test
-  @MoreOf("aCorrectSolutionPasses")
   void aSolutionThatCannotRestartYetPasses() throws Exception {
     Path folder = Instructor.newFolder("unfinished");
     Path ada = folder.resolve("submissions/ada");

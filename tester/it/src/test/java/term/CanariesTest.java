@@ -15,6 +15,7 @@ import java.util.zip.GZIPInputStream;
 import labkit.FileTree;
 import labkit.KitVersion;
 import labkit.MoreOf;
+import labkit.Sampled;
 import labkit.grader.grades.ReplaysFile;
 import labkit.rules.Rules;
 import mutants.SolutionSources;
@@ -59,7 +60,7 @@ class CanariesTest {
           both  | "raft"                 | raft rsm | TestBasic4A
           own   | "raft", "rsm", "kvsrv" | shardkv  | TestStaticOneShardGroup5A
           """)
-  @MoreOf("noResultOrReplayHasOne")
+  @Sampled(oneIn = 4)
   void nothingHasOneWhateverTheKitSupplies(
       String raft, @Nullable String given, String packages, String test, @TempDir Path folder)
       throws Exception {

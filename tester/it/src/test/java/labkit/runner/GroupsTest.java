@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
-import labkit.MoreOf;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,9 +28,9 @@ class GroupsTest {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo"));
   }
 
+  @Tag("long")
   @Tag("exclusive")
   @Test
-  @MoreOf("groupsComeAndGoInRealTime")
   void groupsComeAndGoInProcessMode() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }

@@ -78,7 +78,7 @@ class ProcessesTest {
           ExitsInAStaticInitializer | Fatal: server-0-1 .*System.exit[(]7[)]
           FailsInAStaticInitializer | note: .*server-0-1 .*start
           """)
-  @MoreOf("failsWhenAServerBreaksItsProcess")
+  @Sampled(oneIn = 7)
   void explainsUnusualServerFailures(String fixture, String text) {
     assertThat(startUnusualFailure(fixture).out())
         .containsPattern(text)
