@@ -33,7 +33,10 @@ class ReleasedDataTest {
     FORMAT_1("serve-data-084b8f6.zip"),
 
     /** Its keys are in the snapshots, in the logs, or in both with different values. */
-    FORMAT_2("serve-data-b096bfe.zip");
+    FORMAT_2("serve-data-b096bfe.zip"),
+
+    /** Format 2 again, as version 1.7.0 left it. */
+    VERSION_1_7("serve-data-9fb1d86.zip");
 
     final String archive;
 
@@ -52,6 +55,18 @@ class ReleasedDataTest {
                 "counter", "nine 9",
                 "filler", "done 11",
                 "ключ", "é😀 1");
+        case VERSION_1_7 ->
+            Map.of(
+                "greeting",
+                "hello 1",
+                "empty",
+                " 1",
+                "counter",
+                "three 3",
+                "filler",
+                "done 8",
+                "ключ",
+                "é😀 1");
       };
     }
   }
