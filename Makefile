@@ -50,8 +50,8 @@ javadoc: target/kit.jar
 	@sh build/javadoc target
 	@echo 'wrote target/javadoc/index.html'
 
-# The failure that the README shows. A custom lab may have taken the name.
-$(filter-out $(LABS),demo): FORCE
+# The failure that the README shows.
+demo: FORCE
 	@sh build/demo
 
 help::
@@ -62,7 +62,6 @@ help::
 	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'
 
-# ---- For contributors. `make help-dev` lists these targets. Only those in src/test/fixtures/released-make.txt are
-# promised to stay, and `make freeze` adds no more of them.
+# ---- For contributors. `make help-dev` lists these targets.
 
 include build/dev.mk build/mutants.mk build/bench.mk

@@ -44,7 +44,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: make TEST=JdkVersionsTest MODULE=simulator kit-tests
-      - run: make SAMPLE=${{ github.sha }} TEST=RunsTest MODULE=it kit-tests
+      - run: make SAMPLE=${{ github.sha }} TEST=RunHashesTest MODULE=it kit-tests
 
   # The jobs below use a handout as a student does: the skeleton fails, and the reference solution is graded and packed.
   handout:

@@ -13,7 +13,7 @@ endif
 LABS := $(shell LC_ALL=C sed -n 's/^\([a-z][a-z0-9_-]*\) .*/\1/p' build/labs | awk '!seen[$$0]++')
 # The kit's own repository defines its own test and grade targets, which test the kit and grade a class.
 COMMANDS := $(sort $(LABS) all $(if $(wildcard lib/kit.jar),test grade) check check-submission serve)
-MODIFIERS := why play $(filter-out $(LABS),explore)
+MODIFIERS := why play explore
 
 # Every target that has a rule, including those of a file that includes this one.
 KNOWN_GOALS = $(shell LC_ALL=C MAKEFLAGS= $(MAKE) -f $(firstword $(MAKEFILE_LIST)) -pqr help 2>/dev/null | \

@@ -8,7 +8,6 @@
   <includeBaseDirectory>false</includeBaseDirectory>
   <dependencySets>
     <dependencySet>
-      <useProjectAttachments>true</useProjectAttachments>
       <includes>
         <include>raftlab:*</include>
       </includes>

@@ -52,8 +52,7 @@ public final class EventsBenchmark {
             .sorted()
             .toList();
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventHooks.setListenerFactory(
-        (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
+    EventHooks.setListenerFactory(level -> RunMonitors.create(level, Pace.STEADY, _ -> {}));
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }
 

@@ -1,6 +1,11 @@
 package labkit;
 
-/** The kit's version number, such as {@code 1.1.0}, which the build copies from pom.xml. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kit's version number, such as {@code 2.0.1}, which the build copies from pom.xml. A patch
+ * release only fixes bugs and unfair tests, so the first two numbers identify the tests.
+ */
 public final class KitVersion {
 
   private static final String NUMBER = Resources.requiredText("labkit/version.txt").strip();
@@ -9,5 +14,19 @@ public final class KitVersion {
 
   public static String number() {
     return NUMBER;
+  }
+
+  /** The first version that had this kit's tests, such as {@code 2.0.0}. */
+  public static String ofTests() {
+    return testsOf(NUMBER);
+  }
+
+  /** False for null, which stands for a version that did not record its number. */
+  public static boolean hasSameTestsAs(@Nullable String version) {
+    return version != null && testsOf(version).equals(ofTests());
+  }
+
+  private static String testsOf(String version) {
+    return version.replaceFirst("^(\\d+\\.\\d+).*", "$1.0");
   }
 }

@@ -35,10 +35,10 @@ public record Lab(
     String description) {
 
   /**
-   * The packages of labs added after the first release. A solution may contain them even if this
-   * handout does not list those labs, and an older solution may use their names for something else.
+   * The packages of the labs that a course may leave out. A solution may contain them even if its
+   * handout does not list those labs, and may use them from another lab's package.
    */
-  public static final Set<String> PACKAGES_ADDED_LATER =
+  public static final Set<String> OPTIONAL_PACKAGES =
       Set.of("kvsrv", "mr", "production", "shardkv");
 
   /** The suffix of a test class that runs scenario scripts ({@code .play} files). */

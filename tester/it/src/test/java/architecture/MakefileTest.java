@@ -39,15 +39,9 @@ class MakefileTest {
   }
 
   @Test
-  void aCustomLabIsATargetEvenIfItHasARetiredName() throws Exception {
+  void aCustomLabIsATarget() throws Exception {
     assertThat(argumentsOf("echo 'caches 7 c.CacheTest c Caches' >>build/labs && make caches"))
         .containsExactly("caches");
-  }
-
-  @Test
-  void theKitsChecksumsCoverTheFormerTestHelpers() throws Exception {
-    assertThat(ShellCommand.run("sh build/kit checksums").text())
-        .contains("tester/dist/former-test-helpers.zip");
   }
 
   /** The stand-in for Maven goes on only once its first lines have reached the log. */

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
-import labkit.rules.RuleChange;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 
@@ -83,13 +82,6 @@ class SuitesTest {
     assertThat(testClasses())
         .as("use @MoreOf instead of %s", WEEKLY_TAG)
         .allSatisfy(file -> assertThat(Files.readString(file).contains(WEEKLY_TAG)).isFalse());
-  }
-
-  @Test
-  void ciRunsTheTestOfEachRuleChange() throws IOException {
-    Tests tests = allTests();
-
-    assertThat(RuleChange.values()).extracting(RuleChange::test).allMatch(tests.inCi::contains);
   }
 
   @Test

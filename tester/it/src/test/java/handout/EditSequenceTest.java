@@ -19,9 +19,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.FileTree;
+import labkit.KitVersion;
 import labkit.MoreOf;
 import labkit.ProjectLayout;
-import labkit.rules.Rules;
 import mutants.Catalog;
 import mutants.Week;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +47,7 @@ class EditSequenceTest {
           {"name": "TestContractGet4B", "points": 2},
           {"name": "TestContractVersions4B", "points": 2, "seeds": 2}]}]}
       """
-          .formatted(Rules.LATEST);
+          .formatted(KitVersion.ofTests());
 
   /** Each fails one of the plan's tests. */
   private static final List<String> MUTANTS =

@@ -185,19 +185,19 @@ class ExternalSolutionsTest {
     "SOLUTION=docs, 2",
   })
   @Sampled("3A.?, 1|nonsense")
-  void buildLabPreservesTheExitStatus(String variables, int status) throws IOException {
+  void theLabScriptPreservesTheExitStatus(String variables, int status) throws IOException {
     writeReference("status");
-    assertThat(HANDOUT.run("build/lab " + variables + " raft1").status()).isEqualTo(status);
+    assertThat(HANDOUT.run("./lab " + variables + " raft1").status()).isEqualTo(status);
   }
 
   @Test
-  void buildLabExitsWith130OnCtrlC() throws IOException {
+  void theLabScriptExitsWith130OnCtrlC() throws IOException {
     writeReference("stopped");
     // With -m the job gets its own process group, so the signal reaches all of it, as Ctrl-C would.
     String script =
         """
         set -m
-        build/lab SOLUTION=target/stopped SIM= RUN='-run TestBackup3B -count 5' raft1 >out &
+        ./lab SOLUTION=target/stopped SIM= RUN='-run TestBackup3B -count 5' raft1 >out &
         until grep -q '=== RUN' out || ! kill -0 $!; do sleep 0.1; done
         kill -INT -$!
         wait $!

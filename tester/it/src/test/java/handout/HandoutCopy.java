@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.rules.Rules;
+import labkit.KitVersion;
 import labkit.runner.ChildProcess;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;
@@ -171,7 +171,7 @@ public record HandoutCopy(Path folder) {
          "limits": {"patienceSeconds": 20, "heapMb": %d, "runsPerWorker": 50},
          "parts": [{"name": "4A", "tests": [{"name": "TestBasic4A", "points": 2}]}]}
         """
-            .formatted(Rules.LATEST, heapMb));
+            .formatted(KitVersion.ofTests(), heapMb));
     return this;
   }
 

@@ -135,16 +135,8 @@ class HandoutTest {
                       Files.isExecutable(folder.resolveSibling(entry.getName()))
                           ? 0100755
                           : 0100644));
-      assertThat(zip.getEntry("raft-labs/build/lab").getUnixMode()).isEqualTo(0100755);
+      assertThat(zip.getEntry("raft-labs/lab").getUnixMode()).isEqualTo(0100755);
     }
-  }
-
-  @Test
-  void itsTablesOfChoicesNameNoVersion() {
-    assertThat(HandoutCopy.shared().folder().resolve("scripts/raft/choices.txt"))
-        .content()
-        .contains(" continued")
-        .doesNotContain("since 1.");
   }
 
   @Test
@@ -164,7 +156,7 @@ class HandoutTest {
         .devcontainer/devcontainer.json
         .run/attach-to-make.run.xml .run/simulated-test.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
-        build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
+        build/allowed build/jdk build/jvm.args build/kit-files build/lab-tests build/labs
         build/plan.json build/sim.args build/usage
         docs/lab3.md docs/lab4.md docs/authors/models.md docs/authors/simulated-test.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar lib/tests.zip

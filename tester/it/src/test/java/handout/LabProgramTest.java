@@ -98,8 +98,8 @@ class LabProgramTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"make, 2", "./lab, 1", "build/lab, 1"})
-  @Sampled("build/lab")
+  @CsvSource({"make, 2", "./lab, 1"})
+  @Sampled("lab,")
   void makeAndLabRunTheSameTests(String command, int status) {
     HandoutCopy.Output output =
         UNEDITED.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");

@@ -44,10 +44,6 @@ final class ReferenceLines {
           "int group, List<ClientEnd> peers, int me, Persister persister, int maxRaftState) {",
           "GetArgs.class, PutArgs.class, FreezeArgs.class, InstallArgs.class, DeleteArgs.class);");
 
-  /** Routine lines from released handouts' test helpers, which kit.jar still carries. */
-  private static final Set<String> IN_FORMER_HELPERS =
-      Set.of("PutArgs args = new PutArgs(key, value, version);", "return reply.get();");
-
   private final Set<String> lines = new HashSet<>();
 
   /** Collects the reference's lines, except those that also occur in these public kit files. */
@@ -68,8 +64,7 @@ final class ReferenceLines {
     return line.length() >= MIN_LENGTH
         && !NOT_CODE.matcher(line).matches()
         && !DECLARATION.matcher(line).matches()
-        && !IN_SKELETON.contains(line)
-        && !IN_FORMER_HELPERS.contains(line);
+        && !IN_SKELETON.contains(line);
   }
 
   int size() {

@@ -58,7 +58,7 @@ class RunConfigurationsTest {
 
     assertThat(output.out()).as(output.err()).contains("=== RUN   TestBasic4A", "PASS");
     assertThat(output.status()).isZero();
-    assertThat(options).contains(WorkerCommand.optionsWithoutCaches());
+    assertThat(options).contains(WorkerCommand.simulationOptionsWithoutCaches());
     assertThat(valueIn(INTELLIJ, "VM_PARAMETERS\" value=")).isEqualTo(options);
     assertThat(valueIn(INTELLIJ, "MAIN_CLASS_NAME\" value=")).isEqualTo(mainClass);
   }

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import labkit.FileTree;
+import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.course.GradeCommand;
 import labkit.course.results.ClassResults;
 import labkit.files.TargetFolder;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
-import labkit.rules.Rules;
 import labkit.runner.ChildProcess;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +41,7 @@ class SelfGradingTest {
           {"name": "TestContractGet4B", "points": 3}, {"name": "TestContractVersions4B", "points": 3}]},
         {"name": "4C", "tests": [{"name": "TestSnapshot4C", "points": 5, "seeds": 1}]}]}
       """
-          .formatted(Rules.LATEST);
+          .formatted(KitVersion.ofTests());
 
   private static final String CLERK = "src/main/java/kvraft/Clerk.java";
 
@@ -203,7 +203,7 @@ class SelfGradingTest {
           {"name": "4B", "tests": [
             {"name": "TestTortureReads4B", "points": 3}, {"name": "TestScriptDuplicatePut4B", "points": 3}]}]}
         """
-            .formatted(Rules.LATEST));
+            .formatted(KitVersion.ofTests()));
     edit(handout, CLERK, "LockSupport.parkNanos(PAUSE_NANOS);", "");
     edit(
         handout,
@@ -234,7 +234,7 @@ class SelfGradingTest {
         {"name": "races", "rules": "%s", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
           {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3}]}]}
         """
-            .formatted(Rules.LATEST));
+            .formatted(KitVersion.ofTests()));
     String put = "public PutReply put(PutArgs args) {";
     // A constant gets no note, even if its initializer follows a call into the kit.
     edit(

@@ -24,7 +24,6 @@ import labkit.MoreOf;
 import labkit.Requirement;
 import labkit.cluster.requirements.Phase;
 import labkit.events.WorkDone;
-import labkit.rules.Rules;
 import labkit.script.ChoiceTable;
 import labkit.script.Scenario;
 import labkit.verdict.TaskResult;
@@ -82,8 +81,7 @@ class ConditionsMetTest {
   private static Map<String, Integer> countConditions(String labPackage) {
     WorkDone total = WorkDone.NONE;
     try (SimulationWorker worker = SimulationWorker.forScripts(Optional.empty(), labPackage, "")) {
-      for (Scenario scenario :
-          ChoiceTable.scenarios(ChoiceTable.bundled(labPackage, Rules.LATEST), Rules.LATEST)) {
+      for (Scenario scenario : ChoiceTable.scenarios(ChoiceTable.bundled(labPackage))) {
         TaskResult result = worker.run(scenario.script(Scenario.NO_STALL), scenario.number());
         assertThat(result.failure()).isNull();
         total = total.plus(result.work());

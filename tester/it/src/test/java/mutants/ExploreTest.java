@@ -18,7 +18,6 @@ import labkit.TestName;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
-import labkit.rules.Rules;
 import labkit.runner.ShellCommand;
 import labkit.script.Action;
 import labkit.script.ChoiceTable;
@@ -45,8 +44,8 @@ class ExploreTest {
             .map(lab -> Arguments.of("SOLUTION=src/test/fixtures/drawn", lab)));
   }
 
-  private static List<Scenario> scenariosOf(Lab lab, Rules rules) {
-    return ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage(), rules), rules);
+  private static List<Scenario> scenariosOf(Lab lab) {
+    return ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage()));
   }
 
   @Test
@@ -54,7 +53,7 @@ class ExploreTest {
   void everyScenarioIsAValidScriptThatTheDefaultPlanRunsOnce() throws Exception {
     Set<String> tests = new TreeSet<>();
     for (Lab lab : Lab.explorable(Lab.all(CURRENT))) {
-      for (Scenario scenario : scenariosOf(lab, Rules.LATEST)) {
+      for (Scenario scenario : scenariosOf(lab)) {
         assertThat(
                 Script.parse(scenario.script(Scenario.NO_STALL)).has(Action.ExpectRecovery.class))
             .isTrue();

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import labkit.TestName;
-import labkit.rules.Rules;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.Kind;
 import mutants.LabSweep.Seeds;
@@ -66,17 +65,12 @@ class SkippedRunsTest {
 
   @Test
   @Tag("long")
-  void aMutantWhoseMajorityIsStuckFailsWhereItUsedToSkip() {
+  void aMutantWhoseMajorityIsStuckFailsInsteadOfSkipping() {
     Optional<Path> classes = Optional.of(Catalog.mutant("own-snapshot-refuses-for-ever").compile());
 
-    assertThat(run(classes, Rules.V1_3_0).kind()).isEqualTo(Kind.SKIPPED);
-    assertThat(run(classes, Rules.V1_4_0).requireFailure().reason())
-        .contains("although S0 and S2 are a connected majority");
-  }
-
-  private static TaskResult run(Optional<Path> classes, Rules rules) {
-    try (SimulationWorker worker = new SimulationWorker(classes, "raft.ScriptTest", rules)) {
-      return worker.run(BELOW_SNAPSHOT, 1);
+    try (SimulationWorker worker = new SimulationWorker(classes, "raft.ScriptTest")) {
+      assertThat(worker.run(BELOW_SNAPSHOT, 1).requireFailure().reason())
+          .contains("although S0 and S2 are a connected majority");
     }
   }
 }

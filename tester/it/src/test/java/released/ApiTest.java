@@ -9,30 +9,26 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.PermittedSubclassesAttribute;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import labkit.FileTree;
-import org.apache.commons.lang3.ClassUtils;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The API for solutions and for lab authors is compatible with the last release's. */
+/** The API for solutions and for lab authors breaks only where the changelog says so. */
 @Tag("long")
 class ApiTest {
 
-  /** Group 1 is the imported type, which may be nested, and group 2 is its top-level type. */
-  private static final Pattern IMPORT =
-      Pattern.compile(
-          "(?m)^import (?:static )?((labkit[a-z.]*\\.[A-Z]\\w*)(?:\\.[A-Z][a-z]\\w*)*)");
-
   @Test
-  void isCompatibleWithTheLastRelease() throws IOException {
-    assertThat(ApiBreaks.between(ApiJar.released(), ApiJar.current())).isEmpty();
+  void everyBreakSinceTheLastReleaseHasAStepInTheChangelog() throws IOException {
+    assertThat(ApiBreaks.between(ApiJar.released(), ApiJar.current()))
+        .filteredOn(line -> !Changelog.mentions(nameIn(line)))
+        .isEmpty();
+  }
+
+  /** The member that a break is about, or else its top-level type. */
+  private static String nameIn(String line) {
+    String declaration = StringUtils.substringBefore(line, ":");
+    return StringUtils.substringBefore(StringUtils.substringAfterLast(declaration, "."), "$");
   }
 
   @Test
@@ -84,45 +80,11 @@ class ApiTest {
     api.classes().put(type, ApiJar.transform(requireNonNull(api.classes().get(type)), removal));
   }
 
-  /** {@link LabTestsTest} compiles these tests, which takes longer, and checks each member too. */
-  @Test
-  void promisesEveryTypeThatAReleasedTestImports() throws IOException {
-    Set<String> imported = new TreeSet<>();
-    for (Path archive : LabTestsTest.archives()) {
-      try (FileSystem files = FileSystems.newFileSystem(archive)) {
-        for (Path source : FileTree.files(files.getPath("/"))) {
-          IMPORT
-              .matcher(Files.readString(source))
-              .results()
-              .filter(
-                  found -> !Files.exists(files.getPath(found.group(2).replace('.', '/') + ".java")))
-              .map(found -> found.group(1))
-              .forEach(imported::add);
-        }
-      }
-    }
-
-    assertThat(imported)
-        .contains("labkit.cluster.raft.RaftCluster")
-        .allSatisfy(name ->
-            assertThat(ApiStatus.of(ClassUtils.getClass(name, /* initialize= */ false)))
-                .as(name)
-                .isIn(ApiStatus.PROMISED));
-  }
-
   /** Instructors will copy these tests once they are released. */
   @Test
   void promisesEverythingThatTheCurrentLabTestsUse() {
     assertThat(ApiStatus.internalsUsedBy(Path.of("target/modules/labkit-labs/test-classes")))
         .as("internals that the labs' tests use; avoid them, or mark them as MAINTAINED")
-        .isEmpty();
-  }
-
-  @Test
-  void promisesEveryCallThatAReleasedGuideLists() {
-    assertThat(
-            ApiStatus.usesBeyond(
-                ApiStatus.PROMISED, importer -> importer.importClasses(GuideCalls.class)))
         .isEmpty();
   }
 }

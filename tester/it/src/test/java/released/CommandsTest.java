@@ -20,40 +20,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Commands from released documents and old replay lines keep their meaning. The Lab 3 commands must
- * work even for a student whose Lab 4 does not compile yet.
+ * Commands that follow the released docs keep their meaning. The Lab 3 commands must work even for
+ * a student whose Lab 4 does not compile yet.
  */
 class CommandsTest {
-
-  /** In early releases, the torture target also ran Lab 4's tests. */
-  private static final String PART_OF_LAB_4 = ".*4[ABC].*";
 
   private static final String WITH_PROCESSES = " PROCESS=";
 
   /** Shared, so that each lab is compiled once. */
   @TempDir private static Path folder;
 
-  private static Stream<String> commands() {
-    return Release.containing("commands.txt")
-        .flatMap(release -> release.lines("commands.txt").stream())
+  private static Stream<String> commands() throws IOException {
+    return Files.readAllLines(Path.of("src/test/fixtures/released-commands.txt")).stream()
+        .filter(line -> !line.startsWith("#"))
         // One seed makes a sweep, and the others would only test the reference again.
         .map(command -> command.replaceFirst("SEEDS=1-\\d+", "SEEDS=1-1"))
         .distinct();
   }
 
-  static Stream<String> inOneProcess() {
+  static Stream<String> inOneProcess() throws IOException {
     return commands().filter(command -> !command.contains(WITH_PROCESSES));
   }
 
-  static Stream<String> withProcesses() {
+  static Stream<String> withProcesses() throws IOException {
     return commands().filter(command -> command.contains(WITH_PROCESSES));
   }
 
   private static boolean needsLab4(String command) throws IOException {
     List<String> words = List.of(command.split(" "));
-    return command.matches(PART_OF_LAB_4)
-        || Lab.all(ProjectLayout.CURRENT).stream()
-            .anyMatch(lab -> lab.packages().contains("rsm") && words.contains(lab.name()));
+    return Lab.all(ProjectLayout.CURRENT).stream()
+        .anyMatch(lab -> lab.packages().contains("rsm") && words.contains(lab.name()));
   }
 
   @ParameterizedTest

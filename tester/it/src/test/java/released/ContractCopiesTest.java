@@ -9,18 +9,15 @@ import java.nio.file.Path;
 import labkit.FileTree;
 import labkit.solution.KitFiles;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A copy of a contract counts as edited only if the student changed its code. */
 class ContractCopiesTest {
 
   private static final Path CONTRACT = Path.of("raft", "RaftPeer.java");
 
-  @ParameterizedTest
-  @MethodSource("released.Release#all")
-  void aReleasedContractIsNotEdited(Release release) throws IOException {
-    Path sources = release.file("java");
+  @Test
+  void aReleasedContractIsNotEdited() throws IOException {
+    Path sources = Release.last().file("java");
     assertThat(FileTree.files(sources))
         .contains(sources.resolve(CONTRACT))
         .allSatisfy(file ->

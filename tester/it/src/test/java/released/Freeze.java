@@ -3,39 +3,28 @@ package released;
 import static labkit.ProjectLayout.CURRENT;
 
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import labkit.FileTree;
 import labkit.KitVersion;
-import labkit.Lab;
-import labkit.rules.Rules;
+import labkit.course.copies.ReleasedSolutions;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
 import labkit.solution.ReleasedContracts;
-import mutants.RunHashes;
-import mutants.RunHashes.Run;
 import mutants.SolutionSources;
 import ownlab.PageStep;
 
 /**
- * {@code make freeze}: writes the files of a new {@link Release}, as listed in
- * src/test/fixtures/RELEASES.md. The arguments are the commit and the compiled Raft.
+ * {@code make freeze}: writes the files of a new {@link Release}, and makes it the baseline of this
+ * package's tests. The arguments are the commit and the compiled Raft.
  */
 final class Freeze {
-
-  /** Matches a make command in a document, and the output shown for it. */
-  private static final Pattern TRANSCRIPT = Pattern.compile("(?ms)^\\$ (make .*?)$(.*?)^```$");
 
   private final Release release;
 
@@ -48,111 +37,70 @@ final class Freeze {
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Path archive = Release.archive(arguments[0]);
+    String commit = arguments[0];
+    Path archive = Release.ARCHIVES.resolve(commit + Release.ZIP);
     if (Files.exists(archive)) {
-      System.err.println(archive + " is there already; what is frozen is never changed");
+      System.err.println(archive + " already exists, and a release is frozen only once");
       System.exit(2);
     }
     Path scratch = Path.of("target", "freeze"); // make has already emptied it
-    Release release = new Release(Files.createDirectory(scratch.resolve("release")));
-    Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
-    FileTree.copy(CURRENT.mainSources(), release.file("java"));
-    Files.write(release.file("commands.txt"), commands());
-    FileTree.copy(Path.of("scripts"), release.file("scripts"));
-    Freeze freeze = new Freeze(release, scratch);
-    freeze.freezeCustomLab();
-    freezePlans(release, "3,4", "1", "2", "3", "4 --given", "5 --given", "5D");
+    Release data = new Release(Files.createDirectory(scratch.resolve("data")));
+    FileTree.copy(Path.of("scripts"), data.file("scripts"));
+    Freeze freeze = new Freeze(data, scratch);
+    freeze.freezePlans("3,4", "1", "2", "3", "4 --given", "5 --given", "5D", "6");
     freeze.freezeHistory();
     freeze.freezeGrades();
-    Release lab6 = new Release(Files.createDirectory(scratch.resolve("lab6")));
-    FileTree.copy(CURRENT.separateSolutions().resolve("production"), lab6.file("java"));
-    freezePlans(lab6, "6");
-    FrozenRuns runs =
-        new FrozenRuns(arguments[0], Rules.LATEST, Runtime.version().feature(), runs());
-    Release mutants = new Release(Files.createDirectory(scratch.resolve("mutants")));
-    FrozenMutant.writeAll(mutants.folder());
-    release.pack(archive);
-    runs.write(FrozenRuns.FOLDER.resolve(arguments[0] + FrozenRuns.EXTENSION));
-    mutants.pack(Release.mutantArchive(arguments[0]));
-    lab6.pack(Release.lab6Archive(arguments[0]));
-    freezeLabTests(Release.testArchive(arguments[0]));
-    listContracts();
-    listSkeletons();
+
+    Release programs = new Release(Files.createDirectory(scratch.resolve("programs")));
+    Files.copy(Path.of(arguments[1]), programs.file("raft.jar"));
+    FileTree.copy(CURRENT.mainSources(), programs.file("java"));
+    FileTree.copy(CURRENT.separateSolutions().resolve("production"), programs.file("lab6"));
+
+    freezeCustomLab(programs.file("own-lab"));
+
+    data.pack(archive);
+    FileTree.delete(Release.PROGRAMS);
+    programs.pack(FileTree.withParents(Release.PROGRAMS.resolve(commit + Release.ZIP)));
+    listFingerprints(commit, programs);
     Files.write(ApiJar.RELEASED, ApiJar.current().toBytes());
-    Files.write(MakeNames.RELEASED, MakeNames.promised());
+    Files.write(MakeNames.RELEASED, MakeNames.forUsers());
     GradedFiles.of(Path.of(""), KitVersion.number()).write(GradedFiles.RELEASED);
-    System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
+    System.out.println(archive + " is ready; look through " + scratch + " and commit it");
   }
 
-  private static List<Run> runs() throws IOException, InterruptedException {
-    List<Run> runs = new ArrayList<>();
-    for (Lab lab : RunHashes.labs()) {
-      runs.addAll(RunHashes.run(lab, Pattern.compile(""), /* lastSeed= */ 1));
-    }
-    return runs;
+  /** Lets later kits recognize this release's contracts, starter code and solutions. */
+  private static void listFingerprints(String commit, Release programs) throws IOException {
+    extend(
+        Path.of("tester/compiler/src/main/resources", ReleasedContracts.LIST),
+        fingerprints(CURRENT.mainSources(), KitFiles::isContract));
+    Path copies = Path.of("tester/course/src/main/resources/labkit/course/copies");
+    extend(copies.resolve("released-skeletons.txt"), fingerprints(CURRENT.skeletons(), _ -> true));
+    Path solutions = copies.resolve(ReleasedSolutions.LIST);
+    extend(solutions, ReleasedSolutions.entries(commit, programs.file("java"), CURRENT));
+    extend(solutions, ReleasedSolutions.entries(commit, programs.file("lab6"), CURRENT));
   }
 
-  /** Rewrites the list that {@link ReleasedContracts} reads, from the archives of all releases. */
-  static void listContracts() throws IOException {
-    Set<String> entries = new TreeSet<>();
-    for (Release frozen : Release.all().toList()) {
-      Path sources = frozen.file("java");
-      for (Path file : FileTree.files(sources)) {
-        Path relative = sources.relativize(file);
-        if (KitFiles.isContract(relative)) {
-          entries.add(ReleasedContracts.entry(relative, Files.readString(file)));
-        }
+  private static List<String> fingerprints(Path root, Predicate<Path> isWanted) throws IOException {
+    List<String> entries = new ArrayList<>();
+    for (Path file : FileTree.files(root)) {
+      if (isWanted.test(root.relativize(file))) {
+        entries.add(ReleasedContracts.entry(root.relativize(file), Files.readString(file)));
       }
     }
-    Files.write(Path.of("tester/compiler/src/main/resources", ReleasedContracts.LIST), entries);
+    return entries;
   }
 
-  /** Adds this release's starter code to the list that the grader's check for copies ignores. */
-  private static void listSkeletons() throws IOException {
-    Path list =
-        Path.of("tester/course/src/main/resources/labkit/course/copies/released-skeletons.txt");
-    Set<String> entries = new TreeSet<>(Files.readAllLines(list));
-    for (Path file : FileTree.files(CURRENT.skeletons())) {
-      entries.add(
-          ReleasedContracts.entry(CURRENT.skeletons().relativize(file), Files.readString(file)));
-    }
-    Files.write(list, entries);
-  }
-
-  private static void freezeLabTests(Path zip) throws IOException {
-    try (FileSystem files = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
-      for (Path test : KitFiles.labTestSources(CURRENT)) {
-        Path copy = files.getPath("/" + CURRENT.testSources().relativize(test));
-        Files.copy(test, FileTree.withParents(copy));
-      }
-    }
-  }
-
-  /** The documents' simulated commands that pass, excluding those for custom labs. */
-  private static List<String> commands() throws IOException {
-    Set<String> labs = Lab.all(CURRENT).stream().map(Lab::name).collect(Collectors.toSet());
-    List<String> commands = new ArrayList<>();
-    for (Path document : FileTree.files(Path.of("docs"))) {
-      if (document.toString().endsWith(".md")) {
-        TRANSCRIPT
-            .matcher(Files.readString(document))
-            .results()
-            .filter(found -> found.group(2).contains("\nPASS\n"))
-            .map(found -> found.group(1))
-            .filter(command -> Stream.of(command.split(" ")).anyMatch(labs::contains))
-            .filter(command -> command.contains("SIM=1") || command.contains("SEEDS="))
-            .forEach(commands::add);
-      }
-    }
-    return commands.stream().distinct().toList();
+  private static void extend(Path list, List<String> entries) throws IOException {
+    Set<String> all = new TreeSet<>(Files.readAllLines(list));
+    all.addAll(entries);
+    Files.write(list, all);
   }
 
   /**
    * The files that docs/authors/own-lab.md has an instructor create, and the lines it has them
    * append.
    */
-  private void freezeCustomLab() throws IOException {
-    Path lab = release.file("own-lab");
+  private static void freezeCustomLab(Path lab) throws IOException {
     for (PageStep step : PageStep.readAll(Path.of("docs", "authors", "own-lab.md"))) {
       if (step instanceof PageStep.Create(Path file, String text)) {
         Files.writeString(FileTree.withParents(lab.resolve(file)), text);
@@ -167,8 +115,7 @@ final class Freeze {
   }
 
   /** Writes the default plan for each value of {@code --labs}. */
-  private static void freezePlans(Release release, String... choices)
-      throws IOException, InterruptedException {
+  private void freezePlans(String... choices) throws IOException, InterruptedException {
     Path plans = Files.createDirectory(release.file("plans"));
     for (String labs : choices) {
       Path plan = plans.resolve("lab-" + labs.replaceAll("\\W+", "-") + ".json");

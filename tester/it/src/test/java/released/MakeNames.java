@@ -1,7 +1,6 @@
 package released;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +14,7 @@ import org.apache.commons.lang3.StringUtils;
 /** The names that users may pass to make: its targets, and its variables as {@code NAME=}. */
 final class MakeNames {
 
-  /** The names that releases have promised, one per line. */
+  /** The names that the last release promised, one per line. */
   static final Path RELEASED = Release.ARCHIVES.resolveSibling("released-make.txt");
 
   private MakeNames() {}
@@ -24,15 +23,10 @@ final class MakeNames {
     return names("$(KNOWN_GOALS)", "$(OWN)");
   }
 
-  /** What a release would promise: the released names, and those for students and instructors. */
-  static Set<String> promised(Path... moreMakefiles) throws IOException, InterruptedException {
-    Set<String> names =
-        names(
-            "$(COMMANDS) $(MODIFIERS) $(INSTRUCTOR_TARGETS)",
-            "$(INSTRUCTOR_VARIABLES)",
-            moreMakefiles);
-    names.addAll(Files.readAllLines(RELEASED));
-    return names;
+  /** The names for students and instructors, which a release promises. */
+  static Set<String> forUsers(Path... moreMakefiles) throws IOException, InterruptedException {
+    return names(
+        "$(COMMANDS) $(MODIFIERS) $(INSTRUCTOR_TARGETS)", "$(INSTRUCTOR_VARIABLES)", moreMakefiles);
   }
 
   private static Set<String> names(String targets, String variables, Path... moreMakefiles)

@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
-import labkit.rules.Rules;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlansTest {
 
   static Stream<Path> plans() {
-    return Stream.concat(Release.containing("plans"), Release.allOfLab6())
+    return Release.containing("plans")
         .flatMap(release -> Release.sortedEntries(release.file("plans")).stream());
   }
 
@@ -46,24 +42,5 @@ class PlansTest {
     assertThat(plan.tests())
         .allMatch(test -> updated.test(test.name()).orElseThrow().seeds() >= test.seeds());
     assertThat(updated.withSeeds(1)).isEqualTo(plan.withSeeds(1));
-  }
-
-  /** Version 1.4.0 cut the counts of older plans, so updating one again must repair it. */
-  @Test
-  void anUpdateRestoresTheCountsThatEarlierRulesNeed() throws IOException {
-    TestList testList = TestList.read(ProjectLayout.CURRENT);
-    List<Plan> plans = new ArrayList<>();
-    for (Path file : plans().toList()) {
-      plans.add(PlanFile.read(file, testList));
-    }
-
-    assertThat(plans)
-        .filteredOn(plan -> plan.rules() == Rules.V1_3_0)
-        .isNotEmpty()
-        .allSatisfy(plan -> {
-          Plan repaired = DefaultPlan.withAtLeastDefaultSeeds(plan.withSeeds(1), testList);
-          assertThat(plan.tests())
-              .allMatch(test -> repaired.test(test.name()).orElseThrow().seeds() >= test.seeds());
-        });
   }
 }

@@ -3,7 +3,6 @@ package released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,6 @@ import labkit.Sampled;
 import labkit.runner.ShellCommand;
 import labkit.script.Script;
 import labkit.script.ScriptFile;
-import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,19 +25,13 @@ class ScriptsTest {
     return Release.containing("scripts");
   }
 
-  /** Leaves out a folder if neither its scripts nor their solution changed in that release. */
+  /** The first release that had scripts, and the last. */
   static List<Arguments> folders() throws IOException {
-    DistinctSolutions solutions = new DistinctSolutions();
     List<Arguments> cases = new ArrayList<>();
-    for (Release release : releases().toList()) {
-      for (Path folder : Release.sortedEntries(release.file("scripts"))) {
-        String[] scripts =
-            scriptsIn(folder).stream()
-                .map(file -> Failable.get(() -> Files.readString(file)))
-                .sorted()
-                .toArray(String[]::new);
-        if (scripts.length > 0 && solutions.isNew(labOf(folder), release.file("java"), scripts)) {
-          cases.add(Arguments.of(release, folder));
+    for (String commit : List.of("2a5a5ba", Release.last().toString())) {
+      for (Path folder : Release.sortedEntries(Release.named(commit).file("scripts"))) {
+        if (!scriptsIn(folder).isEmpty()) {
+          cases.add(Arguments.of(folder));
         }
       }
     }
@@ -66,12 +58,9 @@ class ScriptsTest {
   @ParameterizedTest
   @MethodSource("folders")
   @Sampled("2a5a5ba.*/kvraft")
-  void stillPassOnTheSolutionOfTheirRelease(Release release, Path folder) throws Exception {
-
+  void stillPassOnTheReference(Path folder) throws Exception {
     ShellCommand.Result printed =
-        ShellCommand.run(
-            "make SOLUTION=%s SCRIPT=%s SEED=1 %s"
-                .formatted(release.file("java"), folder, labOf(folder).name()));
+        ShellCommand.run("make SCRIPT=%s SEED=1 %s".formatted(folder, labOf(folder).name()));
 
     assertThat(printed.text().lines().filter(line -> line.startsWith("--- PASS")))
         .as(printed.text())

@@ -50,7 +50,6 @@ class VersionTest {
     "src/main/java, labrpc/Network.java",
     "src/main/java, codec/Codec.java",
     "tester/compiler/src/main/java, Verifier.java",
-    "tester/core/src/main/resources, labkit/changes/1.5.0.patch",
     "tester/grader/src/main/java, labkit/grader/CrashPolicy.java",
     "tester/grader/src/main/resources, labkit/grader/grades/audits.txt",
     "build, allowed",

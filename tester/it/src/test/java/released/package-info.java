@@ -1,7 +1,6 @@
 /**
- * Backward compatibility: tests this kit against the solutions, compiled Rafts, commands and files
- * of every release. They are frozen in src/test/fixtures/released, one archive per release, and are
- * never edited. {@code make freeze} adds an archive; see src/test/fixtures/RELEASES.md.
+ * Tests the kit's promises: data that any release stored still opens, and whatever follows the last
+ * release's docs still works, or has a step in the changelog.
  *
  * <p>Start with {@link released.Release}.
  */

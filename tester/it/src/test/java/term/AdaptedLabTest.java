@@ -15,7 +15,6 @@ import labkit.FileTree;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
 import labkit.handout.UnpackedFiles;
-import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Test;
 
 /** The handout, the class grader and their replays all follow the instructor's changes. */
@@ -131,39 +130,5 @@ class AdaptedLabTest {
   @Test
   void theLastReleasesCustomLabStillPasses() throws Exception {
     assertThat(Instructor.run("make SIM=1 SEED=1 backup")).contains("--- PASS: TestPrimaryCrashes");
-  }
-
-  /** The instructor has edited two tests that rules 1.3.0 need in their earlier form. */
-  @Test
-  void anEditedTestStopsOnlyTheEarlierPlansThatGradeIt() throws Exception {
-    Path folder = Instructor.newFolder("earlier-plan");
-    Files.createDirectories(folder.resolve("class/ada"));
-    String export = "export-autograder gradescope '%s/upload'".formatted(folder);
-    String run = "run --submissions '%1$s/class' --out '%1$s/out'".formatted(folder);
-
-    for (String command : List.of(export, run)) {
-      ShellCommand.Result refused = runWithEarlierPlan(folder, "TestContractMaybe4B", command);
-      assertThat(refused.text())
-          .contains("cannot grade TestContractMaybe4B", "ContractKvTest.java")
-          .doesNotContain("ContractMrTest");
-      assertThat(refused.status()).isEqualTo(2);
-    }
-    assertThat(runWithEarlierPlan(folder, "TestContractCrashInFile1", export).text())
-        .contains("cannot grade", "ContractMrTest.java");
-    ShellCommand.Result unaffected = runWithEarlierPlan(folder, "TestContractSizeLimit4C", export);
-    assertThat(unaffected.status()).as(unaffected.text()).isZero();
-  }
-
-  private static ShellCommand.Result runWithEarlierPlan(Path folder, String test, String command)
-      throws Exception {
-    Files.writeString(
-        folder.resolve("plan.json"),
-        """
-        {"name": "earlier", "seeds": 1, "isolation": "uid", "audit": "none", "rules": "1.3.0",
-         "parts": [{"name": "only", "tests": [{"name": "%s", "points": 1}]}]}
-        """
-            .formatted(test));
-    return Instructor.tryToRun(
-        "build/grade %s --plan '%2$s/plan.json' --key '%2$s/key'".formatted(command, folder));
   }
 }

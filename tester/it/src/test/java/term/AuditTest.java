@@ -8,9 +8,9 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.KitVersion;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.rules.Rules;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +65,7 @@ class AuditTest {
         {"name": "one", "rules": "%s", "seeds": 1, "isolation": "none", "parts": [
           {"name": "all", "tests": [{"name": "TestSpeed4B", "points": 2}]}]}
         """
-            .formatted(Rules.LATEST);
+            .formatted(KitVersion.ofTests());
 
     GradedClass graded = GradedClass.grade(folder, Instructor.parse(plan));
 

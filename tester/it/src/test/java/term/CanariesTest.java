@@ -16,8 +16,9 @@ import labkit.FileTree;
 import labkit.KitVersion;
 import labkit.MoreOf;
 import labkit.Sampled;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ReplaysFile;
-import labkit.rules.Rules;
+import labkit.grader.grades.SubmissionResult;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ class CanariesTest {
          "parts": [{"name": "open", "tests": [{"name": "%s", "points": 9}]},
                    {"name": "secret", "tests": [{"name": "TestSecret4A", "points": 1}]}]}
         """
-            .formatted(Rules.LATEST, raft, Objects.toString(given, ""), test);
+            .formatted(KitVersion.ofTests(), raft, Objects.toString(given, ""), test);
 
     GradedClass graded = GradedClass.grade(folder, Instructor.parse(plan));
     graded.export();
@@ -136,7 +137,12 @@ class CanariesTest {
         .doesNotContain("not implemented");
 
     // Version 1.5.0 may have stored quotations from it.
-    Instructor.edit(graded.out().resolve("grading.json"), KitVersion.number(), "1.5.0");
+    for (Path file : FileTree.files(graded.out())) {
+      if (file.endsWith("grading.json") || file.endsWith(SubmissionResult.NAME)) {
+        Instructor.edit(file, '"' + KitVersion.number() + '"', "\"1.5.0\"");
+        new GraderFiles(Objects.requireNonNull(file.getParent())).record(file);
+      }
+    }
     Instructor.tryToRun("build/grade merge '%s'".formatted(graded.out()));
     assertThat(graded.feedback(THROWING))
         .content()

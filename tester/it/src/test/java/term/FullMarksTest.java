@@ -7,9 +7,9 @@ import handout.HandoutCopy.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import labkit.KitVersion;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.rules.Rules;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class FullMarksTest {
   @Test
   void theCourseHasTheLatestRulesTheSandboxTheAuditAndExplorations() throws IOException {
     assertThat(Files.readString(Instructor.handout().resolve("build/plan.json")))
-        .containsIgnoringWhitespaces("\"rules\": \"" + Rules.LATEST + "\"")
+        .containsIgnoringWhitespaces("\"rules\": \"" + KitVersion.ofTests() + "\"")
         .contains("TestExploreSubmits4A", "TestExploreRequests4B", "TestExploreReplicas4C");
     assertThat(GradedClass.get().out().resolve("grades.csv"))
         .content()

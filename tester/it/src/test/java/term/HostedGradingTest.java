@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import labkit.FileTree;
+import labkit.KitVersion;
 import labkit.MoreOf;
 import labkit.grader.grades.Isolation;
 import labkit.grader.sandbox.Sandboxes;
 import labkit.packaging.Archive;
-import labkit.rules.Rules;
 import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class HostedGradingTest {
           {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6, "seeds": 500}]},
           {"name": "2A", "tests": [{"name": "TestReliablePut", "points": 4}]}]}
         """
-            .formatted(Rules.LATEST);
+            .formatted(KitVersion.ofTests());
     Autograders.export("gradescope", Instructor.parse(plan), exports, 120);
     setUpGradescope(exports);
     FileTree.copy(CURRENT.mainSources().resolve("kvsrv"), host.resolve("submission/kvsrv"));

@@ -18,8 +18,8 @@ import ownlab.KitCopy;
 import released.Release;
 
 /**
- * Keeps a private copy of the kit, with secrets and labs of their own. They adapt Lab 4 under the
- * latest rules, and build its handout.
+ * Keeps a private copy of the kit, with secrets and labs of their own. They adapt Lab 4 and build
+ * its handout.
  */
 final class Instructor {
 
@@ -57,7 +57,7 @@ final class Instructor {
     plantCanaries();
     addEchoLab();
     Release.last().addCustomLabTo(KIT);
-    editTestsThatEarlierRulesChange();
+
     return kit.run("make handout PARTS=echo");
   }
 
@@ -102,7 +102,7 @@ final class Instructor {
 
   /** A custom lab, among private files that all have Secret in their names. */
   private static void addEchoLab() throws IOException {
-    // This lab lists its contract and tests explicitly, as the first releases required.
+    // This lab lists its contract and tests explicitly.
     append("build/labs", "echo echo echo.EchoTest echo an echo server");
     append("build/labs", "exam echo echo.SecretTest echo the Secret exam");
     append("build/kit-files", "echo/EchoService.java");
@@ -131,18 +131,6 @@ final class Instructor {
             "scripts/Secret.play")) {
       append(file, "private");
     }
-  }
-
-  /** One edit touches a change, and the other removes a method that only an earlier test calls. */
-  private static void editTestsThatEarlierRulesChange() throws IOException {
-    edit(
-        KIT.resolve("src/test/java/kvraft/ContractKvTest.java"),
-        "recorded().get(\"missing\")",
-        "recorded().get(\"other\")");
-    edit(
-        KIT.resolve("src/test/java/labkit/labs/mr/CrashInFile.java"),
-        "crashIfReachedSoon",
-        "unused");
   }
 
   private static JsonObject writePlan() throws Exception {

@@ -40,7 +40,7 @@ class KindCoverageTest {
 
     assertThat(ViolationKind.values())
         .as("kinds that need a synthetic run")
-        .filteredOn(kind -> kind == kind.current() && kind != ViolationKind.CUSTOM)
+        .filteredOn(kind -> kind != ViolationKind.CUSTOM)
         .filteredOn(kind -> !named.contains(kind.name()))
         .isEmpty();
   }

@@ -6,8 +6,6 @@ import java.util.List;
 import labkit.events.Event;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.monitors.clients.ShardMonitors;
-import labkit.rules.Rules;
 import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;
@@ -22,18 +20,12 @@ class ClusterMonitorsTest {
     assertThat(run.run().monitors().violations().getFirst().servers()).containsExactly(201);
   }
 
-  /** The violation is mistaken, but it aims faults, so an earlier plan's verdicts depend on it. */
   @Test
-  void overlooksAnUnheardLeaderOnlyUnderEarlierRules() {
+  void allowsAWinnerToAppendBeforeAnyoneHearsFromIt() {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("S0 asks S1 t1 0: granted; S0 asks S2 t1 0: lost; S0 asks S1 t2 1");
-    ClusterMonitors earlier =
-        new ClusterMonitors(Rules.V1_4_0, new ShardMonitors(), _ -> List.of(), (_, _) -> {});
 
     assertThat(run.run().monitors().violations()).isEmpty();
-    assertThat(run.run().replayTo(earlier).violations())
-        .extracting(Violation::kind)
-        .containsExactly(ViolationKind.CLAIMED_UNSENT_ENTRIES);
   }
 
   @Test

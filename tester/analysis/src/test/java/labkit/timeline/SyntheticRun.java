@@ -28,7 +28,6 @@ import labkit.events.TraceLevel;
 import labkit.monitors.GuardedMonitors;
 import labkit.monitors.Pace;
 import labkit.report.TextLog;
-import labkit.rules.Rules;
 
 /**
  * Builds a run by hand, for tests. Each call adds an event one millisecond after the previous one.
@@ -63,7 +62,7 @@ public final class SyntheticRun {
 
   /** Creates a run that the monitors watch, so that its reports include their violations. */
   public static SyntheticRun watched() {
-    EventHooks.setListenerFactory((_, _) -> newMonitors(Pace.STEADY));
+    EventHooks.setListenerFactory(_ -> newMonitors(Pace.STEADY));
     return new SyntheticRun(TraceLevel.FULL);
   }
 
@@ -85,7 +84,6 @@ public final class SyntheticRun {
   /** An internal error fails the test, instead of only switching a monitor off. */
   public static EventListener newMonitors(Pace pace) {
     return new GuardedMonitors(
-        Rules.LATEST,
         shards -> new Advisor(pace, shards, new Habits(OptionalInt::empty)),
         note -> {
           throw new AssertionError(note);

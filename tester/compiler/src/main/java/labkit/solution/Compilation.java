@@ -119,10 +119,10 @@ public record Compilation(
   private List<String> options(Path folder) {
     List<Path> classes = Stream.concat(Stream.of(folder), libraries.stream()).toList();
     List<String> options = new ArrayList<>(flags);
-    // A solution written for an earlier release may use deprecated APIs; don't nag about them.
+    // Notes about unchecked or deprecated calls would only distract from the tests' output.
     options.add("-XDsuppressNotes");
     options.addAll(List.of("-d", folder.toString(), "-cp", classPath(classes)));
-    options.addAll(List.of("-sourcepath", KitFiles.testSourcePath(project.testSourceRoots())));
+    options.addAll(List.of("-sourcepath", classPath(project.testSourceRoots())));
     return options;
   }
 

@@ -56,11 +56,11 @@ public final class LabTestCheck {
   /** Whether the classes include a lab's package, and not an unrelated one of the same name. */
   private static boolean hasLabPackage(Path classes, String name) throws IOException {
     Path folder = classes.resolve(name);
-    if (!Files.isDirectory(folder) || !Lab.PACKAGES_ADDED_LATER.contains(name)) {
+    if (!Files.isDirectory(folder) || !Lab.OPTIONAL_PACKAGES.contains(name)) {
       return Files.isDirectory(folder);
     }
-    // A solution that predates this lab may use the name for a package of its own. Only the lab's
-    // package refers to the classes that the kit provides under that name.
+    // A course may skip this lab, and a student may then use its name for something else. Only the
+    // lab's package refers to the classes that the kit provides under that name.
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
       for (Path file : files) {
         if (SolutionClasses.usedBy(ClassFile.of().parse(file))
@@ -120,7 +120,7 @@ public final class LabTestCheck {
       List<String> tests, List<Path> sources, List<Path> classPath) {
     List<String> options = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
     options.add("-XDshould-stop.ifNoError=FLOW"); // writes no classes
-    options.addAll(List.of("-sourcepath", KitFiles.testSourcePath(sources)));
+    options.addAll(List.of("-sourcepath", Compilation.classPath(sources)));
     List<Path> files =
         tests.stream().map(test -> find(test.replace('.', '/') + ".java", sources)).toList();
     Locale userLocale = Locale.getDefault();

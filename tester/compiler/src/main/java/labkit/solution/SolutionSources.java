@@ -63,10 +63,10 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
    */
   static Set<String> packagesNeededBy(Path root, Collection<Path> omitted, Path sourceRoot) {
     List<Path> all = SourceFolder.read(sourceRoot).files();
-    Set<Path> kitCopies = KitFiles.copiesIn(all, file -> text(sourceRoot.resolve(file)));
+
     Map<String, List<Path>> packages =
         all.stream()
-            .filter(file -> !kitCopies.contains(file) && file.getNameCount() > 1)
+            .filter(file -> !KitFiles.isKitCopy(file) && file.getNameCount() > 1)
             .filter(file -> omitted.stream().noneMatch(file::startsWith))
             .collect(groupingBy(SolutionSources::packageOf));
     List<String> roots = new ArrayList<>(List.of(root.toString()));
@@ -86,10 +86,9 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * The files outside these packages. One of the {@link Lab#PACKAGES_ADDED_LATER} is kept anyway,
-   * with whatever it needs, if the remaining files use it: an older solution may have its own
-   * package of that name, and a Raft that has been extended for Lab 6 may use classes from that
-   * lab.
+   * The files outside these packages. One of the {@link Lab#OPTIONAL_PACKAGES} is kept anyway, with
+   * whatever it needs, if the remaining files use it: Lab 4 may reuse Lab 2's store, for example,
+   * and a Raft that has been extended for Lab 6 may use classes from that lab.
    */
   Collection<Path> filesWithout(Collection<String> packages) {
     Map<String, List<Path>> all = byTopLevelPackage();
@@ -98,7 +97,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     Map<String, List<Path>> eligible = new HashMap<>(all);
     eligible
         .keySet()
-        .removeIf(name -> !wanted.contains(name) && !Lab.PACKAGES_ADDED_LATER.contains(name));
+        .removeIf(name -> !wanted.contains(name) && !Lab.OPTIONAL_PACKAGES.contains(name));
     Set<String> alsoUsed = reachable(wanted, eligible);
     alsoUsed.removeAll(wanted);
     all.keySet().removeAll(wanted);
@@ -142,10 +141,10 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     void add(Path folder, Predicate<Path> isNeeded) {
       SourceFolder read = SourceFolder.read(folder);
       rejections.addAll(read.rejections());
-      Set<Path> kitCopies = KitFiles.copiesIn(read.files(), file -> text(folder.resolve(file)));
+
       for (Path file : read.files()) {
         Path location = folder.resolve(file);
-        if (kitCopies.contains(file)) {
+        if (KitFiles.isKitCopy(file)) {
           if (KitFiles.isOriginalContract(location, file)) {
             kitOriginals.put(file, location);
           } else {

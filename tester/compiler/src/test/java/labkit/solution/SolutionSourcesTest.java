@@ -126,10 +126,9 @@ class SolutionSourcesTest {
         .endsWith("/labrpc/Gone.java and 2 more");
   }
 
-  // These packages were added after the first release.
   @ParameterizedTest
   @ValueSource(strings = {"codec/Codec.java", "trace/Trace.java"})
-  void treatsAPackageAsTheKitsOnlyIfItHasTheContract(String contract) throws Exception {
+  void keepsASolutionsOwnFilesBesideAContract(String contract) throws Exception {
     Path file = Path.of(contract).resolveSibling("Shapes.java");
     write(file.toString(), "package mine; class Shapes {}");
     assertThat(sources(folder).files()).containsKey(file);
@@ -142,11 +141,11 @@ class SolutionSourcesTest {
     assertThat(sources(folder).files()).containsKey(mine);
   }
 
-  /** Package names that a solution may use, including some that earlier kits used themselves. */
+  /** Package names that a solution may use, although the kit has packages like them. */
   static String[] freeNames() {
     return """
     checker codec events execution grader harness intake machines monitors origin pictures
-    simulator story sweep timeline trace verifier why workers
+    runner simulator story sweep timeline trace verifier why workers
     """
         .split("\\s+");
   }

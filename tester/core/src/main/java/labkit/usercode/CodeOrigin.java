@@ -110,8 +110,7 @@ public enum CodeOrigin {
           "labrpc.json.EncodedElements",
           "labrpc.json.Immutability",
           "labrpc.json.MemberHandles",
-          "labrpc.json.QuickWriter",
-          "runner.");
+          "labrpc.json.QuickWriter");
 
   /** The kit's classes in packages that are otherwise the user's. */
   private static final Set<String> SIMULATED_CLASSES =

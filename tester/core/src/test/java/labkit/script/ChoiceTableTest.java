@@ -3,24 +3,16 @@ package labkit.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChoiceTableTest {
 
   private static List<Scenario> scenarios(String rows) {
-    return scenarios(rows, Rules.LATEST);
-  }
 
-  private static List<Scenario> scenarios(String rows, Rules rules) {
-    return ChoiceTable.scenarios(ChoiceTable.parse("table sample 4A\n" + rows), rules);
+    return ChoiceTable.scenarios(ChoiceTable.parse("table sample 4A\n" + rows));
   }
 
   @Test
@@ -32,28 +24,22 @@ class ChoiceTableTest {
   }
 
   @Test
-  void anExtensionFollowsTheOldScenariosAndNeedsItsRules() {
-    String rows = "One?\n- => a\n- => b\ntable sample 4A since 1.3.0\nc";
-    assertThat(scenarios(rows, Rules.V1_3_0))
-        .startsWith(scenarios(rows, Rules.V1_2_0).toArray(Scenario[]::new))
+  void anExtensionIsNumberedAfterTheTableThatItContinues() {
+    assertThat(scenarios("One?\n- => a\n- => b\ntable sample 4A continued\nc"))
         .extracting(scenario -> scenario.number() + " " + scenario.lines())
         .containsExactly("1 [a]", "2 [b]", "3 [c]");
-    assertThat(scenarios(rows, Rules.V1_2_0)).hasSize(2);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"continued", "since 1.3.0"})
-  void anExtensionDepartsFromAtMostTwoFirstOptions(String marker) {
-    assertThat(
-            scenarios(
-                "old\ntable sample 4A " + marker + "\n" + "Which?\n- => a\n- => b\n".repeat(3)))
+  @Test
+  void anExtensionDepartsFromAtMostTwoFirstOptions() {
+    assertThat(scenarios("old\ntable sample 4A continued\n" + "Which?\n- => a\n- => b\n".repeat(3)))
         .extracting(scenario -> String.join("", scenario.lines()))
         .containsExactly("old", "aaa", "aab", "aba", "baa", "abb", "bab", "bba");
   }
 
   @Test
-  void aTableOfTheOldestRulesKeepsEveryCombination() {
-    assertThat(scenarios("Which?\n- => a\n- => b\n".repeat(3), Rules.V1_2_0)).hasSize(8);
+  void aFirstTableKeepsEveryCombination() {
+    assertThat(scenarios("Which?\n- => a\n- => b\n".repeat(3))).hasSize(8);
   }
 
   @Test
@@ -90,7 +76,6 @@ class ChoiceTableTest {
       strings = {
         "- => an option without a question",
         "set a $b; set b $a; $a",
-        "table sample 4A since 0.1",
         "table sample 4A from nowhere",
         "table sample 4A from kvraft\nwait 1"
       })
@@ -104,42 +89,6 @@ class ChoiceTableTest {
     assertThat(Scenario.sentences(script, 3)).containsExactly("First.");
   }
 
-  @Test
-  void earlierRulesLeaveOutALaterRow() {
-    String rows = "a\nsince 1.4.0: b\nc";
-    assertThat(scenarios(rows, Rules.V1_3_0).getFirst().lines()).containsExactly("a", "c");
-    assertThat(scenarios(rows, Rules.V1_4_0).getFirst().lines()).containsExactly("a", "b", "c");
-  }
-
-  @Test
-  void earlierRulesLeaveOutALaterRotationAndALaterBorrowedTable() {
-    String file =
-        "since 1.7.0: rotate roles\ntable sample 5A\nWhich?\n- => elect S0\n- => elect S0\n"
-            + "table sample 5A from other since 1.7.0";
-    List<ChoiceTable> other = ChoiceTable.parse("table sample 4A\nwait 1");
-
-    assertThat(
-            ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_6_0, _ -> other), Rules.V1_6_0))
-        .extracting(Scenario::lines)
-        .containsExactly(List.of("elect S0"), List.of("elect S0"));
-    assertThat(
-            ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.V1_7_0, _ -> other), Rules.V1_7_0))
-        .extracting(Scenario::lines)
-        .hasSize(3)
-        .doesNotHaveDuplicates();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"raft", "rsm", "kvraft", "shardkv"})
-  void aCopyWithoutVersionsHasTheLatestScenarios(String lab) throws IOException {
-    String text =
-        ChoiceTable.withoutVersions(Files.readString(Path.of("scripts", lab, "choices.txt")));
-
-    assertThat(text).doesNotContain("since 1.");
-    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(text), Rules.LATEST))
-        .isEqualTo(ChoiceTable.scenarios(ChoiceTable.bundled(lab, Rules.LATEST), Rules.LATEST));
-  }
-
   private static List<String> scripts(String file) {
     List<ChoiceTable> other =
         ChoiceTable.parse(
@@ -150,8 +99,7 @@ class ChoiceTableTest {
             - => servers 5
             - [4C] => maxraftstate 500
             """);
-    return ChoiceTable.scenarios(ChoiceTable.parse(file, Rules.LATEST, _ -> other), Rules.LATEST)
-        .stream()
+    return ChoiceTable.scenarios(ChoiceTable.parse(file, _ -> other)).stream()
         .map(it -> it.test() + ": " + String.join("; ", it.lines()))
         .toList();
   }
@@ -165,13 +113,11 @@ class ChoiceTableTest {
             "TestExploreSample5A: groups 1; maxraftstate 500");
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void findsAScenarioByTheNameInItsReplayCommand(Rules rules) {
-    ScriptFile script =
-        Scenario.ofTest("raft", "TestExploreReplication3B", rules).getFirst().script(5);
-    assertThat(Scenario.findScript("raft", script.name(), rules)).contains(script);
-    assertThat(Scenario.findScript("rsm", "submits-99999", rules)).isEmpty();
-    assertThat(Scenario.findScript("kvsrv", script.name(), rules)).isEmpty();
+  @Test
+  void findsAScenarioByTheNameInItsReplayCommand() {
+    ScriptFile script = Scenario.ofTest("raft", "TestExploreReplication3B").getFirst().script(5);
+    assertThat(Scenario.findScript("raft", script.name())).contains(script);
+    assertThat(Scenario.findScript("rsm", "submits-99999")).isEmpty();
+    assertThat(Scenario.findScript("kvsrv", script.name())).isEmpty();
   }
 }

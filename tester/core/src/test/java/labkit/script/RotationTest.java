@@ -3,7 +3,6 @@ package labkit.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import labkit.rules.Rules;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +14,7 @@ class RotationTest {
   private static final String LIMITS = "rotate maxraftstate -1 300\ntable sample 4A\n";
 
   private static List<String> scripts(String file) {
-    return ChoiceTable.scenarios(ChoiceTable.parse(file), Rules.LATEST).stream()
+    return ChoiceTable.scenarios(ChoiceTable.parse(file)).stream()
         .map(scenario -> String.join("; ", scenario.lines()))
         .toList();
   }
@@ -111,7 +110,7 @@ class RotationTest {
     "shardkv, maxraftstate to 20000"
   })
   void someScenarioRestartsAServerAfterEachSetting(String lab, String setting) {
-    assertThat(ChoiceTable.scenarios(ChoiceTable.bundled(lab, Rules.LATEST), Rules.LATEST))
+    assertThat(ChoiceTable.scenarios(ChoiceTable.bundled(lab)))
         .extracting(scenario -> String.join("\n", scenario.lines()))
         .anyMatch(script -> StringUtils.substringAfter(script, setting).contains("\nrestart "));
   }

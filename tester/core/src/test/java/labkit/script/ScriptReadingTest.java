@@ -196,7 +196,9 @@ class ScriptReadingTest {
   void everyBundledScriptSkipsIfUnreachable() throws IOException, ScriptException {
     try (Stream<Path> files = Files.walk(Path.of("scripts"))) {
       for (Path file : files.filter(ScriptFile::isNamedLikeScript).toList()) {
-        assertThat(ScriptFile.of(file).skipsIfUnreachable()).as("%s", file).isTrue();
+        assertThat(Script.parse(ScriptFile.of(file)).has(Action.SkipIfScenarioNotReached.class))
+            .as("%s", file)
+            .isTrue();
       }
     }
   }

@@ -13,7 +13,6 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.rules.Rules;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.Kind;
 import org.junit.jupiter.api.Test;
@@ -45,12 +44,11 @@ class RunResultConverterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "V1_7_0, TestBasic4A, 1f2e3d4c5b, 'HASH=1f2e3d '",
-    "V1_6_0, TestBasic4A, 1f2e3d4c5b, ''",
-    "V1_7_0, TestExploreCalls4A, 1f2e3d4c5b, ''",
-    "V1_7_0, TestBasic4A, 1;ls, ''"
+    "TestBasic4A, 1f2e3d4c5b, 'HASH=1f2e3d '",
+    "TestExploreCalls4A, 1f2e3d4c5b, ''",
+    "TestBasic4A, 1;ls, ''"
   })
-  void onlyTheNewerRulesReplayWithAHash(Rules rules, String test, String hash, String variable) {
+  void aReplayChecksTheHashOfASingleRun(String test, String hash, String variable) {
     RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
     StoredRun run =
         new StoredRun(
@@ -69,7 +67,7 @@ class RunResultConverterTest {
             0,
             null);
 
-    assertThat(run.hashVariable(rules)).isEqualTo(variable);
+    assertThat(run.hashVariable()).isEqualTo(variable);
   }
 
   @ParameterizedTest

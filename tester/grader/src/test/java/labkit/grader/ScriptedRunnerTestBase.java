@@ -13,7 +13,6 @@ import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base class for tests that run ada's submission on scripted workers. */
@@ -44,8 +43,7 @@ public abstract class ScriptedRunnerTestBase {
   }
 
   final SubmissionRunner newRunner(MemoryBudget memory) {
-    return new SubmissionRunner(
-        machine, memory, Isolation.NONE, Rules.LATEST, REFERENCE_CLASS_PATH);
+    return new SubmissionRunner(machine, memory, Isolation.NONE, REFERENCE_CLASS_PATH);
   }
 
   @AfterEach

@@ -9,14 +9,13 @@ import java.lang.constant.ConstantDescs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.FileTree;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SubmissionAuditTest {
 
   @Test
-  void aStaticFieldCostsAttemptsOnlyUnderTheNewerRules(@TempDir Path classes) throws IOException {
+  void aMutableStaticFieldCostsAttempts(@TempDir Path classes) throws IOException {
     Files.write(
         FileTree.withParents(classes.resolve("raft/Shared.class")),
         ClassFile.of()
@@ -24,7 +23,6 @@ class SubmissionAuditTest {
                 ClassDesc.of("raft.Shared"),
                 type -> type.withField("leader", ConstantDescs.CD_int, ClassFile.ACC_STATIC)));
 
-    assertThat(SubmissionAudit.isSuspect(classes, Rules.V1_2_0)).isFalse();
-    assertThat(SubmissionAudit.isSuspect(classes, Rules.V1_3_0)).isTrue();
+    assertThat(SubmissionAudit.isSuspect(classes)).isTrue();
   }
 }

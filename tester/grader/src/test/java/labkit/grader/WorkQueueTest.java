@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,7 +27,7 @@ class WorkQueueTest {
   private SubmissionRunner newRunner() {
     threads.add(Thread.currentThread());
     return new SubmissionRunner(
-        Machine.LOCAL, MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, Rules.LATEST, "");
+        Machine.LOCAL, MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, "");
   }
 
   /** A submission with one test: one job starts it, and a second one joins in and finishes it. */

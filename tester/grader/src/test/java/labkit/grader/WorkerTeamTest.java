@@ -16,7 +16,6 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.sandbox.InconclusiveException;
-import labkit.rules.Rules;
 import labkit.workers.Jit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -129,9 +128,7 @@ class WorkerTeamTest extends ScriptedRunnerTestBase implements WorkerTeam.Listen
         team.checkWorkers()
             .borrow(
                 _ -> true,
-                () ->
-                    new CachedWorker(
-                        machine, LIMITS, Isolation.NONE, Rules.LATEST, REFERENCE_CLASS_PATH));
+                () -> new CachedWorker(machine, LIMITS, Isolation.NONE, REFERENCE_CLASS_PATH));
     worker.compileWith(jit);
     worker.ensureStarted(PROGRAM);
     return worker;

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.AdaptableRequirement;
+import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.Requirement;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
-import labkit.rules.Rules;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class AdaptedPagesTest {
             {"name": "TestLeaderFailure4A", "points": 4}, {"name": "TestContractLostPlace4A", "points": 1}]},
           {"name": "Raft", "tests": [{"name": "TestContractKill3A", "points": 9}]}]}
         """
-            .formatted(Rules.LATEST, changes);
+            .formatted(KitVersion.ofTests(), changes);
     Path file = Files.writeString(folder.resolve("plan"), json);
     Plan plan = PlanFile.read(file, tests);
     return new AdaptedPages(plan, it -> !plan.adaptations().withheldTests().contains(it), tests);

@@ -429,7 +429,7 @@ public final class Cluster {
    */
   @API(status = MAINTAINED)
   public Runnable suspendDuplicates() {
-    return ExtraFaults.suspendUnderLoad(run, network);
+    return ExtraFaults.suspend(network);
   }
 
   /**

@@ -12,7 +12,6 @@ import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.facts.Monitor;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 
 /** The malformed events here stand in for bugs in monitors. */
@@ -56,8 +55,7 @@ class GuardedMonitorsTest {
   }
 
   private List<String> violationsIn(Event... events) {
-    GuardedMonitors monitors =
-        new GuardedMonitors(Rules.LATEST, _ -> new FragileExplainer(), notes::add);
+    GuardedMonitors monitors = new GuardedMonitors(_ -> new FragileExplainer(), notes::add);
     feed(monitors, events);
     return monitors.violations().stream().map(Violation::headline).toList();
   }
@@ -113,7 +111,7 @@ class GuardedMonitorsTest {
   @Test
   void unguardedMonitorsRethrow() {
     EventListener unguarded =
-        new ClusterMonitors(Rules.LATEST, new ShardMonitors(), _ -> List.of(), (_, _) -> {});
+        new ClusterMonitors(new ShardMonitors(), _ -> List.of(), (_, _) -> {});
 
     assertThatThrownBy(() -> feed(unguarded, BREAKS_SHARED_CODE))
         .isInstanceOf(NullPointerException.class);

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Future;
 import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.cluster.ServerFactory.Replica;
-import labkit.events.TraceLevel;
-import labkit.rules.Rules;
 import labrpc.ClientEnd;
 import labrpc.Service;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,17 +54,6 @@ class LivelockTest {
   }
 
   @Test
-  void sparesTheClientUnderEarlierRules() {
-    RunSettings settings =
-        new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.NONE, Duration.ofSeconds(1));
-
-    Outcome outcome =
-        Outcome.of(settings.with(Rules.V1_2_0), () -> startClient(new Store("ErrNoKey")).get());
-
-    assertThat(outcome.message()).startsWith("test took longer");
-  }
-
-  @Test
   void sparesAClientThatTheTestBlocksOnPurpose() {
     Outcome.passes(() -> {
       Store store = new Store("ErrNoKey");
@@ -83,17 +69,6 @@ class LivelockTest {
     Outcome outcome = Outcome.of(() -> startClient(new Store("Busy")).get());
 
     assertThat(outcome.message()).startsWith("livelock: client 0 has sent");
-  }
-
-  @Test
-  void sparesASpinningClientUnderEarlierRules() {
-    RunSettings settings =
-        new RunSettings(1, Set.of(), TraceLevel.NONE, ProcessMode.NONE, Duration.ofSeconds(30));
-
-    Outcome outcome =
-        Outcome.of(settings.with(Rules.V1_4_0), () -> startClient(new Store("Busy")).get());
-
-    assertThat(outcome.message()).startsWith("test took longer");
   }
 
   @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import labkit.KitVersion;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +26,12 @@ class GivenRaftTest extends GradingTestBase {
     Files.writeString(
         ada.resolve("mr/Stops.java"), "package mr; class Stops { void now() { System.exit(0); } }");
 
-    assertThat(check(writePlan(LAB_4.formatted(Rules.LATEST, "own")), ada).status()).isEqualTo(1);
+    assertThat(check(writePlan(LAB_4.formatted(KitVersion.ofTests(), "own")), ada).status())
+        .isEqualTo(1);
     run();
     assertThat(result("ada").status()).isEqualTo(Status.NOT_COMPILED);
 
-    assertThat(check(writePlan(LAB_4.formatted(Rules.LATEST, "given")), ada).out())
+    assertThat(check(writePlan(LAB_4.formatted(KitVersion.ofTests(), "given")), ada).out())
         .contains(": accepted");
     run();
     assertThat(result("ada").points()).hasValue(6);

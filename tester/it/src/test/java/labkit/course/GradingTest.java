@@ -39,7 +39,7 @@ class GradingTest extends GradingTestBase {
       """;
 
   private static final String LAB_3 =
-      Samples.underLatestRules(
+      Samples.forTheseTests(
           """
           {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
             {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}

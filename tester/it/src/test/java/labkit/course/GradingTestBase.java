@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class GradingTestBase {
 
   static final String PLAN =
-      Samples.underLatestRules(
+      Samples.forTheseTests(
           """
           {"name": "small", "seeds": 3, "isolation": "none", "audit": "none", "parts": [
             {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]},
@@ -51,14 +51,10 @@ abstract class GradingTestBase {
     out = folder.resolve("out");
   }
 
-  /** Replaces the plan, and returns its file. */
+  /** Replaces the plan, and returns its file. Unless it names a version, it gets this kit's. */
   String writePlan(String text) throws IOException {
-    return Files.writeString(folder.resolve("plan.json"), text).toString();
-  }
-
-  /** The same for a plan that names no rules. */
-  String writeLatestPlan(String text) throws IOException {
-    return writePlan(Samples.underLatestRules(text));
+    String plan = text.contains("\"rules\"") ? text : Samples.forTheseTests(text);
+    return Files.writeString(folder.resolve("plan.json"), plan).toString();
   }
 
   /** Makes the commands that follow start no process. */

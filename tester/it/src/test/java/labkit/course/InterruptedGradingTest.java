@@ -45,7 +45,7 @@ class InterruptedGradingTest extends GradingTestBase {
   void aSignalStopsGradingAndKeepsCompletedRuns() throws Exception {
     Path raft = submitPackages("ada", "raft").resolve("raft");
     Files.writeString(raft.resolve("任期.java"), "package raft; class 任期 { int number; }");
-    writeLatestPlan(LAB_3.formatted(10_000));
+    writePlan(LAB_3.formatted(10_000));
     jobs = 1;
     Process grader = start();
     try {
@@ -75,7 +75,7 @@ class InterruptedGradingTest extends GradingTestBase {
   void killsAtAnyMomentLoseNothing() throws Exception {
     submitPackages("reference", "raft");
     SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
-    writeLatestPlan(LAB_3.formatted(20));
+    writePlan(LAB_3.formatted(20));
     assertThat(run(uninterrupted()).status()).isZero();
 
     Random random = new Random(Week.current().number());

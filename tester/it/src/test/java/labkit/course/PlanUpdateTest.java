@@ -3,7 +3,6 @@ package labkit.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -42,12 +41,9 @@ class PlanUpdateTest extends GradingTestBase {
 
   /** Otherwise the test would get the plan's most common count, and its floor would be 0. */
   @Test
-  void aMissingTestComesWithItsSettingsUnderThePlansRules() throws Exception {
+  void aMissingTestComesWithItsSettings() throws Exception {
     assertThat(grade("plan", writePlan(PLAN), "--update").out())
         .contains("{\"name\": \"TestConcurrent4A\", \"points\": 2, \"seeds\": 30},");
-    String earlier = PLAN.replace(Rules.LATEST.toString(), Rules.V1_2_0.toString());
-    assertThat(grade("plan", writePlan(earlier), "--update").out())
-        .contains("{\"name\": \"TestConcurrent4A\", \"points\": 2, \"seeds\": 100},");
   }
 
   @Test

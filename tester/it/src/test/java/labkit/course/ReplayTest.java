@@ -14,13 +14,12 @@ class ReplayTest extends GradingTestBase {
 
   private static final String TEST = "TestContractGet4B";
 
-  /** Under 1.3.0's rules, this clerk fails with a livelock before it gives up. */
   @Test
-  void followsThePlansRulesAndTheRaftThatCounted() throws Exception {
+  void usesTheRaftThatCounted() throws Exception {
     out = folder.resolve("Ada's R&D grades");
     writePlan(
         """
-        {"name": "old", "seeds": 1, "isolation": "none", "audit": "none", "raft": "both", "parts": [
+        {"name": "appeal", "seeds": 1, "isolation": "none", "audit": "none", "raft": "both", "parts": [
           {"name": "4B", "tests": [{"name": "%s", "points": 1}]}]}
         """
             .formatted(TEST));
@@ -30,7 +29,7 @@ class ReplayTest extends GradingTestBase {
         "if (reply.isPresent() &&",
         """
         if (reply.map(errOf).orElse(Err.OK) == Err.ErrNoKey) {
-          if (attempt > 150) { throw new IllegalStateException("gave up"); }
+          if (attempt > 5) { throw new IllegalStateException("gave up"); }
           continue;
         } else if (reply.isPresent() &&\
         """);
@@ -43,7 +42,6 @@ class ReplayTest extends GradingTestBase {
     String command = grade("replay", out.toString(), "ada", TEST, "1", "--key", key).out().strip();
 
     assertThat(ShellCommand.run(command).text())
-        .contains(graded.lines().findFirst().orElseThrow(), "replay: make SIM=1")
-        .contains(" RULES=1.2.0 ");
+        .contains(graded.lines().findFirst().orElseThrow(), "replay: make SIM=1");
   }
 }

@@ -49,7 +49,7 @@ class SeveralLabsTest extends GradingTestBase {
 
   @Test
   void usesTheKitsRaftOnlyForLab4() throws Exception {
-    writeLatestPlan(LABS_2_AND_4);
+    writePlan(LABS_2_AND_4);
     submitPackages("ada", "kvsrv", "rsm");
 
     run();
@@ -62,7 +62,7 @@ class SeveralLabsTest extends GradingTestBase {
   /** The replay command works because a student without a Raft has the kit's too. */
   @Test
   void sharesPublicSeedsWithinAGroupOnTheKitsRaft() throws Exception {
-    writeLatestPlan(LABS_2_AND_4.replaceFirst(".*2A.*", ""));
+    writePlan(LABS_2_AND_4.replaceFirst(".*2A.*", ""));
     scripted.useTools(Sandboxes::acceptingEverything);
     scripted.replyInTurn(Reply.failure("wrong value"));
     submitPackages("ada", "rsm");
@@ -89,7 +89,7 @@ class SeveralLabsTest extends GradingTestBase {
   @CsvSource({"rsm, given", "raft rsm, own"})
   void searchesPublicSeedsOnTheRaftThatTheStudentHas(String packages, String raft)
       throws Exception {
-    writeLatestPlan(LABS_2_AND_4.replaceFirst(".*2A.*", "").replace("given", "both"));
+    writePlan(LABS_2_AND_4.replaceFirst(".*2A.*", "").replace("given", "both"));
     scripted.useTools(Sandboxes::acceptingEverything);
     scripted.replyInTurn(Reply.failure("wrong value"));
     submitStubs("ada", packages.split(" ", -1));
@@ -112,12 +112,12 @@ class SeveralLabsTest extends GradingTestBase {
     ReadableFiles.copy(
         Path.of("src", "main", "java", "shardkv"), submissions.resolve("ada/shardkv"));
 
-    writeLatestPlan(plan.formatted(""));
+    writePlan(plan.formatted(""));
     run();
     assertThat(result("ada").status()).isEqualTo(Status.NOT_COMPILED);
 
     String given = "\"given\": [\"raft\", \"rsm\", \"kvsrv\"],";
-    writeLatestPlan(plan.formatted(given));
+    writePlan(plan.formatted(given));
     run();
     assertThat(result("ada").parts()).extracting(PartResult::points).containsExactly(1.0);
   }

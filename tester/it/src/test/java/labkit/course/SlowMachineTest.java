@@ -88,7 +88,7 @@ class SlowMachineTest extends GradingTestBase {
   }
 
   private Output runWithinLimit() throws Exception {
-    writeLatestPlan(TWO_PARTS);
+    writePlan(TWO_PARTS);
     return run("--time-limit=" + LIMIT.toSeconds());
   }
 
@@ -96,7 +96,7 @@ class SlowMachineTest extends GradingTestBase {
 
   @Test
   void aCompilerThatKeepsDyingAccusesNobody() throws Exception {
-    writeLatestPlan(AUDITED);
+    writePlan(AUDITED);
     scripted.useTools(Sandboxes::withDyingTools);
 
     run();
@@ -106,7 +106,7 @@ class SlowMachineTest extends GradingTestBase {
 
   @Test
   void workersThatKeepDyingStopNoOtherSubmission() throws Exception {
-    writeLatestPlan(AUDITED);
+    writePlan(AUDITED);
     submitStubs("bob", "raft");
     scripted.replyWith(run -> run.submission().equals("ada") ? Reply.KILLED : Reply.PASS);
 
@@ -118,7 +118,7 @@ class SlowMachineTest extends GradingTestBase {
 
   @Test
   void auditsThatKeepFailingAccuseNobodyIfTheReferenceFailsToo() throws Exception {
-    writeLatestPlan(AUDITED);
+    writePlan(AUDITED);
     scripted.replyWith(run -> run.isAudit() ? Reply.failure("a server died") : Reply.PASS);
 
     run();
@@ -128,7 +128,7 @@ class SlowMachineTest extends GradingTestBase {
 
   @Test
   void auditsThatKeepFailingNeedReviewOnAHealthyMachine() throws Exception {
-    writeLatestPlan(AUDITED);
+    writePlan(AUDITED);
     scripted.replyWith(run ->
         run.isAudit() && run.submission().equals("ada") ? Reply.failure("no leader") : Reply.PASS);
 

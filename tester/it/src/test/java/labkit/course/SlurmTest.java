@@ -32,7 +32,7 @@ class SlurmTest {
       Path.of("tester/it/src/test/resources/labkit/course/slurm.sh").toString();
 
   private static final String PLAN =
-      Samples.underLatestRules(
+      Samples.forTheseTests(
           """
           {"name": "small", "seeds": 4, "isolation": "none", "audit": "none", "parts": [
             {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}

@@ -60,7 +60,7 @@ class StoredFilesTest {
     key = folder.resolve("plan.json.key").toString();
     Files.writeString(
         planFile,
-        Samples.underLatestRules(
+        Samples.forTheseTests(
             """
             {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
               {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Resources;
 abstract class StoredResultsTestBase extends GradingTestBase {
 
   static final String ONE_TEST =
-      Samples.underLatestRules(
+      Samples.forTheseTests(
           """
           {"name": "small", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
             {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}

@@ -36,7 +36,7 @@ class UploadStylesTest extends GradingTestBase {
 
   @BeforeEach
   void writeUploads() throws IOException {
-    writeLatestPlan(TINY);
+    writePlan(TINY);
     SampleUploads.write(submissions, raft());
   }
 

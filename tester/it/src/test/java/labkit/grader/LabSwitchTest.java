@@ -21,7 +21,6 @@ import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.sandbox.Sandbox;
-import labkit.rules.Rules;
 import labkit.runner.BuiltKit;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.RaceDetection;
@@ -183,7 +182,7 @@ class LabSwitchTest {
 
   private static SubmissionRunner runner() {
     return new SubmissionRunner(
-        Machine.LOCAL, new MemoryBudget(16_384, LIMITS), Isolation.NONE, Rules.LATEST, classPath);
+        Machine.LOCAL, new MemoryBudget(16_384, LIMITS), Isolation.NONE, classPath);
   }
 
   private static SubmissionRunner runnerExpecting(String... labs) {

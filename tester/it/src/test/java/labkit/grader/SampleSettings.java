@@ -20,9 +20,9 @@ public record SampleSettings(TestList testList, KitClasses kit) {
         GradeCommand.onBuiltKit(() -> new ScriptedMachine().openKit(ProjectLayout.CURRENT)));
   }
 
-  /** Reads a plan's text, under the latest rules. */
+  /** Reads a plan's text, and gives it this kit's version. */
   public Plan plan(String text, Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("plan.json"), Samples.underLatestRules(text));
+    Path file = Files.writeString(folder.resolve("plan.json"), Samples.forTheseTests(text));
     return PlanFile.read(file, testList);
   }
 

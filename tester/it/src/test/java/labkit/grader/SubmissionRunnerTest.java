@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -20,7 +19,6 @@ import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.InconclusiveException;
-import labkit.rules.Rules;
 import labkit.runner.BuiltKit;
 import labkit.verdict.WantedFiles;
 import org.junit.jupiter.api.AfterEach;
@@ -61,9 +59,6 @@ class SubmissionRunnerTest {
           new Cluster(2, Cluster.Net.RELIABLE, (ends, me, disk) -> ServerFactory.Replica.of());
         }
 
-        @Test void tellsItsRules() {
-          throw new AssertionError("has 1.3.0: " + TestRun.current().hasRulesOf("1.3.0"));
-        }
 
         @Test void differsByProcess() throws Exception {
           Thread.sleep(1 + Outside.process());
@@ -124,7 +119,7 @@ class SubmissionRunnerTest {
   private static SubmissionRunner runner(long totalMb) {
     RunLimits limits = new RunLimits(20, 256, 50);
     return new SubmissionRunner(
-        Machine.LOCAL, new MemoryBudget(totalMb, limits), Isolation.NONE, Rules.LATEST, classPath);
+        Machine.LOCAL, new MemoryBudget(totalMb, limits), Isolation.NONE, classPath);
   }
 
   @AfterEach
@@ -191,16 +186,6 @@ class SubmissionRunnerTest {
                 runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1),
                 WantedFiles.NO_FILES))
         .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("true"));
-  }
-
-  @Test
-  void auditsByThePlansRules() throws Exception {
-    MemoryBudget memory = new MemoryBudget(16_384, RunLimits.DEFAULT);
-    try (var earlier =
-        new SubmissionRunner(Machine.LOCAL, memory, Isolation.NONE, Rules.V1_2_0, classPath)) {
-      assertThat(earlier.auditor().audit(lab(), "tellsItsRules", List.of(classPath), 1).failure())
-          .isEqualTo("has 1.3.0: false");
-    }
   }
 
   private StoredRun runChecked(String test) throws Exception {

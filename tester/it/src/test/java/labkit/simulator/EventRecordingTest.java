@@ -30,8 +30,7 @@ class EventRecordingTest {
   @Sampled("(Persist1|Recover4C).*seed=5")
   void recordingDoesNotChangeARun(String testClass, String test, int seed) {
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventHooks.setListenerFactory(
-        (level, rules) -> RunMonitors.create(level, rules, Pace.STEADY, _ -> {}));
+    EventHooks.setListenerFactory(level -> RunMonitors.create(level, Pace.STEADY, _ -> {}));
 
     assertRecordingChangesNothing(testClass, test, seed, Set.of());
     assertRecordingChangesNothing(testClass, test, seed, EnumSet.allOf(Fault.class));

@@ -14,7 +14,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import labkit.rules.Rules;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
 import labkit.simulator.Simulation;
@@ -76,14 +75,14 @@ class SimulationArchiveTest {
 
   @BeforeAll
   static void probeWithoutAnArchive() throws Exception {
-    withoutArchive = probe(WorkerCommand.optionsWithoutCaches());
+    withoutArchive = probe(WorkerCommand.simulationOptionsWithoutCaches());
     assertThat(withoutArchive).contains("failure: null", "class java.lang.String");
   }
 
   @Test
   void theRecordedArchiveIsUsableAndChangesNoHash() throws Exception {
     assumeTrue(Cache.SIM.isUpToDate(), "needs make jvm-caches");
-    List<String> options = new ArrayList<>(WorkerCommand.optionsFor(Rules.LATEST));
+    List<String> options = new ArrayList<>(WorkerCommand.simulationOptions());
     options.add("-Xshare:on"); // fail rather than go on without it
 
     assertThat(options).contains("-XX:SharedArchiveFile=" + Cache.SIM.file());

@@ -14,15 +14,9 @@ class HeadlinesTest {
   void noTwoKindsReadAlike(ViolationKind kind) {
     String headline = kind.headline(1, 2, 3, 4, 5, 6);
 
-    assertThat(Headlines.kindIn("first wrong: " + headline)).contains(kind.current());
+    assertThat(Headlines.kindIn("first wrong: " + headline)).contains(kind);
     assertThat(Headlines.kindIn("observed: possible problem: 1.5 s " + headline + ": evidence"))
-        .contains(kind.current());
-  }
-
-  @Test
-  void aRetiredNameStandsForItsSuccessor() {
-    assertThat(Headlines.kindsNamed("VOTED_AFTER_TRUNCATION"))
-        .containsExactly(ViolationKind.VOTED_WITHOUT_ENTRY);
+        .contains(kind);
   }
 
   @Test

@@ -115,10 +115,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return status;
   }
 
-  /**
-   * Runs the student's labs. The flags must select a test in at least one, but not in each, or else
-   * adding a lab would break commands that used to work.
-   */
+  /** Runs the student's labs. The flags must select a test in at least one of them. */
   private int runAll(List<Lab> labs, boolean stopsAtFailure, List<String> overrides)
       throws IOException, InterruptedException {
     LabList.notes(project).forEach(System.err::println);
@@ -157,7 +154,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return Integer.compareUnsigned(first, second) > 0 ? first : second;
   }
 
-  /** Skips labs that early kits did not have, if the chosen solution or Raft cannot run them. */
+  /** Skips an optional lab if the chosen solution or Raft cannot run them. */
   private boolean shouldRun(Lab lab) {
     boolean extendsRaft = lab.isSolvedSeparately() && lab.packages().contains("raft");
     if (extendsRaft && variables.get("RAFT").filter(raft -> !raft.isBlank()).isPresent()) {
@@ -170,7 +167,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
             .filter(folder -> !folder.equals(ProjectLayout.DEFAULT_SOLUTION))
             .map(Path::of)
             .orElse(lab.defaultSolution());
-    if (Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage()) && !hasCodeFor(lab, solution)) {
+    if (Lab.OPTIONAL_PACKAGES.contains(lab.testPackage()) && !hasCodeFor(lab, solution)) {
       noteSkipped(lab, solution + " has no code for it");
       return false;
     }
@@ -179,7 +176,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
 
   /**
    * The package's folder is not enough, since it may hold only copies of the kit's contracts, or
-   * unrelated code that predates the lab. A handout has no skeletons by which to tell the latter.
+   * unrelated code of the same name. A handout has no skeletons by which to tell the latter.
    */
   private boolean hasCodeFor(Lab lab, Path solution) {
     Path skeleton = project.skeletons().resolve(lab.testPackage());

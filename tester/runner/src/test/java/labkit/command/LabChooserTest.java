@@ -41,13 +41,6 @@ class LabChooserTest {
   }
 
   @Test
-  void tortureMeansLab4IfRaftIsGiven() throws IOException {
-    LabChooser chooser = new LabChooser(handoutWithGivenRaft(), allLabs(), NO_VARIABLES);
-
-    assertThat(chooser.resolve("torture", List.of())).map(Lab::name).contains("torture4");
-  }
-
-  @Test
   void allSkipsTheTestsOfAGivenRaft() throws IOException {
     MultiTargetRun all =
         new MultiTargetRun(handoutWithGivenRaft(), CommandLineArgs.parse(List.of()), NO_VARIABLES);

@@ -62,7 +62,6 @@ class VariablesTest {
     "FOLDER, docs, 0",
     "SERVERS, 3, 0",
     "REPLICA, 1, 0",
-    "RULES, 1.2.0, 0",
     "HASH, ab12, 0",
     "FIELD, name, 0",
     "STOP, 1, 0",

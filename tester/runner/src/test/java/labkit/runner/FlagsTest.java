@@ -24,7 +24,6 @@ import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
 import labkit.UsageException;
-import labkit.rules.Rules;
 import labkit.simulator.choices.Fault;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.MonitorMode;
@@ -99,16 +98,6 @@ class FlagsTest {
 
     assertThat(setup.monitorMode()).isEqualTo(MonitorMode.STRICT);
     assertThat(setup.tracing()).isEqualTo(WorkerSetup.Tracing.FOR_VERDICTS);
-  }
-
-  @Test
-  void findsTheRulesWhereverTheyAreSet() {
-    assertThat(FlagParser.rules(Map.of(), List.of("-v"))).isEqualTo(Rules.LATEST);
-    assertThat(FlagParser.rules(Map.of("RULES", "1.2.0"), List.of())).isEqualTo(Rules.V1_2_0);
-    assertThat(FlagParser.rules(Map.of("RULES", "1.2.0"), List.of("--rules=1.3.0")))
-        .isEqualTo(Rules.V1_3_0);
-    assertThat(FlagParser.rules(Map.of("RUN", "-run 3A -rules 1.4.0"), List.of()))
-        .isEqualTo(Rules.V1_4_0);
   }
 
   @Test

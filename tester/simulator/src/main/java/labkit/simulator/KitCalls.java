@@ -65,7 +65,7 @@ final class KitCalls {
       case RECEIVE -> lastReceiveChannel = argument;
       case SAVE, APPEND -> waitForDisk((byte[]) argument);
       case SAVE_SNAPSHOT -> scheduler.log.logSnapshot((byte[]) argument);
-      case ENCODE, ENCODE_MESSAGE, ENCODE_JSON -> {}
+      case ENCODE, ENCODE_JSON -> {}
     }
   }
 

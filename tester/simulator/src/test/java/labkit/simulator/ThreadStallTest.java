@@ -14,7 +14,7 @@ class ThreadStallTest {
     Simulation.prepare("simulated.StallSamples");
   }
 
-  /** Explorations group points by their places, so another place would change released runs. */
+  /** Explorations group points by their places, so another place would change their runs. */
   @Test
   void theStartOfASynchronizedMethodHasNoLineOfItsOwn() {
     assertThat(Samples.outcome(1, StallSamples::enterMethod).stalls().points())

@@ -9,14 +9,6 @@ public interface TestExecutor {
   Execution execute(String test, RunSettings settings);
 
   /**
-   * Whether the test runs a bundled scenario script that lacks the line {@code skip if
-   * unreachable}. Such a test fails, rather than being skipped, if its scenario cannot be set up.
-   */
-  default boolean playsStrictScript(String test) {
-    return false;
-  }
-
-  /**
    * Gives a copy of a bundled script the part of the test that plays it, so that both are judged
    * alike. Returns any other script as it is.
    */

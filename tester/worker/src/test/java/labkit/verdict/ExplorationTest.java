@@ -13,7 +13,6 @@ import labkit.events.Notice;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
-import labkit.rules.Rules;
 import labkit.script.ChoiceTable;
 import labkit.simulator.StallPoint;
 import labkit.simulator.ThreadStall;
@@ -29,10 +28,6 @@ class ExplorationTest {
           99,
           new ReplayLine("rsm1", "rsm.ScriptTest", List.of("SIM=1"), "-run X"));
 
-  private static TaskResult explore(int scenarios, Rules rules, Function<Task, Trial> runner) {
-    return explore(scenarios, TASK.under(rules), runner);
-  }
-
   private static TaskResult explore(int scenarios, Task task, Function<Task, Trial> runner) {
     return explore(scenarios, task, runner, new ArrayList<>());
   }
@@ -45,7 +40,7 @@ class ExplorationTest {
         "table sample 4A\nWhich?\n* First. => heal" + "\n* Second. => heal".repeat(scenarios - 1);
     return new Exploration(
             task,
-            ChoiceTable.scenarios(ChoiceTable.parse(table), task.rules()),
+            ChoiceTable.scenarios(ChoiceTable.parse(table)),
             runner,
             step -> Optional.ofNullable(step.forOwner()).ifPresent(shared::add),
             () -> {
@@ -60,7 +55,7 @@ class ExplorationTest {
   private static TaskResult explore(int points, Function<String, Kind> verdict) {
     return explore(
         2,
-        Rules.LATEST,
+        TASK,
         task ->
             trial(
                 task,
@@ -202,7 +197,7 @@ class ExplorationTest {
     TaskResult result =
         explore(
             2,
-            Rules.LATEST,
+            TASK,
             task -> {
               Notice note = Notice.note("gave up after " + task.seed() + " s");
               return new Trial(
@@ -225,7 +220,7 @@ class ExplorationTest {
     TaskResult result =
         explore(
             2,
-            Rules.LATEST,
+            TASK,
             task ->
                 new Trial(
                     passedWith(List.of()),
@@ -257,26 +252,22 @@ class ExplorationTest {
   }
 
   @Test
-  void passesWithHardlyAnythingReachableOnlyUnderTheOldRules() {
+  void isSkippedIfHardlyAnythingIsReachable() {
     Function<Task, Trial> runner =
         task -> trial(task, task.seed() == 1 ? Kind.PASSED : Kind.SKIPPED, List.of());
-    assertThat(explore(5, Rules.V1_2_0, runner).kind()).isEqualTo(Kind.PASSED);
-    assertThat(explore(5, Rules.V1_3_0, runner).skipReason())
+
+    assertThat(explore(5, TASK, runner).skipReason())
         .isEqualTo("only 1 of its 5 scenarios could be set up");
   }
 
   @Test
-  void theRulesSelectTheStalls() {
-    assertThat(stallsTried(Rules.V1_2_0))
-        .containsExactly("1-1", "1-2", "2-1", "2-2", "3-1", "3-2", "4-1", "4-2");
-    assertThat(stallsTried(Rules.V1_3_0))
-        .containsExactly("1-2", "1-1001", "2-2", "3-2", "4-2", "4-1001");
-    assertThat(stallsTried(Rules.V1_4_0))
+  void triesBasicStallsInEveryScenarioAndExtraOnesInSome() {
+    assertThat(stallsTried())
         .containsExactly("1-2", "1-1001", "1-2001", "2-2", "3-2", "4-2", "4-1001", "4-2001");
   }
 
   /** The scenario and the point of each stall, if four scenarios have a point of each kind. */
-  private static List<String> stallsTried(Rules rules) {
+  private static List<String> stallsTried() {
     List<StallPoint> points =
         List.of(
             new StallPoint(1, StallPoint.Kind.REDUNDANT, "Rsm.java:1"),
@@ -286,7 +277,7 @@ class ExplorationTest {
     List<String> tried = new ArrayList<>();
     explore(
         4,
-        rules,
+        TASK,
         task -> {
           if (task.test().contains("stall")) {
             tried.add(task.test().replaceAll("sample-|stall-", ""));

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
-import labkit.rules.Rules;
 import labkit.script.ScriptFile;
-import labkit.simulator.StallPoint;
-import labkit.simulator.ThreadStall;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,28 +40,15 @@ class TargetedFaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({", V1_5_0, false", "3B, V1_5_0, false", "3C, V1_5_0, true", "3C, V1_4_0, false"})
-  void soDoesAScriptsPartUnderTheNewerRules(
-      @Nullable String part, Rules rules, boolean mustPersist) {
+  @CsvSource({", false", "3B, false", "3C, true"})
+  void soDoesAScriptsPart(@Nullable String part, boolean mustPersist) {
     Optional<ScriptFile> script = Optional.of(new ScriptFile("votes-1", "", part));
 
-    assertThat(Judge.requiresPersistence(task("votes-1").under(rules), script))
-        .isEqualTo(mustPersist);
+    assertThat(Judge.requiresPersistence(task("votes-1"), script)).isEqualTo(mustPersist);
   }
 
   private static Task task(String test) {
     return new Task(1, test, 1, new ReplayLine(null, "", List.of(), ""));
-  }
-
-  @Test
-  void onlyTheOldRulesExploreTheStallPointsOfAnAttack() {
-    ThreadStall.Summary ofRun = ThreadStall.Summary.NONE;
-    ThreadStall.Summary ofAttack =
-        new ThreadStall.Summary(
-            List.of(new StallPoint(1, StallPoint.Kind.BASIC, "Raft.java:1")), Optional.empty());
-
-    assertThat(Judge.stallsToExplore(Rules.V1_2_0, ofRun, ofAttack)).isSameAs(ofAttack);
-    assertThat(Judge.stallsToExplore(Rules.V1_3_0, ofRun, ofAttack)).isSameAs(ofRun);
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import labkit.events.TraceLevel;
-import labkit.rules.Rules;
 import labkit.script.ScriptFile;
 import labkit.verdict.WorkerSetup.MonitorMode;
 import labkit.verdict.WorkerSetup.SimulationSetup;
@@ -21,25 +20,23 @@ class WorkerSetupTest {
 
   @ParameterizedTest
   @CsvSource({
-    "raft.RaftTest, TestBasicAgree3B, EXPLAIN, EXPLAIN",
-    "raft.RaftTest, TestContractKill3A, EXPLAIN, EXPLAIN",
-    "raft.RaftTest, TestScriptShorterLog3B, EXPLAIN, ATTACK",
-    "raft.ScriptTest, TestScriptShorterLog3B, ATTACK, ATTACK",
-    "raft.ScriptTest, TestExploreFollowers3C, ATTACK, ATTACK",
-    "raft.TortureTest, TestTortureVotes, ATTACK, ATTACK",
-    "production.ProductionTest, TestRandomReads6A, EXPLAIN, ATTACK",
-    "backup.BackupTest, TestTortureFailover, EXPLAIN, ATTACK",
-    "backup.TortureTest, TestFailover, ATTACK, EXPLAIN"
+    "raft.RaftTest, TestBasicAgree3B, EXPLAIN",
+    "raft.RaftTest, TestContractKill3A, EXPLAIN",
+    "raft.RaftTest, TestScriptShorterLog3B, ATTACK",
+    "raft.ScriptTest, TestScriptShorterLog3B, ATTACK",
+    "raft.ScriptTest, TestExploreFollowers3C, ATTACK",
+    "raft.TortureTest, TestTortureVotes, ATTACK",
+    "production.ProductionTest, TestRandomReads6A, ATTACK",
+    "backup.BackupTest, TestTortureFailover, ATTACK",
+    "backup.TortureTest, TestFailover, EXPLAIN"
   })
-  void theTestsNameDecidesInsteadOfItsClass(
-      String testClass, String test, MonitorMode earlier, MonitorMode now) {
+  void theTestsNameDecidesInsteadOfItsClass(String testClass, String test, MonitorMode mode) {
     WorkerSetup setup = sweep(testClass);
     Task task = new Task(1, test, 1, REPLAY);
 
-    assertThat(setup.monitorMode(task.under(Rules.V1_4_0))).isEqualTo(earlier);
-    assertThat(setup.monitorMode(task)).isEqualTo(now);
+    assertThat(setup.monitorMode(task)).isEqualTo(mode);
     assertThat(setup.tracesForVerdict(task))
-        .isEqualTo(now == MonitorMode.ATTACK ? TraceLevel.INVARIANTS_ONLY : TraceLevel.NONE);
+        .isEqualTo(mode == MonitorMode.ATTACK ? TraceLevel.INVARIANTS_ONLY : TraceLevel.NONE);
   }
 
   @Test

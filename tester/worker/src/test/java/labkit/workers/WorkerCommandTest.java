@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import labkit.cluster.ProcessMode.Which;
-import labkit.rules.Rules;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.verdict.WorkerSetup.SimulationSetup;
@@ -16,9 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WorkerCommandTest {
 
   @Test
-  void hidesTheMachineOnlyUnderTheNewerRules() {
-    assertThat(WorkerCommand.optionsFor(Rules.V1_6_0)).isEmpty();
-    assertThat(WorkerCommand.optionsFor(Rules.V1_7_0))
+  void hidesTheMachineFromASimulation() {
+    assertThat(WorkerCommand.simulationOptions())
         .contains("-XX:ActiveProcessorCount=2")
         .containsAnyOf("-Xshare:off", "-XX:SharedArchiveFile=" + Jvm.Cache.SIM.file());
   }

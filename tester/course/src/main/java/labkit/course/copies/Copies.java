@@ -1,8 +1,6 @@
 package labkit.course.copies;
 
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +21,8 @@ import labkit.grader.grades.TestList;
  * package: small files are often identical by chance, while a whole submission would hide a copied
  * Raft behind an original key/value server.
  *
- * @param kitSolution the path of the kit's solution that they contain; empty if they only match
- *     each other
+ * @param kitSolution the path or commit of the kit's solution that they contain; empty if they only
+ *     match each other
  * @param packages the packages that are the same
  * @param ids the submissions, sorted
  */
@@ -36,9 +34,6 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
     packages = List.copyOf(packages);
     ids = List.copyOf(ids);
   }
-
-  /** One package's code, which is either a kit solution's or has these fingerprints. */
-  private record Code(String packageName, String kitSolution, Set<String> fingerprints) {}
 
   private record Group(String kitSolution, List<String> ids) {}
 
@@ -59,9 +54,9 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
     compared.removeIf(name -> submissions.values().stream().noneMatch(it -> it.containsKey(name)));
     Set<String> submitted = new HashSet<>();
     submissions.values().forEach(packages -> packages.values().forEach(submitted::addAll));
-    Map<String, Map<String, Set<String>>> solutions =
+    List<SolvedPackage> solutions =
         kitSolutions(testList.project(), fingerprints, compared, submitted);
-    Map<Code, List<String>> idsByCode = new LinkedHashMap<>();
+    Map<SolvedPackage, List<String>> idsByCode = new LinkedHashMap<>();
     submissions.forEach((id, packages) ->
         packages.forEach((name, files) ->
             idsByCode
@@ -69,10 +64,10 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
                 .add(id)));
     Map<Group, List<String>> packagesByGroup = new LinkedHashMap<>();
     idsByCode.forEach((code, ids) -> {
-      if (ids.size() > 1 || !code.kitSolution.isEmpty()) {
+      if (ids.size() > 1 || !code.kitSolution().isEmpty()) {
         packagesByGroup
-            .computeIfAbsent(new Group(code.kitSolution, ids), _ -> new ArrayList<>())
-            .add(code.packageName);
+            .computeIfAbsent(new Group(code.kitSolution(), ids), _ -> new ArrayList<>())
+            .add(code.name());
       }
     });
     return packagesByGroup.entrySet().stream()
@@ -82,43 +77,33 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
   }
 
   /** Extra files do not hide a kit solution, since students may copy it over their own attempt. */
-  private static Code identify(
-      String packageName, Set<String> files, Map<String, Map<String, Set<String>>> solutions) {
-    for (var solution : solutions.entrySet()) {
-      Set<String> original = solution.getValue().get(packageName);
-      if (original != null && files.containsAll(original)) {
-        return new Code(packageName, solution.getKey(), Set.of());
-      }
-    }
-    return new Code(packageName, "", files);
+  private static SolvedPackage identify(
+      String name, Set<String> files, List<SolvedPackage> solutions) {
+    return solutions.stream()
+        .filter(it -> it.name().equals(name) && files.containsAll(it.fingerprints()))
+        .findFirst()
+        .orElse(new SolvedPackage("", name, files));
   }
 
   /**
-   * Every solution that is published with the kit, by path, starting with the reference. A package
-   * is left out if it has a file that nobody submitted, which saves reading most of them.
+   * Every solution that is published with the kit, starting with the reference. A package is left
+   * out if it has a file that nobody submitted, which saves reading most of them.
    */
-  private static Map<String, Map<String, Set<String>>> kitSolutions(
+  private static List<SolvedPackage> kitSolutions(
       ProjectLayout project, Fingerprints fingerprints, Set<String> packages, Set<String> submitted)
       throws IOException {
-    Path fixtures = project.root().resolve(FIXTURES);
+
     List<Path> folders = new ArrayList<>(List.of(project.mainSources()));
     folders.addAll(FileTree.entries(project.separateSolutions()));
-    folders.addAll(FileTree.entries(fixtures));
-    Map<String, Map<String, Set<String>>> solutions = new LinkedHashMap<>();
+    folders.addAll(FileTree.entries(project.root().resolve(FIXTURES)));
+    List<SolvedPackage> solutions = new ArrayList<>();
     for (Path folder : folders) {
-      solutions.put(
-          folder.toString(),
-          fingerprints.byPackage(folder, packages::contains, submitted::contains));
+      fingerprints
+          .byPackage(folder, packages::contains, submitted::contains)
+          .forEach(
+              (name, files) -> solutions.add(new SolvedPackage(folder.toString(), name, files)));
     }
-    for (Path release : FileTree.entries(fixtures.resolve("released"))) {
-      if (release.getFileName().toString().matches("\\w+\\.zip")) {
-        try (FileSystem zip = FileSystems.newFileSystem(release)) {
-          solutions.put(
-              release.toString(),
-              fingerprints.byPackage(zip.getPath("java"), packages::contains, submitted::contains));
-        }
-      }
-    }
+    solutions.addAll(ReleasedSolutions.read());
     return solutions;
   }
 }

@@ -19,9 +19,6 @@
 <#if bug.replay?has_content>
 <p class="label">Reproduce it on your machine:</p>
 <pre class="command">${bug.replay}</pre>
-<#if bug.replay?contains(" RULES=")>
-<p>If make does not know <code>RULES</code>, your handout is older than the grader, so leave it out.</p>
-</#if>
 <#elseif view.areWithheld(bug.tests)>
 <p>Your handout does not include ${(bug.tests?size == 1)?then("this test", "these tests")}, so you cannot replay this failure.</p>
 <#elseif bug.mayBeBadLuck()>

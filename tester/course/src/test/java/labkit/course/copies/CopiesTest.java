@@ -87,14 +87,14 @@ class CopiesTest {
 
   @Test
   void findsAnEarlierReleasesReference(@TempDir Path solution) throws IOException {
-    String release = "src/test/fixtures/released/81d483d.zip";
-    try (FileSystem zip = FileSystems.newFileSystem(Path.of(release))) {
-      for (Path file : FileTree.files(zip.getPath("java/raft"))) {
-        TestArchives.put(solution, "raft/" + file.getFileName(), Files.readAllBytes(file));
-      }
+    Path archive = Path.of("tester/course/src/test/resources/raft-81d483d.zip");
+    try (FileSystem zip = FileSystems.newFileSystem(archive)) {
+      FileTree.copy(zip.getPath("/"), solution);
     }
     submit("ada", solution);
-    assertThat(copies()).containsExactly(new Copies(release, List.of("raft"), List.of("ada")));
+
+    assertThat(copies())
+        .containsExactly(new Copies("commit 81d483d", List.of("raft"), List.of("ada")));
   }
 
   @Test

@@ -55,7 +55,7 @@ class MissingPartsTest {
       throws IOException {
     Files.writeString(
         out.resolve(PlanFile.NAME),
-        Samples.underLatestRules(
+        Samples.forTheseTests(
             """
             {"name": "lab4", "raft": "%s", "parts": [
               {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
@@ -71,7 +71,7 @@ class MissingPartsTest {
   void doesNotMissAPackageThatThePlanIgnores() throws IOException {
     Files.writeString(
         out.resolve(PlanFile.NAME),
-        Samples.underLatestRules(
+        Samples.forTheseTests(
             """
             {"name": "lab4", "parts": [
               {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}

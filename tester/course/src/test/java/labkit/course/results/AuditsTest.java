@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -29,7 +28,6 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,14 +98,12 @@ class AuditsTest {
   }
 
   @Test
-  void part5cKeepsItsOwnProbeUnderEarlierRules() throws IOException {
+  void part5cReusesTheProbeOfPart5b() throws IOException {
     PlannedTest[] tests = {
       runs.test("TestJoinLeave5B", "P"), runs.test("TestConcurrentReliable5C", "P")
     };
 
-    assertThat(audits(Rules.V1_4_0, RaftSetting.OWN, tests).pendingTests())
-        .contains("TestPartitionControllerJoin5C");
-    assertThat(audits(Rules.V1_5_0, RaftSetting.OWN, tests).pendingTests())
+    assertThat(audits(RaftSetting.OWN, tests).pendingTests())
         .containsExactlyInAnyOrder("TestDeleteBasic5A", "TestJoinLeave5B");
   }
 
@@ -193,33 +189,29 @@ class AuditsTest {
   @Test
   void aFindingHoldsOnlyUnderTheSettingsThatItWasMadeWith() throws IOException {
     PlannedTest test = runs.test("TestBasic4B", "PP");
-    audits(Rules.V1_5_0, RaftSetting.OWN, test)
+    audits("first", RaftSetting.OWN, test)
         .file()
         .withFinding(new Finding(test.name(), "too slow"))
         .write(folder);
 
-    assertThat(audits(Rules.V1_5_0, RaftSetting.OWN, test).file().findings()).hasSize(1);
-    assertThat(audits(Rules.V1_6_0, RaftSetting.OWN, test).file().findings()).isEmpty();
+    assertThat(audits("first", RaftSetting.OWN, test).file().findings()).hasSize(1);
+    assertThat(audits("second", RaftSetting.OWN, test).file().findings()).isEmpty();
   }
 
   private Audits audits(RaftSetting raft, PlannedTest... tests) throws IOException {
-    return audits(Rules.LATEST, raft, tests);
+    return audits("plan", raft, tests);
   }
 
-  private Audits audits(Rules rules, RaftSetting raft, PlannedTest... tests) throws IOException {
+  private Audits audits(String name, RaftSetting raft, PlannedTest... tests) throws IOException {
     Plan plan =
         new Plan(
-            "plan",
+            name,
             raft,
             Isolation.BOX,
             AuditMode.PROCESSES,
             RunLimits.DEFAULT,
             StopRules.DEFAULT,
-            List.of(part("all", tests)),
-            Map.of(),
-            List.of(),
-            rules.toString(),
-            /* changes= */ null);
+            List.of(part("all", tests)));
     return Audits.read(folder, plan, testList, runs.score(plan));
   }
 }

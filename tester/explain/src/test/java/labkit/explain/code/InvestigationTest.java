@@ -62,7 +62,7 @@ class InvestigationTest {
 
     long simulate() {
       isDone = false;
-      EventHooks.setListenerFactory((_, _) -> this);
+      EventHooks.setListenerFactory(_ -> this);
       return Simulation.run(1, SimulationOptions.DEFAULT, this::body).hash();
     }
 

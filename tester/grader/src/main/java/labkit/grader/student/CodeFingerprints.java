@@ -55,7 +55,7 @@ final class CodeFingerprints {
   private final Map<Entry, Fingerprint> known = new HashMap<>();
 
   /** The tests' own contents are not hashed, because the kit's hash covers them. */
-  CodeFingerprints(List<Path> testFolders, Path solutionFolder) throws IOException {
+  CodeFingerprints(Path testClasses, Path solutionFolder) throws IOException {
     solution = read(solutionFolder);
     for (Map.Entry<String, CompiledClass> each : solution.entrySet()) {
       String source =
@@ -67,9 +67,7 @@ final class CodeFingerprints {
       sourceHashes.put(each.getKey(), ShortHash.of(source));
     }
     all.putAll(solution);
-    for (Path folder : testFolders.reversed()) {
-      all.putAll(read(folder));
-    }
+    all.putAll(read(testClasses));
   }
 
   private static SortedMap<String, CompiledClass> read(Path folder) throws IOException {

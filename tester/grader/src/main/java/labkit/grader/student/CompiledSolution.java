@@ -137,7 +137,7 @@ final class CompiledSolution implements RunCache.Code {
   private synchronized Place placeOf(Entry entry, RaftImplementation raft) throws IOException {
     CodeFingerprints code = codeByRaft.get(raft);
     if (code == null) {
-      List<Path> tests = settings.kit().testFolders();
+      Path tests = settings.kit().testClasses();
       code = new CodeFingerprints(tests, KitClasses.classesFolder(folder, raft));
       codeByRaft.put(raft, code);
     }

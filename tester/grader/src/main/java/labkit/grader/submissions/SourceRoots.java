@@ -44,7 +44,7 @@ public final class SourceRoots {
     this.labPackages = labPackages;
     roots = solutionRoots();
     files.forEach(this::place);
-    skipped.putAll(KitCopies.among(sources, labPackages));
+    skipped.putAll(KitCopies.among(sources));
     sources.removeIf(source -> skipped.containsKey(source.location()));
   }
 

@@ -21,10 +21,10 @@ class PlanAdaptationsTest {
 
   @TempDir private Path folder;
 
-  private Plan read(String rules, String changes) throws IOException {
+  private Plan read(String changes) throws IOException {
     String json =
-        "{'name': 'p', 'rules': '%s', 'changes': {%s}, 'parts': [{'name': '4A', 'tests': [{'name': 'TestBasic4A', 'points': 1}]}]}"
-            .formatted(rules, changes);
+        "{'name': 'p', 'changes': {%s}, 'parts': [{'name': '4A', 'tests': [{'name': 'TestBasic4A', 'points': 1}]}]}"
+            .formatted(changes);
     Path file = Files.writeString(folder.resolve("plan.json"), json.replace('\'', '"'));
     return PlanFile.read(file, TestList.read(ProjectLayout.CURRENT));
   }
@@ -35,40 +35,37 @@ class PlanAdaptationsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          1.6.0 | 'requirements': {'DEPOSED_SUMBIT': '3 s'}  | no such requirement
-          1.6.0 | 'requirements': {'PUT_SPEED': '1 s'}       | cannot honor a change
-          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': '3'}    | whole number of seconds
-          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 3}      | such as "4 s"
-          1.6.0 | 'requirements': {'RESULT_KEPT': true}      | only be "note"
-          1.6.0 | 'requirements': {'RESULT_KEPT': 'Note'}    | in lowercase
-          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 'NOTE'} | cannot be a note
-          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': '60 s'} | can honor at most
-          1.6.0 | 'requirements': {'DEPOSED_SUBMIT': 'note'} | cannot be a note
-          1.6.0 | 'requirements': {'CLERK_RETURNS': '3 s'}   | can only be relaxed
-          1.6.0 | 'requirements': {'RESULT_KEPT': '3 s'}     | no deadline
-          1.4.0 | 'requirements': {'DEPOSED_SUBMIT': '3 s'}  | 1.5.0 or later
-          1.6.0 | 'withheld': ['Basic4A']                    | did you mean TestBasic4A
-          1.6.0 | 'withheld': ['TestExploreSubmits4A']       | cannot be withheld
-          1.6.0 | 'suspects': false                          | unknown field
+          'requirements': {'DEPOSED_SUMBIT': '3 s'}  | no such requirement
+          'requirements': {'PUT_SPEED': '1 s'}       | cannot honor a change
+          'requirements': {'DEPOSED_SUBMIT': '3'}    | whole number of seconds
+          'requirements': {'DEPOSED_SUBMIT': 3}      | such as "4 s"
+          'requirements': {'RESULT_KEPT': true}      | only be "note"
+          'requirements': {'RESULT_KEPT': 'Note'}    | in lowercase
+          'requirements': {'DEPOSED_SUBMIT': 'NOTE'} | cannot be a note
+          'requirements': {'DEPOSED_SUBMIT': '60 s'} | can honor at most
+          'requirements': {'DEPOSED_SUBMIT': 'note'} | cannot be a note
+          'requirements': {'CLERK_RETURNS': '3 s'}   | can only be relaxed
+          'requirements': {'RESULT_KEPT': '3 s'}     | no deadline
+          'withheld': ['Basic4A']                    | did you mean TestBasic4A
+          'withheld': ['TestExploreSubmits4A']       | cannot be withheld
+          'suspects': false                          | unknown field
           """)
-  void refusesWhatTheTestsCannotHonor(String rules, String changes, String reason) {
-    assertThatThrownBy(() -> read(rules, changes))
+  void refusesWhatTheTestsCannotHonor(String changes, String reason) {
+    assertThatThrownBy(() -> read(changes))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(reason);
   }
 
   @Test
   void onlyChangedRequirementsInvalidateStoredRuns() throws IOException {
-    assertThat(read("1.6.0", "").runSettingsHash())
-        .isEqualTo(
-            read("1.6.0", "'withheld': ['TestBasic4A'], 'suspectLines': false").runSettingsHash())
-        .isNotEqualTo(read("1.6.0", "'requirements': {'RESULT_KEPT': 'note'}").runSettingsHash());
+    assertThat(read("").runSettingsHash())
+        .isEqualTo(read("'withheld': ['TestBasic4A'], 'suspectLines': false").runSettingsHash())
+        .isNotEqualTo(read("'requirements': {'RESULT_KEPT': 'note'}").runSettingsHash());
   }
 
   @Test
   void studentsGetTheChangesButNotTheWithheldNames() throws IOException {
-    Plan plan =
-        read("1.6.0", "'withheld': ['TestSpeed4B'], 'requirements': {'DEPOSED_SUBMIT': '3s'}");
+    Plan plan = read("'withheld': ['TestSpeed4B'], 'requirements': {'DEPOSED_SUBMIT': '3s'}");
     Path file = folder.resolve("students.json");
 
     PlanFile.write(file, plan.withSeeds(3).forStudents());

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.grader.GoldenEntries;
@@ -21,7 +22,6 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
-import labkit.rules.Rules;
 import org.apache.commons.lang3.StringUtils;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,15 +83,15 @@ class PlanFileTest {
   }
 
   @Test
-  void onlyANewPlanHasTheLatestRules() throws Exception {
-    Plan old = read(PLAN);
-    Plan raised = read(PLAN.replace("\"seeds\": 7", "\"rules\": \"1.3.0\", \"seeds\": 7"));
+  void aPlanKeepsTheVersionThatItWasWrittenFor() throws Exception {
+    Plan unversioned = read(PLAN);
+    Plan versioned = read(PLAN.replace("\"seeds\": 7", "\"rules\": \"1.3.0\", \"seeds\": 7"));
 
-    assertThat(old.rules()).isEqualTo(Rules.V1_2_0);
-    assertThat(PlanFile.format(old)).doesNotContain("rules");
-    assertThat(raised.forStudents().rules()).isEqualTo(Rules.V1_3_0);
-    assertThat(raised.runSettingsHash()).isNotEqualTo(old.runSettingsHash());
-    assertThat(roundTrip(DefaultPlan.of(testList, List.of("4"))).rules()).isEqualTo(Rules.LATEST);
+    assertThat(PlanFile.format(unversioned)).doesNotContain("rules");
+    assertThat(versioned.forStudents().testsVersion()).isEqualTo("1.3.0");
+    assertThat(versioned.runSettingsHash()).isNotEqualTo(unversioned.runSettingsHash());
+    assertThat(roundTrip(DefaultPlan.of(testList, List.of("4"))).testsVersion())
+        .isEqualTo(KitVersion.ofTests());
   }
 
   @Test
@@ -160,7 +160,6 @@ class PlanFileTest {
           "name": "small"       | "format": 3, "x": 1
           "name": "small"       | "format": "1"
           "name": "small"       | "name": 2026
-          "seeds": 7            | "rules": "9.0.0"
           "seeds": 3            | "seeds": 3000000000
           "seeds": 3            | "seeds": 1e-99999999999
           "points": 1,          | "points": 1, "x":1,
@@ -334,7 +333,7 @@ class PlanFileTest {
     assertThat(plan.parts().getLast().tests())
         .contains(new PlannedTest("TestManyClientsReliable", 2, 20, 0))
         .contains(new PlannedTest("TestContractNames2", 1, 5, 1));
-    assertThat(testList.replayCommand(Rules.LATEST, "", "TestTortureLock2", 7))
+    assertThat(testList.replayCommand("", "TestTortureLock2", 7))
         .isEqualTo("make SIM=1 SEED=7 RUN=\"-run '^TestTortureLock2$'\" torture2");
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import org.junit.jupiter.api.Test;
@@ -21,10 +22,10 @@ class PlanReviewTest {
 
   private final List<String> warnings = new ArrayList<>();
 
-  private Plan read(String rules, String settings, String test) throws IOException {
+  private Plan read(String settings, String test) throws IOException {
     String json =
         "{'name': 'p', 'rules': '%s',\n%s,\n'parts': [{'name': 'A', 'tests': [{'points': 1, 'name': %s}]}]}"
-            .formatted(rules, settings, test);
+            .formatted(KitVersion.ofTests(), settings, test);
     Path file = Files.writeString(folder.resolve("plan.json"), json.replace('\'', '"'));
     return PlanReview.read(file, TestList.read(ProjectLayout.CURRENT), warnings::add);
   }
@@ -41,8 +42,8 @@ class PlanReviewTest {
           'seeds': 1, 'seeds': 2, 'seeds': 1 | 'TestBasic4A' | duplicate key seeds
           'seeds': 1 | 'TestBasic4A', 'points': 2 | line 3: duplicate key parts[0].tests[0].points
           """)
-  void refusesAKeyWithTwoValuesUnderAnyRules(String settings, String test, String reason) {
-    assertThatThrownBy(() -> read("1.2.0", settings, test))
+  void refusesAKeyWithTwoValues(String settings, String test, String reason) {
+    assertThatThrownBy(() -> read(settings, test))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(reason);
   }
@@ -64,13 +65,10 @@ class PlanReviewTest {
           'suspectLines': true | 'TestBasic4A' | the default
           'suspectLines': false, 'suspectLines': false | 'TestBasic4A' | duplicate key
           """)
-  void refusesAChangeWithoutEffectOnlyUnderTheNewerRules(String change, String test, String reason)
-      throws IOException {
+  void refusesAChangeWithoutEffect(String change, String test, String reason) throws IOException {
     String changes = "'changes': {" + change + "}";
 
-    assertThat(read("1.6.0", changes, test).tests()).hasSize(1);
-    assertThat(warnings).singleElement().asString().startsWith("warning: ").contains(reason);
-    assertThatThrownBy(() -> read("1.7.0", changes, test))
+    assertThatThrownBy(() -> read(changes, test))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(reason);
   }
@@ -88,7 +86,7 @@ class PlanReviewTest {
           """)
   void warnsOfAnyOtherSettingWithoutEffect(String settings, String test, String reason)
       throws IOException {
-    read("1.7.0", settings, test);
+    read(settings, test);
 
     assertThat(warnings).singleElement().asString().contains(reason);
   }
@@ -105,7 +103,7 @@ class PlanReviewTest {
   void acceptsAChangeThatATestHonors(String name, String value, String test) throws IOException {
     String changes = "'changes': {'requirements': {'%s': '%s'}}".formatted(name, value);
 
-    read("1.7.0", changes, "'" + test + "'");
+    read(changes, "'" + test + "'");
 
     assertThat(warnings).isEmpty();
   }

@@ -60,7 +60,7 @@ public final class RunOutcomes {
             RunLimits.DEFAULT,
             new StopRules(3, 3),
             List.of(parts))
-        .withLatestRules();
+        .forTheseTests();
   }
 
   public SubmissionResult score(LabPart... parts) throws IOException {

@@ -3,23 +3,23 @@ package labkit.grader.grades;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import labkit.KitVersion;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.PlanId;
 import labkit.grader.grades.TestResult.FailureGroup;
-import labkit.rules.Rules;
 
 /** Sample results with every field filled in, and sample plans. */
 public final class Samples {
 
   private Samples() {}
 
-  /** Adds the latest rules to a plan's text. A plan that names no rules gets the earliest. */
-  public static String underLatestRules(String plan) {
-    return plan.replaceFirst("\\{", "{\"rules\": \"" + Rules.LATEST + "\", ");
+  /** Adds the version of this kit's tests to a plan's text. */
+  public static String forTheseTests(String plan) {
+    return plan.replaceFirst("\\{", "{\"rules\": \"" + KitVersion.ofTests() + "\", ");
   }
 
-  public static Plan underLatestRules(Plan plan) {
-    return plan.withLatestRules();
+  public static Plan forTheseTests(Plan plan) {
+    return plan.forTheseTests();
   }
 
   static FailureGroup failure(int count, int run) {
@@ -78,7 +78,7 @@ public final class Samples {
         plan.parts(),
         allowed,
         plan.givenPackages(),
-        plan.rulesVersion(),
+        plan.testsVersion(),
         /* changes= */ null);
   }
 }

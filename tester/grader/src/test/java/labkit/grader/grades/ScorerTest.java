@@ -312,7 +312,7 @@ class ScorerTest {
   private static Plan plan(RaftSetting rafts, StopRules stops, LabPart... parts) {
     return new Plan(
             "plan", rafts, Isolation.BOX, AuditMode.NONE, RunLimits.DEFAULT, stops, List.of(parts))
-        .withLatestRules();
+        .forTheseTests();
   }
 
   // ---- Runs and results

@@ -12,7 +12,6 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,8 +83,7 @@ class TestListTest {
         .map(tests::lab)
         .containsExactly(child, parent, heir);
     assertThat(planned(tests, "child")).containsExactly("TestParent@child", "TestChild");
-    assertThat(tests.replayCommand(Rules.LATEST, "", "TestParent@child", 1))
-        .endsWith("'^TestParent$'\" child");
+    assertThat(tests.replayCommand("", "TestParent@child", 1)).endsWith("'^TestParent$'\" child");
   }
 
   private static List<String> planned(TestList tests, String lab) {

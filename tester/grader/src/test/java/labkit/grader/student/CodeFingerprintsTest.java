@@ -171,7 +171,7 @@ class CodeFingerprintsTest {
   }
 
   private static CodeFingerprints read(Path classes) throws IOException {
-    return new CodeFingerprints(List.of(classes.resolve("tests")), classes.resolve("solution"));
+    return new CodeFingerprints(classes.resolve("tests"), classes.resolve("solution"));
   }
 
   private static Path compileInto(Map<String, String> sources) throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReplayCommandsTest {
 
   @Test
-  void everyCommandHasTheRulesTheSolutionAndTheRaftOfItsRun() throws IOException {
+  void everyCommandHasTheSolutionAndTheRaftOfItsRun() throws IOException {
     ReplayCommands replays = SampleHandout.replays();
     RunKey key = new RunKey("TestBasic4A", RaftImplementation.GIVEN, 2);
     RunKey exploration = new RunKey("TestExploreCalls4A", RaftImplementation.GIVEN, 1);
@@ -31,7 +31,7 @@ class ReplayCommandsTest {
                     exploration, new RunNote(Severity.NOTE, "odd", "calls-7-stall-2", null)),
                 replays.forRaceDetection(key),
                 replays.forAudit(key.test(), key.raft())))
-        .map(it -> it.replace("./lab RULES=1.2.0 SOLUTION=mine RAFT=lib/raft.jar ", "... "))
+        .map(it -> it.replace("./lab SOLUTION=mine RAFT=lib/raft.jar ", "... "))
         .containsExactly(
             "... SIM=1 SEED=2 RUN=\"-run '^TestBasic4A$'\" rsm1",
             "... SCRIPT=x rsm1",

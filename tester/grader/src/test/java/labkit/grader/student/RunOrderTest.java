@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunOrderTest {
 
   private static final Plan PLAN =
-      Samples.underLatestRules(
+      Samples.forTheseTests(
           new Plan(
               "plan",
               RaftSetting.OWN,

@@ -18,7 +18,7 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 
-/** A handout that grades two tests of Part 4A and one of 4B, under the earliest rules. */
+/** A handout that grades two tests of Part 4A and one of 4B. */
 final class SampleHandout {
 
   static final Plan PLAN =

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
 import labkit.events.KvOperation;
-import labkit.rules.Rules;
 import org.junit.jupiter.api.Test;
 
 /** A script's names for the clients' RPCs apply whatever a solution calls them. */
@@ -20,7 +19,7 @@ class ClientRequestsTest {
   private static final int SHARD_SERVER = 100;
 
   private Optional<KvOperation> pending = Optional.empty();
-  private MessageKinds kinds = new MessageKinds(new ClientRequests(_ -> pending, Rules.LATEST));
+  private final MessageKinds kinds = new MessageKinds(new ClientRequests(_ -> pending));
 
   /** Sends a request during an operation, and returns the script's names that match it. */
   private List<String> namesOf(KvOperation operation, String method, String json) {
@@ -49,15 +48,6 @@ class ClientRequestsTest {
     assertThat(namesOf(GET, "get", "{'key':'k'}")).containsExactly("get");
     assertThat(namesOf(PUT, "write", "{'id':1,'put':['k','v']}")).containsExactly("put");
     assertThat(kinds.clientRequests.mayHaveBeenConfused()).isFalse();
-  }
-
-  @Test
-  void anOlderPlanAimsAtOwnRpcsOnlyIfAllOfThemAreRenamed() {
-    kinds = new MessageKinds(new ClientRequests(_ -> pending, Rules.V1_2_0));
-
-    assertThat(namesOf(PUT, "write", "['k','v']")).containsExactly("get", "put");
-    assertThat(namesOf(GET, "get", "{'key':'k'}")).containsExactly("get");
-    assertThat(namesOf(PUT, "write", "['k','v']")).isEmpty();
   }
 
   @Test

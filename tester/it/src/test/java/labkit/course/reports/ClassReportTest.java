@@ -188,7 +188,7 @@ class ClassReportTest {
 
     Files.writeString(
         out.resolve("plan.json"),
-        Samples.underLatestRules(
+        Samples.forTheseTests(
             """
             {"name": "given", "raft": "given", "parts": [
               {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}

@@ -18,7 +18,6 @@ import labkit.grader.grades.Isolation;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
-import labkit.rules.Rules;
 import labkit.runner.BuiltKit;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +80,7 @@ class AuditorTest {
 
   private Finding audit(String test, Isolation isolation) throws Exception {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
-      return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH, Rules.LATEST)
+      return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH)
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(test),
               test,

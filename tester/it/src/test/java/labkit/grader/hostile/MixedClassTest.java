@@ -191,7 +191,7 @@ class MixedClassTest {
          "stops": {"firstFailed": 1, "alike": 1}, "parts": [%s]}
         """
             .formatted(isolation, parts);
-    Files.writeString(folder.resolve("plan.json"), Samples.underLatestRules(plan));
+    Files.writeString(folder.resolve("plan.json"), Samples.forTheseTests(plan));
     return GradeCommand.runInProcess(
         machine,
         "run",

@@ -70,7 +70,7 @@ class WithoutVerifierTest {
   private void assertEarnNothing(List<HostileSubmission> attackers) throws Exception {
     Sandboxes.openOrSkip(Isolation.BOX).close();
     Path submissions = Files.createDirectory(folder.resolve("class"));
-    Files.writeString(folder.resolve("plan.json"), Samples.underLatestRules(PLAN));
+    Files.writeString(folder.resolve("plan.json"), Samples.forTheseTests(PLAN));
     SolutionSources.writePackages(submissions.resolve("neighbour"), "raft");
     for (HostileSubmission hostile : attackers) {
       hostile.writer().write(submissions.resolve(hostile.name()));

@@ -36,7 +36,6 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.submissions.Submission;
-import labkit.rules.Rules;
 import labkit.runner.ProgressLine;
 import labkit.script.ChoiceTable;
 import labkit.script.Scenario;
@@ -68,8 +67,7 @@ class AnyNumberOfThreadsTest {
 
   private static final List<Scenario> SCENARIOS =
       ChoiceTable.scenarios(
-          ChoiceTable.parse("table sample 4A\nWhich?" + "\n* One. => heal".repeat(45)),
-          Rules.LATEST);
+          ChoiceTable.parse("table sample 4A\nWhich?" + "\n* One. => heal".repeat(45)));
 
   /** Whether a scenario tries the extra point depends on the scenarios before it. */
   private static final List<StallPoint> POINTS =

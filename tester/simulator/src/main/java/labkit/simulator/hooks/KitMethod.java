@@ -21,7 +21,7 @@ public enum KitMethod {
   SAVE_SNAPSHOT("raft/Persister", "save", "([B[B)V"),
   APPEND("raft/Persister", "append", "([B)V"),
   ENCODE("codec/Codec", "encode", "(Ljava/lang/Object;)[B"),
-  ENCODE_MESSAGE("labrpc/Codec", "encode", "(Ljava/lang/Object;)[B"),
+
   ENCODE_JSON("labrpc/json/Json", "encode", "(Ljava/lang/Object;)[B");
 
   public final String owner; // the internal name of the declaring class

@@ -8,8 +8,6 @@ import java.util.Optional;
 import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.Sampled;
-import labkit.rules.Rules;
-import labkit.script.Scenario;
 import labkit.script.ScriptFile;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.Kind;
@@ -22,24 +20,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Solutions that tell the versions of the {@link Rules} apart. The frozen hashes cannot, where a
- * newer check leaves the reference's runs as they were.
+ * The verdicts of checks that leave the reference's runs as they are, so that {@link RunHashesTest}
+ * would not notice their removal.
  */
 @Tag("long")
-class EarlierRulesTest {
+class VerdictsTest {
 
   @Test
-  void theGuaranteesFailARunOnlyUnderTheNewerRules() {
+  void theGuaranteesFailARun() {
     Path classes = Catalog.mutant("index-read-after-unlock").compile();
 
-    assertThat(run(classes, "raft.TortureTest", "TestTortureStarts3B", Rules.V1_2_0).kind())
-        .isEqualTo(Kind.PASSED);
-    assertThat(run(classes, "raft.TortureTest", "TestTortureStarts3B", Rules.V1_3_0).kind())
+    assertThat(run(classes, "raft.TortureTest", "TestTortureStarts3B").kind())
         .isEqualTo(Kind.FAILED);
   }
 
   @Test
-  void scriptsAimAtAPartlyRenamedRpcOnlyUnderTheNewerRules() {
+  void scriptsAimAtAPartlyRenamedRpc() {
     Optional<Path> classes =
         Optional.of(
             PatchedSolution.ofReference(
@@ -66,15 +62,13 @@ class EarlierRulesTest {
             expect C0 got OK or ErrMaybe within 30
             """);
 
-    try (SimulationWorker old = new SimulationWorker(classes, "kvraft.ScriptTest", Rules.V1_2_0);
-        SimulationWorker newer = new SimulationWorker(classes, "kvraft.ScriptTest", Rules.V1_3_0)) {
-      assertThat(old.run(script, 1).kind()).isEqualTo(Kind.SKIPPED);
-      assertThat(newer.run(script, 1).kind()).isEqualTo(Kind.PASSED);
+    try (SimulationWorker worker = new SimulationWorker(classes, "kvraft.ScriptTest")) {
+      assertThat(worker.run(script, 1).kind()).isEqualTo(Kind.PASSED);
     }
   }
 
   @Test
-  void aJoinWithoutEffectFailsAtOnceOnlyUnderTheNewerRules() {
+  void aJoinWithoutEffectFailsAtOnce() {
     Path classes =
         PatchedSolution.ofReference(
                 "changes-nothing",
@@ -87,24 +81,20 @@ class EarlierRulesTest {
     String test = "TestManyJoinLeaveReliable5A";
     String reason = "changeConfigTo() returned, but group 2 is not in the configuration";
 
-    assertThat(run(classes, "shardkv.ShardKvTest", test, Rules.V1_3_0).requireFailure().reason())
-        .doesNotContain(reason);
-    assertThat(run(classes, "shardkv.ShardKvTest", test, Rules.V1_4_0).requireFailure().reason())
+    assertThat(run(classes, "shardkv.ShardKvTest", test).requireFailure().reason())
         .contains(reason);
   }
 
   @Test
-  void attacksInterruptALogRepairOnlyUnderTheNewerRules() {
+  void attacksInterruptALogRepair() {
     Path classes = Catalog.mutant("truncates-to-commit-index").compile();
 
-    assertThat(run(classes, "raft.TortureTest", "TestTortureCommits", Rules.V1_3_0).kind())
-        .isEqualTo(Kind.PASSED);
-    assertThat(run(classes, "raft.TortureTest", "TestTortureCommits", Rules.V1_4_0).kind())
+    assertThat(run(classes, "raft.TortureTest", "TestTortureCommits").kind())
         .isEqualTo(Kind.FAILED);
   }
 
   @Test
-  void aMissedDeadlineFailsAnyScriptOnlyUnderTheNewerRules() {
+  void aMissedDeadlineFailsAnyScript() {
     Optional<Path> classes = Optional.of(Catalog.mutant("watcher-too-slow").compile());
     ScriptFile script =
         new ScriptFile(
@@ -122,49 +112,27 @@ class EarlierRulesTest {
     try (SimulationWorker worker = SimulationWorker.forScripts(classes, "rsm", "")) {
       assertThat(worker.run(script, 1).requireFailure().reason())
           .contains("S0 has known that it is not the leader", "the deadline is 1 s");
-      assertThat(worker.under(Rules.V1_4_0).run(script, 1).kind()).isEqualTo(Kind.PASSED);
     }
   }
 
   @Test
-  void aScriptTestIsAttackedLikeItsScriptOnlyUnderTheNewerRules() {
+  void aScriptTestIsAttackedLikeItsScript() {
     Optional<Path> classes = Optional.of(Catalog.mutant("committed-by-a-minority").compile());
     String test = "TestScriptShorterLog3B";
 
     try (SimulationWorker worker = new SimulationWorker(classes, "raft.RaftTest")) {
-      assertThat(worker.under(Rules.V1_4_0).run(test, 1).kind()).isEqualTo(Kind.PASSED);
-      assertThat(worker.under(Rules.V1_5_0).run(test, 1).kind()).isEqualTo(Kind.FAILED);
+      assertThat(worker.run(test, 1).kind()).isEqualTo(Kind.FAILED);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"killed-by-its-own-thread", "killed-by-an-interrupt"})
   @Sampled(oneIn = 2)
-  void aShutdownPassesWithOrWithoutAnInterruptUnderEarlierRules(String variant) {
+  void aShutdownPassesWithOrWithoutAnInterrupt(String variant) {
     Path classes = PatchedSolution.named(variant, Catalog.variants()).compile();
 
     try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.RaftTest")) {
-      for (Rules rules : Rules.values()) {
-        assertThat(worker.under(rules).run("TestContractKill3A", 1).kind())
-            .as("under %s", rules)
-            .isEqualTo(Kind.PASSED);
-      }
-    }
-  }
-
-  /** This Raft needs the fix of 1.5.0, but also sends more heartbeats than that version allows. */
-  @Test
-  void theRetryWithAFixBringsNoStricterCheck() {
-    Patch frequent = new Patch("raft/Ticker.java", "HEARTBEAT_TICKS = 10;", "HEARTBEAT_TICKS = 1;");
-    Path classes =
-        PatchedSolution.ofReference("killed-late-and-chatty", List.of(frequent))
-            .onTopOf(PatchedSolution.named("killed-by-its-own-thread", Catalog.variants()))
-            .compile();
-
-    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.RaftTest")) {
-      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
-          .map(rules -> worker.under(rules).run("TestContractKill3A", 1).kind())
-          .containsExactly(Kind.FAILED, Kind.PASSED);
+      assertThat(worker.run("TestContractKill3A", 1).kind()).isEqualTo(Kind.PASSED);
     }
   }
 
@@ -202,7 +170,7 @@ class EarlierRulesTest {
   }
 
   @Test
-  void duplicatesInAStreamFailNoRunUnderAnyRules() {
+  void duplicatesInAStreamFailNoRun() {
     String handler = "public AppendEntriesReply appendEntries(AppendEntriesArgs args) {";
     Patch refusesCopies =
         new Patch(
@@ -221,15 +189,13 @@ class EarlierRulesTest {
     int seedWithDuplicates = 4;
 
     try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.TortureTest")) {
-      assertThat(List.of(Rules.V1_5_0, Rules.V1_4_0))
-          .map(rules -> worker.under(rules).run("TestTortureLag3B", seedWithDuplicates).kind())
-          .containsOnly(Kind.PASSED);
+      assertThat(worker.run("TestTortureLag3B", seedWithDuplicates).kind()).isEqualTo(Kind.PASSED);
     }
   }
 
   /** A new leader has to backtrack over 120 entries. */
   @Test
-  void oneRejectionPerHeartbeatIsEnoughUntilPart3cUnderAllRules() {
+  void oneRejectionPerHeartbeatIsEnoughUntilPart3c() {
     Patch byOne =
         new Patch(
             "raft/Leader.java",
@@ -250,42 +216,8 @@ class EarlierRulesTest {
     try (SimulationWorker worker = SimulationWorker.forScripts(Optional.of(classes), "raft", "")) {
       assertThat(worker.run(new ScriptFile("long-repair", script, "3C"), 1).kind())
           .isEqualTo(Kind.FAILED);
-      // Each of these versions checks the deadline in one more place than the next.
-      assertThat(List.of(Rules.LATEST, Rules.V1_3_0, Rules.V1_2_0))
-          .map(rules ->
-              worker.under(rules).run(new ScriptFile("long-repair", script, "3B"), 1).kind())
-          .containsOnly(Kind.PASSED);
-    }
-  }
-
-  /** None of these bugs needs anything from a later part. */
-  @ParameterizedTest
-  @CsvSource({
-    "old-term-committed, raft, TestExploreReplication3B",
-    "reply-of-an-earlier-leadership, raft, TestExploreReplication3B",
-    "term-not-adopted, raft, TestExploreReplication3B",
-    "overwritten-put-stays-pending, kvraft, TestExploreRequests4B",
-    "version-error-is-cached, kvraft, TestExploreRequests4B",
-    "last-rejection-outlives-its-term, raft, TestExploreFollowers3B",
-    "boxed-terms, raft, TestExploreElections3B",
-    "frozen-data-not-in-snapshots, shardkv, TestExploreMoves5A",
-    "late-install-thaws, shardkv, TestExploreMoves5A",
-    "delete-ignores-the-configuration-number, shardkv, TestExploreMoves5A",
-    "late-delete-obeyed, shardkv, TestExploreMoves5A",
-    "late-freeze-obeyed, shardkv, TestExploreMoves5A",
-    "numbers-not-in-snapshots, shardkv, TestExploreMoves5A",
-    "repeated-install-undoes-later-puts, shardkv, TestExploreMoves5A"
-  })
-  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
-  void aPartCatchesItsOwnBugInAScenarioThatEarlierRulesLack(
-      String mutant, String lab, String test) {
-    List<Scenario> all = Scenario.ofTest(lab, test, Rules.LATEST);
-    List<Scenario> added = all.subList(Scenario.ofTest(lab, test, Rules.V1_5_0).size(), all.size());
-
-    try (SimulationWorker worker =
-        SimulationWorker.forScripts(Optional.of(Catalog.mutant(mutant).compile()), lab, "")) {
-      assertThat(added)
-          .anyMatch(it -> worker.run(it.script(Scenario.NO_STALL), it.number()).isFailure());
+      assertThat(worker.run(new ScriptFile("long-repair", script, "3B"), 1).kind())
+          .isEqualTo(Kind.PASSED);
     }
   }
 
@@ -294,19 +226,17 @@ class EarlierRulesTest {
     "snapshot-between-two-of-a-batch, rsm.RsmTest, TestContractSnapshotIndex4C",
     "saved-lines-end-anywhere, raft.TortureTest, TestTorturePersistence3C"
   })
-  @MoreOf("RunsTest.wrongSolutionsKeepTheirVerdicts")
-  void aStepThatEarlierRulesLackCatchesItsBugWithEachSeed(
-      String mutant, String testClass, String test) {
+  @MoreOf("theGuaranteesFailARun")
+  void aDedicatedStepCatchesItsBugWithEachSeed(String mutant, String testClass, String test) {
     Path classes = Catalog.mutant(mutant).compile();
 
-    assertThat(run(classes, testClass, test, Rules.V1_5_0).kind()).isEqualTo(Kind.PASSED);
     try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), testClass)) {
       assertThat(List.of(1, 2, 3, 4)).allMatch(seed -> worker.run(test, seed).isFailure());
     }
   }
 
-  private static TaskResult run(Path classes, String testClass, String test, Rules rules) {
-    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), testClass, rules)) {
+  private static TaskResult run(Path classes, String testClass, String test) {
+    try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), testClass)) {
       return worker.run(test, 1);
     }
   }

@@ -6,30 +6,24 @@ import java.util.List;
 import java.util.OptionalInt;
 import labkit.advice.Habits;
 import labkit.events.Violation;
-import labkit.rules.Rules;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 
-/**
- * Violations aim faults, so the monitors must read a run as each release did. The frozen hashes
- * cannot show that, because the reference's messages have none of these shapes.
- */
-class EarlierRulesMonitorsTest {
+/** How the monitors read an InstallSnapshot whose shape differs from the reference's. */
+class SnapshotFormatsTest {
 
   @Test
-  void aNestedSnapshotPositionIsReadOnlyUnderTheNewerRules() {
+  void aNestedSnapshotPositionIsRead() {
     SyntheticRun run = voteAfter("{'term':1,'snapshot':{'end':{'index':2,'term':1}}}");
 
-    assertThat(headlines(run, Rules.V1_3_0)).noneMatch(it -> it.contains("snapshot"));
-    assertThat(headlines(run, Rules.V1_4_0)).anyMatch(it -> it.contains("snapshot"));
+    assertThat(headlines(run)).anyMatch(it -> it.contains("snapshot"));
   }
 
   @Test
-  void anUnreadableSnapshotExcusesAVoteOnlyUnderTheNewerRules() {
+  void anUnreadableSnapshotExcusesAVote() {
     SyntheticRun run = voteAfter("{'term':1,'image':'AAEC'}");
 
-    assertThat(headlines(run, Rules.V1_3_0)).isNotEmpty();
-    assertThat(headlines(run, Rules.V1_4_0)).isEmpty();
+    assertThat(headlines(run)).isEmpty();
   }
 
   /** S1 has three entries, receives this snapshot, and then votes for a server that has two. */
@@ -42,10 +36,9 @@ class EarlierRulesMonitorsTest {
     return run.requestVote(2, 1, 2, 2).vote(1, 2).arrive();
   }
 
-  private static List<String> headlines(SyntheticRun run, Rules rules) {
+  private static List<String> headlines(SyntheticRun run) {
     GuardedMonitors monitors =
         new GuardedMonitors(
-            rules,
             _ -> new Habits(OptionalInt::empty),
             note -> {
               throw new AssertionError(note);
