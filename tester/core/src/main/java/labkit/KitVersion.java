@@ -1,7 +1,5 @@
 package labkit;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The kit's version number, such as {@code 2.0.1}, which the build copies from pom.xml. A patch
  * release only fixes bugs and unfair tests, so the first two numbers identify the tests.
@@ -21,12 +19,8 @@ public final class KitVersion {
     return testsOf(NUMBER);
   }
 
-  /** False for null, which stands for a version that did not record its number. */
-  public static boolean hasSameTestsAs(@Nullable String version) {
-    return version != null && testsOf(version).equals(ofTests());
-  }
-
-  private static String testsOf(String version) {
+  /** The same for any version. */
+  public static String testsOf(String version) {
     return version.replaceFirst("^(\\d+\\.\\d+).*", "$1.0");
   }
 }

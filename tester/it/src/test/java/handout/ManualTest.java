@@ -36,8 +36,7 @@ class ManualTest {
   @Test
   void everyLinkResolves() throws IOException {
     List<Path> pages = new ArrayList<>(pages());
-    pages.addAll(
-        List.of(README, Path.of("CONTRIBUTING.md"), Path.of("src/test/fixtures/RELEASES.md")));
+    pages.addAll(List.of(README, Path.of("CONTRIBUTING.md"), Path.of("CHANGELOG.md")));
     List<String> broken = new ArrayList<>();
     for (Path page : pages) {
       broken.addAll(DocLinks.brokenLinks(page));

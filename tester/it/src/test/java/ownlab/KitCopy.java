@@ -8,7 +8,7 @@ import labkit.runner.ShellCommand;
 public record KitCopy(Path folder) {
 
   private static final String SOURCES =
-      ".mvn LICENSE Makefile README.md build docs lab mvnw pom.xml scripts src tester";
+      ".mvn CHANGELOG.md LICENSE Makefile README.md build docs lab mvnw pom.xml scripts src tester";
   private static final String BUILT =
       "target/kit.* target/*.jar* target/modules/*/classes $(ls -d target/grader/test* 2>/dev/null)";
 

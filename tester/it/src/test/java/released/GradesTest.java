@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * This grader recomputes a released grader's results byte for byte. Only the HTML pages may differ.
- */
+/** Results that any release stored keep their points, and are never mixed with this kit's. */
 @Tag("long")
 class GradesTest {
 

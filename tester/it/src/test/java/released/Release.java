@@ -43,7 +43,7 @@ public record Release(Path folder) {
   static final Path PROGRAMS = ARCHIVES.resolveSibling("released-programs");
 
   static final String ZIP = ".zip";
-  private static final Path UNPACKED = Path.of("target", "releases");
+  private static final Path UNPACKED = Path.of("target", "released");
 
   public static Stream<Release> all() {
     return sortedEntries(ARCHIVES).stream().map(zip -> unpacked(zip, UNPACKED));

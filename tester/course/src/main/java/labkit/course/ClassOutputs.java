@@ -13,11 +13,13 @@ import labkit.course.reports.Exports;
 import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
 import labkit.grader.GitIgnore;
-import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
+import labkit.grader.StoredGrades;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 
@@ -29,7 +31,9 @@ record ClassOutputs(ResultsFolder results) {
     Exports.write(Exports.Format.CSV, results.path());
     Exports.refreshExcelTables(results.path());
     ClassReport.write(
-        results.path(), testList, unknownIdNotes(results.readPlan(testList), List.of()));
+        results.path(),
+        testList,
+        unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
   }
 
   /**
@@ -57,27 +61,32 @@ record ClassOutputs(ResultsFolder results) {
 
   /** Recomputes every stored result, and returns the exit status. */
   int recomputeAll(TestList testList) throws IOException {
-    ResultCalculator calculator = ResultCalculator.forStoredRuns(results, testList);
-    unknownIdNotes(calculator.scorer().plan(), List.of()).forEach(System.err::println);
+    StoredGrades grades = StoredGrades.open(results, testList);
+    unknownIdNotes(grades.plan(), List.of()).forEach(System.err::println);
     List<String> ids = results.ids();
     GradingSummary summary = new GradingSummary();
     summary.expect(ids.size());
     // Compute everything before writing anything, since a newer kit's journal format throws.
     List<SubmissionResult> all = new ArrayList<>();
     for (String id : ids) {
-      Optional<IntakeFile> intake = IntakeFile.read(results.submissionFolder(id));
+      Path row = results.submissionFolder(id);
+      Optional<IntakeFile> intake = IntakeFile.read(row);
       if (intake.isPresent()) {
-        all.add(calculator.compute(intake.get()));
-      } else if (Files.notExists(results.submissionFolder(id).resolve(IntakeFile.NAME))) {
+        try {
+          all.add(DecisionFile.apply(row, intake.get(), grades.earned(intake.get())));
+        } catch (StoredGrades.UnavailableException e) {
+          System.err.println(e.getMessage());
+        }
+      } else if (Files.notExists(row.resolve(IntakeFile.NAME))) {
         System.err.println(id + ": compiling it has not finished; rerun the grader to resume");
       } else {
         System.err.println(id + ": intake.json is corrupt; regrade this submission");
       }
     }
     new EditGuard(results).checkReportsAnd(ids);
-    calculator.flagOutdatedGrades(ids);
+    grades.adoptPlan(ids);
     for (SubmissionResult result : all) {
-      for (String problem : calculator.write(result)) {
+      for (String problem : grades.write(result)) {
         System.err.println(result.id() + ": " + problem);
       }
       summary.add(result);

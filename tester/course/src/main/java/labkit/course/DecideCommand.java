@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.UsageException;
-import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
+import labkit.grader.StoredGrades;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PlainText;
@@ -67,8 +67,14 @@ final class DecideCommand extends GraderCommand.Subcommand {
             .orElseThrow(
                 () -> new UsageException(id + ": intake.json is corrupt; regrade this submission"));
     TestList testList = TestList.read(project());
-    ResultCalculator calculator = ResultCalculator.forStoredRuns(results, testList);
-    Optional<DecisionFile> decision = parseDecision(intake, calculator.compute(intake));
+    StoredGrades grades = StoredGrades.open(results, testList);
+    SubmissionResult earned;
+    try {
+      earned = grades.earned(intake);
+    } catch (StoredGrades.UnavailableException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+    Optional<DecisionFile> decision = parseDecision(intake, earned);
     if (isRemoval && Files.notExists(folder.resolve(DecisionFile.NAME))) {
       throw new UsageException(id + " has no decision to remove");
     }
@@ -83,8 +89,8 @@ final class DecideCommand extends GraderCommand.Subcommand {
     } else {
       Files.delete(folder.resolve(DecisionFile.NAME));
     }
-    SubmissionResult result = calculator.compute(intake);
-    calculator.write(result);
+    SubmissionResult result = DecisionFile.apply(folder, intake, earned);
+    grades.write(result);
     results.log(GradingSummary.lineFor(result));
     new ClassOutputs(results).writeReports(testList);
     System.out.println(GradingSummary.lineFor(result));

@@ -45,7 +45,7 @@ record PendingGrades(GradingSettings settings) {
       if (note.isPresent()) {
         results.announce(note.get());
       }
-      calculator.flagOutdatedGrades(List.of(submission.id()));
+      calculator.adoptPlan(List.of(submission.id()));
       SubmissionResult result = calculator.compute(currentIntake(submission));
       calculator.write(result);
       if (result.status() == Status.INCOMPLETE) {

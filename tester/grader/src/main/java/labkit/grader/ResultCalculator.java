@@ -6,14 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import labkit.KitVersion;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.DecisionFile;
-import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.SubmissionResult;
@@ -25,11 +22,12 @@ import labkit.grader.grades.TestList;
  * outcome of compiling it), its journal of runs, its audit (reruns in separate processes, which
  * check that its servers share no memory), and any decision by the instructor.
  */
-public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
+public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) implements StoredGrades {
 
-  /** For a folder's own plan. The results keep the version of the kit that made the runs. */
+  /** For a folder's own plan. Throws unless its runs were made with this kit's tests. */
   public static ResultCalculator forStoredRuns(ResultsFolder folder, TestList testList)
       throws IOException {
+    folder.requireCurrentTests("");
     ResultsFolder.Metadata stored = folder.readMetadata();
     Plan plan = folder.readPlan(testList);
     return new ResultCalculator(
@@ -37,17 +35,18 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
         folder);
   }
 
-  public SubmissionResult compute(IntakeFile intake) throws IOException {
-    Audits audits = audits(intake);
-    SubmissionResult audited =
-        wasFinishedByAnotherKit(intake.id()) ? audits.applyFindingsSoFar() : audits.apply();
-    return DecisionFile.apply(resultsFolder.submissionFolder(intake.id()), intake, audited);
+  @Override
+  public Plan plan() {
+    return scorer.plan();
   }
 
-  /** This kit cannot add to another version's audit, so its grade stands and gaps are reported. */
-  private boolean wasFinishedByAnotherKit(String id) throws IOException {
-    return !KitVersion.number().equals(scorer.kitVersion())
-        && storedResult(id).filter(stored -> stored.status() == Status.INCOMPLETE).isEmpty();
+  @Override
+  public SubmissionResult earned(IntakeFile intake) throws IOException {
+    return audits(intake).apply();
+  }
+
+  public SubmissionResult compute(IntakeFile intake) throws IOException {
+    return DecisionFile.apply(resultsFolder.submissionFolder(intake.id()), intake, earned(intake));
   }
 
   Audits audits(IntakeFile intake) throws IOException {
@@ -76,10 +75,11 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
    * Flags any of these grades that were computed with a different plan. Those grades remain in
    * effect until the runs for the current plan have finished.
    */
-  public void flagOutdatedGrades(Collection<String> ids) throws IOException {
+  @Override
+  public void adoptPlan(Collection<String> ids) throws IOException {
     for (String id : ids) {
       if (hasOutdatedGrade(id)) {
-        store(storedGrade(id).orElseThrow().asOutdated());
+        resultsFolder.store(storedGrade(id).orElseThrow().asOutdated());
       }
     }
   }
@@ -90,11 +90,12 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
    *
    * @return messages about corrupt journal lines, if the result is incomplete
    */
+  @Override
   public List<String> write(SubmissionResult result) throws IOException {
     String id = result.id();
     recordWaivedTests(id);
     if (result.status() != Status.INCOMPLETE) {
-      store(result);
+      resultsFolder.store(result);
       return List.of();
     }
     List<String> problems = new ArrayList<>(journal(id, result.submissionHash()).corruptLines());
@@ -103,24 +104,13 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     if (grade.isPresent() && !problems.isEmpty()) {
       problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
     } else if (grade.isEmpty() || !grade.get().isOutdated()) {
-      store(result);
+      resultsFolder.store(result);
     }
     return problems;
   }
 
   public boolean hasOutdatedGrade(String id) throws IOException {
     return storedGrade(id).filter(it -> !it.plan().hash().equals(scorer.plan().hash())).isPresent();
-  }
-
-  /** Exports of an earlier result would be mistaken for this one's. */
-  private void store(SubmissionResult result) throws IOException {
-    Path folder = resultsFolder.submissionFolder(result.id());
-    Optional<SubmissionResult> before = storedResult(result.id());
-    if (before.filter(it -> it.withoutCost().equals(result.withoutCost())).isEmpty()
-        || ReplaysFile.mayQuoteReference(folder, result)) {
-      ExportFiles.deleteIn(folder);
-    }
-    result.write(folder);
   }
 
   /** The stored result; empty unless it is readable and has the status GRADED. */

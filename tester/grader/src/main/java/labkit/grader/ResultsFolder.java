@@ -13,6 +13,7 @@ import labkit.UsageException;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.DecisionFile;
+import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
@@ -27,6 +28,7 @@ import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
+import labkit.grader.grades.TestVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,10 @@ public record ResultsFolder(Path path) {
 
     public Metadata(String kitHash, String keyHash) {
       this(kitHash, keyHash, KitVersion.number(), Runtime.version().toString());
+    }
+
+    public TestVersion testVersion() {
+      return new TestVersion(kitVersion);
     }
 
     public boolean hasSameKitAndKey(Metadata other) {
@@ -104,6 +110,31 @@ public record ResultsFolder(Path path) {
     RunJournal.read(submissionFolder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
   }
 
+  /**
+   * Throws if the folder has grades from other tests than this kit's. Commands call this before
+   * they run or score anything, so that two versions' grades are never mixed, and none is replaced.
+   *
+   * @param alternative what else the user can do, starting with ", or"; may be empty
+   */
+  public void requireCurrentTests(String alternative) throws IOException {
+    Optional<TestVersion> other =
+        tryReadMetadata().map(Metadata::testVersion).filter(it -> !it.isCurrent());
+    if (other.isPresent()) {
+      throw new UsageException(
+          "%s was graded with %s, but this kit has the tests of %s; %s to run this command%s"
+              .formatted(
+                  path, other.get(), TestVersion.CURRENT, other.get().howToGet(), alternative));
+    }
+    for (Path row : subfolders(path)) { // it may have been copied from another machine
+      other = SubmissionResult.tryRead(row).map(SubmissionResult::testVersion);
+      if (other.isPresent() && !other.get().isCurrent()) {
+        throw new UsageException(
+            "%s was graded with %s, but this kit has the tests of %s; move it out of %s%s"
+                .formatted(row, other.get(), TestVersion.CURRENT, path, alternative));
+      }
+    }
+  }
+
   public boolean isInitialized() {
     return Files.exists(path.resolve(METADATA));
   }
@@ -136,6 +167,17 @@ public record ResultsFolder(Path path) {
   /** Empty if the file is missing or corrupt. */
   public Optional<Metadata> tryReadMetadata() throws IOException {
     return JsonFile.tryRead(path.resolve(METADATA), Metadata.class);
+  }
+
+  /** Also deletes the exports of an earlier result, which would be mistaken for this one's. */
+  void store(SubmissionResult result) throws IOException {
+    Path folder = submissionFolder(result.id());
+    Optional<SubmissionResult> before = SubmissionResult.tryRead(folder);
+    if (before.filter(it -> it.withoutCost().equals(result.withoutCost())).isEmpty()
+        || ReplaysFile.mayQuoteReference(folder, result)) {
+      ExportFiles.deleteIn(folder);
+    }
+    result.write(folder);
   }
 
   public Path submissionFolder(String id) {

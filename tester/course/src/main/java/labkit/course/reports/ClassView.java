@@ -375,4 +375,15 @@ public final class ClassView {
         link(slowest),
         slowest.cost().cpuSeconds() / 60);
   }
+
+  /** How to get the tests that made these grades, if they are not this kit's; otherwise empty. */
+  public String otherVersion() {
+    return all.results().stream()
+        .map(SubmissionResult::testVersion)
+        .filter(version -> !version.isCurrent())
+        .findFirst()
+        .map(version ->
+            "Graded with %s. To replay a run, first %s.".formatted(version, version.howToGet()))
+        .orElse("");
+  }
 }

@@ -111,7 +111,7 @@ public record PrairieLearnQuestion(Path folder) {
           new GsonBuilder().setPrettyPrinting().serializeNulls().disableHtmlEscaping().create();
       Files.writeString(infoFile(), gson.toJson(info) + "\n");
       System.err.printf(
-          "note: %s now uses the image %s, and its previous version is in %s. Your old image holds the key and the solutions; see docs/instructors/upgrading.md%n",
+          "note: %s now uses the image %s, and its previous version is in %s. Your old image holds the key and the solutions; see CHANGELOG.md%n",
           infoFile(), IMAGE, GraderFiles.BACKUP_FOLDER);
     } else if (!entryPoint.contains(ENTRY_POINT)) {
       System.err.printf("warning: the entrypoint in %s must run %s%n", infoFile(), ENTRY_POINT);

@@ -110,6 +110,12 @@ public final class AuditGaps {
     if (audits.plan().audit() == AuditMode.NONE) {
       return Optional.of(Cause.DISABLED);
     }
+    if (!audits
+        .testList()
+        .has(test.name())) { // renamed or removed since, so only the verdict is known
+      return Optional.of(Cause.EARLIER_GRADE)
+          .filter(_ -> audits.result().audit().verdict() == Audit.Verdict.NOT_RUN);
+    }
     if (audits.isAudited(test)) {
       boolean isLab5 = audits.testList().declaringPackage(test.name()).equals("shardkv");
       return isLab5 ? Optional.of(Cause.SHARED_CLIENT_PROCESS) : Optional.empty();

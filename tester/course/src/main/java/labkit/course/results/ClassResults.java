@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import labkit.UsageException;
 import labkit.grader.ResultsFolder;
+import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
@@ -16,6 +18,7 @@ import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestList;
+import labkit.grader.grades.TestVersion;
 
 /** All students' results, sorted by id, and the submissions that have no readable result. */
 public record ClassResults(
@@ -28,13 +31,18 @@ public record ClassResults(
 
   public record Missing(String id, String reason) {}
 
-  /** Reads a result from each non-hidden subfolder. Absent or corrupt ones count as missing. */
+  /**
+   * Reads a result from each non-hidden subfolder. One that is absent, corrupt or from other tests
+   * than the folder's counts as missing.
+   */
   public static ClassResults read(Path resultsFolder) throws IOException {
     if (!Files.isDirectory(resultsFolder)) {
       throw new NotDirectoryException(resultsFolder.toString());
     }
     List<SubmissionResult> results = new ArrayList<>();
     List<Missing> missing = new ArrayList<>();
+    Optional<TestVersion> version =
+        new ResultsFolder(resultsFolder).tryReadMetadata().map(Metadata::testVersion);
     for (Path folder : ResultsFolder.subfolders(resultsFolder)) {
       String id = folder.getFileName().toString();
       if (id.startsWith(".")) {
@@ -45,7 +53,16 @@ public record ClassResults(
         continue;
       }
       try {
-        results.add(SubmissionResult.read(folder));
+        SubmissionResult result = SubmissionResult.read(folder);
+        if (version.isEmpty() || version.get().isSameAs(result.testVersion())) {
+          results.add(result);
+        } else {
+          missing.add(
+              new Missing(
+                  id,
+                  "this submission was graded with %s, but the class with %s"
+                      .formatted(result.testVersion(), version.get())));
+        }
       } catch (BrokenFileException e) {
         missing.add(new Missing(id, String.valueOf(e.getMessage())));
       }
@@ -53,9 +70,14 @@ public record ClassResults(
     return new ClassResults(resultsFolder, results, missing);
   }
 
-  /** Empty if it is missing or invalid. */
+  /** The plan without the tests that this kit lacks; empty if it is missing or damaged. */
   public Optional<Plan> readPlan(TestList testList) throws IOException {
-    return PlanFile.tryRead(resultsFolder.resolve(PlanFile.NAME), testList);
+    try {
+      return Optional.of(
+          PlanFile.readUnchecked(resultsFolder.resolve(PlanFile.NAME)).keepingTests(testList::has));
+    } catch (UsageException _) {
+      return Optional.empty();
+    }
   }
 
   /** The lab parts, such as 3B, that appear in any result. */

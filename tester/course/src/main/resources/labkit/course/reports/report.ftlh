@@ -32,6 +32,9 @@
 <h1>Class report <#if view.plan()?has_content><bdi class="faint">${view.plan()}</bdi></#if></h1>
 <nav aria-label="Sections"><a href="#tests">Tests</a> <a href="#submissions">Scores</a> <a href="#cost">Cost</a></nav>
 </header>
+<#if view.otherVersion()?has_content>
+<p class="faint">${view.otherVersion()}</p>
+</#if>
 <ul class="card summary">
 <li><b>${summary.submissions}</b> submission<#if summary.submissions != 1>s</#if></li>
 <li><b>${summary.graded}</b> graded</li>

@@ -42,6 +42,10 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
     return notes.stream().filter(note -> note.startsWith(EARLIER_UPLOAD_PREFIX)).findFirst();
   }
 
+  public List<String> waivedTests() {
+    return allowed.stream().filter(Plan::isTestName).toList();
+  }
+
   public AboutFile withWaivedTests(List<String> tests) {
     Stream<String> code = allowed.stream().filter(item -> !Plan.isTestName(item));
     return new AboutFile(id, name, Stream.concat(code, tests.stream()).toList(), notes);

@@ -111,9 +111,9 @@ public record Scorer(
         journal.weakestIsolation().orElse(plan.isolation()),
         status,
         why,
-        status == Status.INCOMPLETE || status == Status.REVIEW
-            ? OptionalDouble.empty()
-            : OptionalDouble.of(Math.min(points, maxPoints)),
+        status.hasPoints()
+            ? OptionalDouble.of(Math.min(points, maxPoints))
+            : OptionalDouble.empty(),
         maxPoints,
         parts,
         tests.stream().map(ScoredTest::result).filter(TestResult::applies).toList(),

@@ -58,7 +58,7 @@ public record SubmissionResult(
   public SubmissionResult {
     Validate.isTrue(!id.isBlank(), "id is empty");
     TestResult.requireValidPoints(points.orElse(0), maxPoints);
-    boolean hasGrade = status != Status.REVIEW && status != Status.INCOMPLETE;
+    boolean hasGrade = status.hasPoints();
     Validate.isTrue(
         points.isPresent() == hasGrade,
         "status is %s, so 'points' must be %s",
@@ -151,6 +151,29 @@ public record SubmissionResult(
         file.reason());
   }
 
+  /**
+   * Undoes {@link #withDecision}, or a review that a decision caused. Leaves the audit unapplied.
+   */
+  public SubmissionResult withoutDecision(IntakeFile intake) {
+    Status before = intake.status();
+    List<String> reasons = intake.why();
+    if (intake.isRunnable() && tests.isEmpty() && skipped.isEmpty()) {
+      before = Status.INCOMPLETE;
+      reasons = List.of("grading has not finished; rerun the grader to resume it");
+    }
+    double total = Scorer.rounded(parts.stream().mapToDouble(PartResult::points).sum());
+    OptionalDouble earned =
+        before.hasPoints() ? OptionalDouble.of(Math.min(total, maxPoints)) : OptionalDouble.empty();
+    SubmissionResult undecided =
+        copyWith(
+            before, reasons, earned, audit, cost, /* newOutdated= */ null, /* newDecision= */ null);
+    return isOutdated() ? undecided.asOutdated() : undecided;
+  }
+
+  public TestVersion testVersion() {
+    return new TestVersion(kitVersion);
+  }
+
   public List<NotedRuns> allNotes() {
     return notes == null ? List.of() : notes;
   }
@@ -218,7 +241,11 @@ public record SubmissionResult(
     /** A person must review the submission before it gets a grade. */
     REVIEW,
     /** Runs are missing, so there is no grade yet. */
-    INCOMPLETE
+    INCOMPLETE;
+
+    boolean hasPoints() {
+      return this != REVIEW && this != INCOMPLETE;
+    }
   }
 
   /**
