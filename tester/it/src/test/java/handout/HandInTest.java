@@ -59,6 +59,21 @@ class HandInTest {
   }
 
   @Test
+  void packsTheSubpackagesThatTheSolutionUses() throws IOException {
+    HandoutCopy handout =
+        handout("hand-in-subpackages")
+            .withSource("kvraft/A.java", "package kvraft; class A { kvraft.store.Table table; }")
+            .withSource("kvraft/store/Table.java", "package kvraft.store; public class Table {}")
+            .withSource("rsm/B.java", "package rsm; class B { rsm.log.index.Slot slot; }")
+            .withSource("rsm/log/index/Slot.java", "package rsm.log.index; public class Slot {}");
+
+    assertThat(handout.run("make lab4").status()).isZero();
+
+    assertThat(Archive.read(handout.folder().resolve("target/handin/lab4.zip"), _ -> true).keySet())
+        .contains("src/main/java/kvraft/store/Table.java", "src/main/java/rsm/log/index/Slot.java");
+  }
+
+  @Test
   void refusesCodeThatBreaksARuleAndKeepsTheZip() throws IOException {
     HandoutCopy handout =
         handout("hand-in-refused")
