@@ -11,9 +11,17 @@ import java.util.regex.Pattern;
 import labkit.serve.Response.Refusal;
 
 /**
- * Parses HTTP/1.1 requests. Section numbers refer to RFC 9112. The JDK's server will not do,
- * because it takes the end of the stream for the end of the headers: a handler cannot tell a PUT
- * that was cut off from one that stores an empty value.
+ * Parses HTTP/1.1 requests. Section numbers refer to RFC 9112. These libraries fail {@code
+ * HttpConformanceTest}:
+ *
+ * <ul>
+ *   <li>The JDK's server takes the end of the stream for the end of the headers, so a handler
+ *       cannot tell a PUT that was cut off from one that stores an empty value.
+ *   <li>Jetty 12.1 may close the connection instead of answering a request that is cut off or too
+ *       large, and answers oversized trailers and chunk extensions with 400. It also rejects keys
+ *       such as {@code ../../a}.
+ *   <li>HttpCore 5.4 accepts malformed chunks, so a PUT could store a corrupted value.
+ * </ul>
  *
  * <p>After a refusal, the next request could start anywhere, so the caller must stop reading.
  */
