@@ -25,7 +25,7 @@ final class StatusClient {
    * What the process on a replica's port has answered. It may belong to another cluster.
    *
    * @param replica whose port it is
-   * @param networkId null if the process runs a version of the kit that has none
+   * @param networkId null if the response has no {@link HttpApi#CLUSTER_HEADER}
    */
   record Answer(int replica, @Nullable String networkId, Status status) {
 
