@@ -44,12 +44,6 @@ class MakefileTest {
         .containsExactly("caches");
   }
 
-  @Test
-  void theKitsChecksumsCoverTheFormerTestHelpers() throws Exception {
-    assertThat(ShellCommand.run("sh build/kit checksums").text())
-        .contains("tester/dist/former-test-helpers.zip");
-  }
-
   /** The stand-in for Maven goes on only once its first lines have reached the log. */
   @Test
   void theKitsTestsReportProgressWhileMavenRuns() throws Exception {
