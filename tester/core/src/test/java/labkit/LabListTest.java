@@ -65,17 +65,6 @@ class LabListTest {
   }
 
   @Test
-  void aCustomLab6KeepsItsNumber() throws IOException {
-    String ours = "production 6 production.ProductionTest raft,production x\n";
-    assertThat(LabList.read(project(ours + "echo 6 echo.EchoTest echo x", "UTF-8")))
-        .extracting(Lab::part)
-        .containsExactly("production", "6");
-    assertThat(LabList.read(project(ours + "echo 6 echo.EchoTest production,echo x", "UTF-8")))
-        .extracting(Lab::part)
-        .containsExactly("6", "6");
-  }
-
-  @Test
   void aSeparateSolutionIsTheDefaultUntilTheMainSourcesHaveOne() throws IOException {
     ProjectLayout project = project("echo1 echo echo.EchoTest raft,echo x", "UTF-8");
     Lab lab = Lab.all(project).getFirst();

@@ -1,5 +1,7 @@
 package labkit.course;
 
+import java.nio.file.Path;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
