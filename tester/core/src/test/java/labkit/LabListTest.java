@@ -54,6 +54,7 @@ class LabListTest {
           b b b.BTest raft, b a space      ; not raft,
           b:1 b b.BTest b a colon          ; b:1
           all b b.BTest b a command        ; the kit's commands
+          serve b b.BTest b a command      ; the kit's commands
           echo1 b b.BTest b the same name  ; also defines echo1
           """)
   void namesTheLineThatIsMalformed(String line, String problem) throws IOException {

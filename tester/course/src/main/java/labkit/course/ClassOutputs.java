@@ -1,9 +1,8 @@
 package labkit.course;
 
-import java.nio.file.Path;
-
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,6 @@ package labkit.course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import labkit.grader.grades.TestList;
  * @param otherIds the submissions in the folder that are not being regraded and keep their grades
  * @param droppedIds the students who no longer have a submission
  * @param otherBatchIds the students of other batches, who stay unless the plan, kit or key changes
- * @param supersededIds extra rows that earlier kits created for students who are being regraded
  * @param isLateBatch whether the other submissions were missing, rather than left out on request
  */
 record EarlierGrading(
@@ -41,7 +39,6 @@ record EarlierGrading(
     List<String> otherIds,
     List<String> droppedIds,
     List<String> otherBatchIds,
-    List<String> supersededIds,
     boolean isLateBatch) {
 
   /** For grading some of a batch's submissions, which leaves all other rows alone. */
@@ -51,7 +48,7 @@ record EarlierGrading(
     owners.keySet().retainAll(ids);
     List<String> others = resultsFolder.ids().stream().filter(id -> !ids.contains(id)).toList();
     return new EarlierGrading(
-        resultsFolder, owners, others, List.of(), List.of(), List.of(), /* isLateBatch= */ false);
+        resultsFolder, owners, others, List.of(), List.of(), /* isLateBatch= */ false);
   }
 
   /**
@@ -60,9 +57,7 @@ record EarlierGrading(
    */
   static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch, Path source)
       throws IOException {
-    List<String> before = new ArrayList<>(resultsFolder.ids());
-    List<String> superseded = before.stream().filter(batch.supersededRows()::contains).toList();
-    before.removeAll(superseded);
+    List<String> before = resultsFolder.ids();
     List<String> missing = before.stream().filter(id -> !batch.owners().containsKey(id)).toList();
     // Students who left and are back count as present.
     Set<String> stored = new Enrollment(resultsFolder).roster().folders().keySet();
@@ -72,22 +67,10 @@ record EarlierGrading(
           BatchReader.rowsOfOtherBatches(source, resultsFolder.path(), batch, missing);
       List<String> dropped = missing.stream().filter(id -> !elsewhere.contains(id)).toList();
       return new EarlierGrading(
-          resultsFolder,
-          batch.owners(),
-          List.of(),
-          dropped,
-          elsewhere,
-          superseded,
-          /* isLateBatch= */ false);
+          resultsFolder, batch.owners(), List.of(), dropped, elsewhere, /* isLateBatch= */ false);
     }
     return new EarlierGrading(
-        resultsFolder,
-        batch.owners(),
-        missing,
-        List.of(),
-        List.of(),
-        superseded,
-        /* isLateBatch= */ true);
+        resultsFolder, batch.owners(), missing, List.of(), List.of(), /* isLateBatch= */ true);
   }
 
   /**
@@ -114,7 +97,7 @@ record EarlierGrading(
     }
     new Enrollment(resultsFolder).enroll(owners);
     setAside(droppedIds, "they have no submission");
-    setAside(supersededIds, "their students now have one row each");
+
     if (!keepsOtherBatches) {
       setAside(otherBatchIds, "their batch has yet to be graded with the new plan, kit or key");
     }

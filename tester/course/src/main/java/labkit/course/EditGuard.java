@@ -144,7 +144,6 @@ record EditGuard(ResultsFolder results) {
         List.of(SubmissionResult.NAME, SubmissionLink.FEEDBACK_PAGE, ExportFiles.FOLDER)) {
       files.adopt(row.resolve(name));
     }
-    files.adopt(new StoredCode(row).formerSources());
   }
 
   private static String hashOf(Path sources) throws IOException {

@@ -7,9 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import labkit.course.intake.Roster;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.RosterFile;
@@ -26,12 +24,9 @@ record Enrollment(ResultsFolder results) {
   private static final String COPY_SEPARATOR = "~";
 
   Roster roster() throws IOException {
-    Map<String, Path> all = rowFolders();
-    Set<String> setAside = new TreeSet<>(all.keySet());
-    setAside.removeAll(rowsIn(results.path()).keySet());
     Comparator<String> order =
         ignoresCase() ? String.CASE_INSENSITIVE_ORDER : Comparator.naturalOrder();
-    return new Roster(RosterFile.read(results.path()).rows(), all, setAside, order);
+    return new Roster(RosterFile.read(results.path()).rows(), rowFolders(), order);
   }
 
   /** Each row's folder, including the rows that were set aside. */

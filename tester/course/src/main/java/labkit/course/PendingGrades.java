@@ -60,7 +60,7 @@ record PendingGrades(GradingSettings settings) {
     Path row = Files.createDirectories(settings.resultsFolder().submissionFolder(submission.id()));
     Path inputsFile = row.resolve(ResultsFolder.INPUTS);
     String inputs = hashInputs(submission) + "\n";
-    // Another grader, such as an older kit, may have written the intake since.
+    // Another grader may have written the intake since.
     Optional<IntakeFile> stored =
         IntakeFile.read(row)
             .filter(it -> it.submissionHash().equals(submission.hash()))

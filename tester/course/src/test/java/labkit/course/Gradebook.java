@@ -82,7 +82,7 @@ final class Gradebook {
     return Batches.readAll(CURRENT, source, Lab.all(CURRENT));
   }
 
-  /** Writes the files of one row. Like an earlier kit, this does not record whose row it is. */
+  /** Writes the files of one row. This does not record whose row it is. */
   void store(String row, Submission submission) throws IOException {
     Path folder = out.submissionFolder(row);
     TestArchives.put(folder, "src", submission.files());

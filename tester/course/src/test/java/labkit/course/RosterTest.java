@@ -10,18 +10,13 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import labkit.ProjectLayout;
 import labkit.course.intake.Roster;
 import labkit.grader.GoldenEntries;
-import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.grades.TestList;
-import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.TestArchives;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,33 +26,14 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Students keep their rows from one batch to the next, and from earlier kits. */
+/** Students keep their rows from one batch to the next. */
 @ResourceLock(Resources.SYSTEM_ERR)
 class RosterTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("identity-notes");
 
   private static final String ATTEMPT = "_attempt_2026-11-02-10-11-12_lab3.zip";
-
-  /** The IDs that release b9469a46 gave these uploads when they came in one export. */
-  private static final Map<String, String> RELEASED_IDS =
-      Map.ofEntries(
-          entry("8-77 - Ann Lee - Nov 2, 2026 1011 AM - lab3.zip", "Ann_Lee_8"),
-          entry("Doe Jane_7_assignsubmission_file_lab3.zip", "Doe_Jane_7"),
-          entry("Müller, Ada.zip", "Muller_Ada-60285aa8"),
-          entry("ada.zip", "ada"),
-          entry("anon_x2Ya9_67890_lab3.zip", "anon_x2Ya9-6d6e35cf"),
-          entry("anon_x2ya9_67891_lab3.zip", "anon_x2ya9-9892143a"),
-          entry("Lab_3_bob" + ATTEMPT, "bob"),
-          entry("cs_101_2026_eve.zip", "cs_101"),
-          entry("Lab3_cyd" + ATTEMPT, "cyd"),
-          entry("Lab3_m_doe" + ATTEMPT, "doe-a4a2fbd8"),
-          entry("Lab3_j_doe" + ATTEMPT, "doe-a6b31bcf"),
-          entry("doejane_LATE_10101_67892_lab3.zip", "doejane_10101"),
-          entry("Lab3_a_lee" + ATTEMPT, "lee"),
-          entry("team_12_10102_67893_lab3.zip", "team_12"));
 
   @TempDir private Path folder;
 
@@ -128,8 +104,7 @@ class RosterTest {
   @Test
   void avoidsAFolderThatACaseInsensitiveFileSystemWouldShare() throws IOException {
     Roster roster =
-        new Roster(
-            Map.of("Ada", new Owner("Ada", "")), Map.of(), Set.of(), String.CASE_INSENSITIVE_ORDER);
+        new Roster(Map.of("Ada", new Owner("Ada", "")), Map.of(), String.CASE_INSENSITIVE_ORDER);
     Path export = export("class.zip", Map.of("Ada.zip", 1, "ada.zip", 2));
 
     assertThat(roster.assign(ProjectLayout.CURRENT, export).rows())
@@ -246,8 +221,6 @@ class RosterTest {
     assertThat(gradebook.points()).containsOnlyKeys("ada", "bob", "zed");
   }
 
-  // ---- Results from earlier kits
-
   @ParameterizedTest
   @CsvSource({
     "Lab3_j_doe" + ATTEMPT + ", doe, j_doe",
@@ -267,90 +240,13 @@ class RosterTest {
     assertThat(gradebook.points()).containsEntry(id, 9);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "class, doe_123_500001_65840_lab3.zip, doe_123_500001",
-    "class.zip, doe_123_20450112_lab3.zip, doe_123_20450112_lab3",
-  })
-  void keepsARecordedRowWhoseNameWasMisread(String source, String upload, String row)
-      throws IOException {
-    Path export = export(source, Map.of(upload, 9));
-    storeUnrecorded(export, Map.of(row, 9));
-    new RosterFile(Map.of(row, new Owner(row, ""))).write(folder.resolve("out"));
-
-    gradebook.grade(export);
-    gradebook.grade(export("late", Map.of("doe_LATE_123_30000000_lab3.zip", 5)));
-
-    assertThat(gradebook.points()).containsOnly(entry(row, 5));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"class", "class.zip"})
-  void resumesAReleasedGradingInTheSameRows(String source) throws IOException {
-    Map<String, Integer> pointsByUpload = new HashMap<>();
-    Map<String, Integer> pointsByRow = new TreeMap<>();
-    RELEASED_IDS.forEach((upload, row) -> {
-      pointsByUpload.put(upload, pointsByUpload.size());
-      pointsByRow.put(row, pointsByRow.size());
-    });
-    Path export = export(source, pointsByUpload);
-    storeUnrecorded(export, pointsByRow);
-
-    assertThat(gradebook.grade(export)).noneMatch(note -> note.contains("replacing"));
-    assertThat(gradebook.points()).isEqualTo(pointsByRow);
-
-    // The rows stay the same when everyone resubmits, too.
-    pointsByUpload.replaceAll((_, points) -> points + 50);
-    pointsByRow.replaceAll((_, points) -> points + 50);
-    gradebook.grade(export("new-" + source, pointsByUpload));
-    assertThat(gradebook.points()).isEqualTo(pointsByRow);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"class, m_doe", "class.zip, m_doe", "class, doe"})
-  void nobodyElseInheritsAShortenedUsername(String source, String user) throws IOException {
-    Path export = export(source, Map.of("Lab3_j_doe" + ATTEMPT, 9));
-    storeUnrecorded(export, Map.of("doe", 9));
-
-    assertThat(gradebook.grade(export("late", Map.of("Lab3_" + user + ATTEMPT, 1)))).isEmpty();
-    gradebook.grade(export("all", Map.of("Lab3_j_doe" + ATTEMPT, 9, "Lab3_" + user + ATTEMPT, 1)));
-
-    assertThat(gradebook.points()).hasSize(2).containsEntry("doe", 9).containsValue(1);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "李伟/Raft.java, _-5ed4d58e",
-    "doejane_12345_67890_lab3.zip, doejane_12345_67890_lab3",
-    "'Mu\u0308ller, Ada/Raft.java', Muller_Ada-97a5334a",
-    "ada/Raft.java, late",
-  })
-  void keepsTheIdsOfEvenEarlierSchemes(String upload, String row) throws IOException {
-    Path export = export("late.zip", Map.of(upload, 9));
-    storeUnrecorded(export, Map.of(row, 9));
-    gradebook.grade(export);
-    assertThat(gradebook.points()).containsOnly(entry(row, 9));
-  }
-
-  /** In non-UTF-8 locales, earlier kits gave all two-character Chinese names the same ID. */
   @Test
-  void aContestedRowGoesToTheStudentWhoseFilesItHolds() throws IOException {
-    Path export = export("class.zip", Map.of("李伟.zip", 1, "王芳.zip", 2));
-    storeUnrecorded(export, Map.of("_-466ce82f", 2));
-    gradebook.grade(export);
-    assertThat(gradebook.points()).hasSize(2).containsEntry("_-466ce82f", 2);
-  }
+  void adoptsARowThatWasCopiedFromAnotherMachine() throws IOException {
+    Path export = export("class", Map.of("Lab3_j_doe" + ATTEMPT, 9));
+    gradebook.store("j_doe", Gradebook.read(export).getFirst());
 
-  /** A Canvas group upload used to turn each of a student's files into a row. */
-  @Test
-  void mergesTheRowsOfSingleFiles() throws IOException {
-    List<String> files = List.of("lee_10103_70001_Raft.java", "lee_10103_70002_Log.java");
-    Path export = export("class", Map.of(files.getFirst(), 9, files.getLast(), 9));
-    for (String row : files) {
-      gradebook.store(row, Gradebook.read(export).getFirst());
-    }
-    gradebook.grade(export);
-    assertThat(gradebook.points()).containsOnly(entry("lee_10103", 9));
+    assertThat(gradebook.grade(export)).isEmpty();
+    assertThat(gradebook.points()).containsOnly(entry("j_doe", 9));
   }
 
   // ---- Helpers
@@ -372,14 +268,5 @@ class RosterTest {
   private Path touch(Path path) throws IOException {
     TestArchives.setTimes(path, FileTime.from(++day, TimeUnit.DAYS));
     return path;
-  }
-
-  /** Stores each submission in the row that has its points, as an earlier kit would have. */
-  private void storeUnrecorded(Path export, Map<String, Integer> pointsByRow) throws IOException {
-    Map<Integer, Submission> byPoints = new HashMap<>();
-    Gradebook.read(export).forEach(each -> byPoints.put(Gradebook.pointsOf(each), each));
-    for (Map.Entry<String, Integer> row : pointsByRow.entrySet()) {
-      gradebook.store(row.getKey(), Objects.requireNonNull(byPoints.get(row.getValue())));
-    }
   }
 }

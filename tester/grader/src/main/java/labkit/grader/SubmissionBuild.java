@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import labkit.files.GeneratedFolder;
 import labkit.grader.compilation.StoredCode;
@@ -67,13 +66,10 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
     }
     Path row = folder();
     Map<Path, byte[]> sources = sourceFiles();
-    StoredCode code = new StoredCode(row);
-    for (Path copy : List.of(code.sources(), code.formerSources())) {
-      for (Path file : new GraderFiles(row).editsIn(copy)) {
-        byte[] next = sources.get(file);
-        if (next == null || !isCopyOf(next, file, row)) {
-          throw GraderFiles.refusal(file);
-        }
+    for (Path file : new GraderFiles(row).editsIn(new StoredCode(row).sources())) {
+      byte[] next = sources.get(file);
+      if (next == null || !isCopyOf(next, file, row)) {
+        throw GraderFiles.refusal(file);
       }
     }
   }

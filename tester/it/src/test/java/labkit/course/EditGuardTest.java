@@ -28,7 +28,6 @@ class EditGuardTest extends StoredResultsTestBase {
     "ada/feedback/index.html, run merge reveal",
     "ada/result.json, run merge",
     "ada/src/raft/Raft.java, run",
-    "ada/src-given/notes.txt, run",
     ".slurm/submit.sh, slurm"
   })
   void refusesToReplaceAnEditedFile(String name, String commands) throws Exception {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.UsageException;
@@ -98,7 +97,7 @@ class RegradingTest {
   }
 
   private static Batch batch(String... ids) {
-    Batch batch = new Batch(new TreeMap<>(), new TreeSet<>());
+    Batch batch = new Batch(new TreeMap<>());
     Stream.of(ids).forEach(id -> batch.owners().put(id, new Owner(id, "")));
     return batch;
   }

@@ -18,6 +18,7 @@ import labkit.grader.submissions.Lms;
 
 /**
  * The IDs under which earlier kits may have stored a student's results, most recent scheme first.
+ * They match such results to a gradebook, and find a waiver that has outlived its ID.
  *
  * @param exclusive IDs that no other student can have had
  * @param shared IDs that other students may have had as well, such as {@code doe} for the

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -172,7 +171,7 @@ class UploadAccountingTest {
   /** Grades the batches into a new folder, and returns whether the student gets a grade. */
   private boolean check(Path... batches) throws IOException {
     Path out = Files.createTempDirectory(folder, "out");
-    Roster roster = new Roster(Map.of(), Map.of(), Set.of(), Comparator.naturalOrder());
+    Roster roster = new Roster(Map.of(), Map.of(), Comparator.naturalOrder());
     List<Submission> read = new ArrayList<>();
     for (Path source : batches) {
       Batch batch = roster.assign(CURRENT, source);
