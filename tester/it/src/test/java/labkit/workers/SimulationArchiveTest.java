@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.lang.invoke.MethodType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,10 +63,6 @@ class SimulationArchiveTest {
               });
       lines.forEach(System.out::println);
       System.out.println("failure: " + outcome.failure());
-      boolean areDistinct =
-          MethodType.methodType(Long.class).hashCode()
-              != MethodType.methodType(String.class).hashCode();
-      System.out.println("method types have distinct hashes: " + areDistinct);
     }
 
     private Probe() {}
@@ -95,11 +90,6 @@ class SimulationArchiveTest {
 
     assertThat(probe(List.of("-XX:SharedArchiveFile=" + damaged, "-Xlog:disable")))
         .isEqualTo(withoutArchive);
-  }
-
-  @Test
-  void linkingALambdaNeedNotSearchEveryMethodType() {
-    assertThat(withoutArchive).contains("method types have distinct hashes: true");
   }
 
   private static String probe(List<String> options) throws IOException, InterruptedException {

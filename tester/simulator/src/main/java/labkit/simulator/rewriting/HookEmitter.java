@@ -35,7 +35,6 @@ import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
-import labkit.simulator.hooks.MethodTypeHashes;
 import labkit.simulator.hooks.ObjectHooks;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.hooks.StaticFieldHooks;
@@ -60,7 +59,6 @@ public final class HookEmitter {
           InitializerHooks.class,
           MapHooks.class,
           MessageHooks.class,
-          MethodTypeHashes.class,
           ObjectHooks.class,
           RandomHooks.class,
           StaticFieldHooks.class,

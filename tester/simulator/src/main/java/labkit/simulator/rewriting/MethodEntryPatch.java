@@ -50,7 +50,6 @@ record MethodEntryPatch(CodeBuilder code, String name, MethodTypeDesc type) {
       case "java/lang/VirtualThread.parkOnCarrierThread" -> emitHook("onPinned", 0);
       case "java/lang/VirtualThread.toString" -> emitHook("describeThread", 0);
       case "java/lang/Thread$ThreadIdentifiers.next" -> emitHook("nextThreadId", 0);
-      case "java/lang/invoke/MethodType.hashCode" -> emitHook("hashOfMethodType", 0);
       case "java/util/Random.seedUniquifier" -> emitHook("randomLong", 0);
       case "java/security/SecureRandom.nextBytes" -> emitHook("tryFill", 1);
       case "java/security/SecureRandom.generateSeed" -> emitHook("randomBytes", 1);
