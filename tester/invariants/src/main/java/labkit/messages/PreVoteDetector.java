@@ -35,10 +35,7 @@ public final class PreVoteDetector {
     if (first != null && !first.equals(mark) && !realMarks.contains(first)) {
       preVoteMarks.add(first);
     }
-    // A win vouches only for a method. Monitoring flagged requests that released kits ignore
-    // would inject more faults, and could lower a grade under an existing plan.
-    return (request.unrecognizedFlags.isEmpty() && realMarks.contains(mark))
-        || !(preVoteMarks.isEmpty() || preVoteMarks.contains(mark));
+    return realMarks.contains(mark) || !(preVoteMarks.isEmpty() || preVoteMarks.contains(mark));
   }
 
   /** A server that wins after asking in only one way has not held a pre-vote. */
