@@ -90,7 +90,6 @@ public final class ExplorationActions implements ScriptPlay.Performer {
     this.network = network.scripted;
     this.servers = servers.scripted;
     this.lab = lab;
-    this.network.messageKinds.assumesOneWayReplies = script.has(ExpectRecovery.class);
     int point = script.setting(StallPoint.class).map(StallPoint::number).orElse(Scenario.NO_STALL);
     stall = script.has(AllowStall.class) ? ThreadStall.install(packages, point, run::step) : null;
   }

@@ -44,12 +44,6 @@ public final class MessageKinds {
   /** Assumed to be the method of the first request between servers: Raft begins with a vote. */
   private volatile String voteMethod = "";
 
-  /**
-   * Whether any unrecognized request may be a reply, even if no request has been recognized. That
-   * lets more designs win a scripted election, so it would make released tests stricter.
-   */
-  public volatile boolean assumesOneWayReplies;
-
   MessageKinds(ClientRequests clientRequests) {
     this.clientRequests = clientRequests;
   }
@@ -92,10 +86,9 @@ public final class MessageKinds {
     }
   }
 
-  /** Whether a request is known not to be one of the paper's, so it may be a one-way reply. */
-  boolean mayBeReply(Request request) {
-    return (assumesOneWayReplies || parsedKinds.contains(Kind.APPEND_ENTRIES))
-        && parse(request).kind == Kind.OTHER;
+  /** Whether a request is not recognizably one of the paper's, so it may be a one-way reply. */
+  static boolean mayBeReply(Request request) {
+    return parse(request).kind == Kind.OTHER;
   }
 
   /** Whether a request has this name in the solution, in the Raft paper or in the lab. */
