@@ -21,8 +21,6 @@ public final class KvSetup {
   private final KvClerk.Factory clerk;
   private final String label;
 
-  // The simulator may preempt at each call on a Set or a List, but not on an EnumSet. Adding or
-  // removing a call of the first kind in this class would change the run of every saved seed.
   private final EnumSet<Trouble> troubles = EnumSet.noneOf(Trouble.class);
 
   private int servers = 3;

@@ -15,8 +15,7 @@ import java.util.Set;
  * A lab, as defined by one line of {@code build/labs}.
  *
  * <p>The classes of torture tests and script tests are recognized by name, just as a test's {@link
- * TestName} gives its kind. A new column would not work: the format of {@code build/labs} is fixed,
- * and existing custom labs rely on the names alone.
+ * TestName} gives its kind.
  *
  * @param project the project that lists this lab
  * @param name its make target, such as {@code raft1}
