@@ -1,5 +1,9 @@
 package simulated;
 
+import java.io.ByteArrayOutputStream;
+
+import java.util.Stack;
+
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -23,12 +27,15 @@ public final class LostUpdates {
   private LostUpdates() {}
 
   /** The final value of the counter, which is 1 if an update was lost. */
+  @SuppressWarnings("JdkObsolete") // solutions use these classes too
   public static int count(String style) throws Throwable {
     LostUpdates it = new LostUpdates();
     VarHandle field = MethodHandles.lookup().findVarHandle(LostUpdates.class, "count", int.class);
     AtomicIntegerArray array = new AtomicIntegerArray(1);
     Counter counter = new Counter();
     int[] elements = new int[1];
+    StringBuffer buffer = new StringBuffer();
+    Stack<Object> stack = new Stack<>();
     Increment increment =
         switch (style) {
           case "VarHandle" -> () -> field.setVolatile(it, (int) field.getVolatile(it) + 1);
@@ -52,10 +59,12 @@ public final class LostUpdates {
             IntConsumer set = counter::set;
             yield () -> set.accept(get.getAsInt() + 1);
           }
+          case "StringBuffer" -> () -> buffer.setLength(buffer.length() + 1);
+          case "Stack" -> () -> stack.setSize(stack.size() + 1);
           default -> throw new IllegalArgumentException(style);
         };
     twice(increment);
-    return it.count + array.get(0) + counter.get() + elements[0];
+    return it.count + array.get(0) + counter.get() + elements[0] + buffer.length() + stack.size();
   }
 
   /** Whether a thread's increment ever comes between two reads through a method reference. */
@@ -70,6 +79,16 @@ public final class LostUpdates {
       counter.incrementAndGet();
     });
     return hasChanged[0];
+  }
+
+  /** The virtual time that it takes to write a large state one byte at a time, under a lock. */
+  public static synchronized long nanosToWriteBytes(int count) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    long start = System.nanoTime();
+    for (int i = 0; i < count; i++) {
+      bytes.write(i);
+    }
+    return System.nanoTime() - start;
   }
 
   private static void twice(Increment increment) throws InterruptedException {

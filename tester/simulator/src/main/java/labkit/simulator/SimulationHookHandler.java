@@ -1,5 +1,9 @@
 package labkit.simulator;
 
+import java.util.Hashtable;
+
+import java.util.Vector;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -164,7 +168,10 @@ final class SimulationHookHandler extends HookHandler {
   private static boolean isThreadSafe(Object collection) {
     String type = collection.getClass().getName();
     return type.startsWith("java.util.concurrent.")
-        || type.startsWith("java.util.Collections$Synchronized");
+        || type.startsWith("java.util.Collections$Synchronized")
+        || collection instanceof Vector
+        || collection instanceof Hashtable
+        || collection instanceof StringBuffer;
   }
 
   @Override

@@ -32,7 +32,9 @@ class JdkFeaturesTest {
         "field updater",
         "atomic array",
         "subclass",
-        "method reference"
+        "method reference",
+        "StringBuffer",
+        "Stack"
       })
   void threadsSwitchBetweenAtomicAccesses(String style) {
     Set<Integer> counts = new HashSet<>();
@@ -51,6 +53,14 @@ class JdkFeaturesTest {
       Samples.runTwice(seed, () -> results.add(LostUpdates.changesBetweenGetterCalls()));
       assertThat(results).as("seed %d", seed).containsExactly(false);
     }
+  }
+
+  @Test
+  void aLoopOverASynchronizedStreamIsNotMistakenForPolling() {
+    int count = 200_000;
+
+    assertThat(Samples.result(() -> LostUpdates.nanosToWriteBytes(count)))
+        .isLessThan(10L * count * OperationCosts.LOOP_ITERATION_NANOS);
   }
 
   @Test

@@ -100,7 +100,8 @@ final class HookedCalls {
 
   /**
    * Whether a call gets preemption points: it targets java.util.concurrent, perhaps through a
-   * subclass, a handle that may access a volatile variable, or a class that locks internally.
+   * subclass, a handle that may access a volatile variable, or in standalone mode a class that
+   * locks internally.
    */
   static boolean isSynchronizingCall(ClassFiles classes, InvokeInstruction call) {
     String owner = call.owner().asInternalName();
@@ -110,7 +111,8 @@ final class HookedCalls {
         || (owner.equals("java/lang/invoke/MethodHandle")
             && call.name().stringValue().startsWith("invoke"))
         || (call.opcode() == Opcode.INVOKEVIRTUAL && extendsConcurrentClass(classes, call))
-        || locksInternally(classes, call.owner().asSymbol(), call.name().stringValue());
+        || (Standalone.isOn()
+            && locksInternally(classes, call.owner().asSymbol(), call.name().stringValue()));
   }
 
   /** Whether a synchronizing call gives up a lock, signals, or involves no other thread at all. */
@@ -123,12 +125,10 @@ final class HookedCalls {
             && call.name().stringValue().matches("unlock|isHeldByCurrentThread"));
   }
 
-  /** Only in standalone mode, because new preemption points would change every lab's seeds. */
   private static boolean locksInternally(ClassFiles classes, ClassDesc owner, String method) {
-    return Standalone.isOn()
-        && (owner.equals(SYSTEM)
-            ? method.endsWith("Property")
-            : classes.ancestors(owner).stream().anyMatch(SYNCHRONIZED_CLASSES::contains));
+    return owner.equals(SYSTEM)
+        ? method.endsWith("Property")
+        : classes.ancestors(owner).stream().anyMatch(SYNCHRONIZED_CLASSES::contains);
   }
 
   private static boolean extendsConcurrentClass(ClassFiles classes, InvokeInstruction call) {
@@ -173,10 +173,15 @@ final class HookedCalls {
     return instanceHook(hook, owner, call.typeSymbol());
   }
 
-  /** Whether the call targets a common collection type, which threads may share without a lock. */
-  static boolean isCollectionCall(InvokeInstruction call) {
+  /**
+   * Whether the call targets a common collection type or a class that locks internally, which
+   * threads may share without a lock. Unlike a synchronizing call, it is not preempted under a lock
+   * and never counts as polling: a Raft that writes its log byte by byte is only computing.
+   */
+  static boolean isCollectionCall(ClassFiles classes, InvokeInstruction call) {
     return call.opcode() != Opcode.INVOKESTATIC
-        && COLLECTIONS.contains(call.owner().asInternalName());
+        && (COLLECTIONS.contains(call.owner().asInternalName())
+            || locksInternally(classes, call.owner().asSymbol(), call.name().stringValue()));
   }
 
   /** The hook that replaces a call to wait or notify; empty for any other call. */

@@ -161,7 +161,7 @@ final class InstructionRewriter implements CodeTransform {
       HookEmitter.call(
           code, HookedCalls.isInert(call) ? "maybeYieldBeforeInertSync" : "maybeYieldBeforeSync");
       emitYieldAfter(code.with(call));
-    } else if (yieldsAfterSync && HookedCalls.isCollectionCall(call)) {
+    } else if (yieldsAfterSync && HookedCalls.isCollectionCall(classes, call)) {
       emitYieldBeforeCollection(code, call.typeSymbol());
       HookEmitter.call(code.with(call), "maybeYieldIfUnlocked");
     } else {
