@@ -63,6 +63,7 @@ class OtherVersionTest {
     for (Path file : FileTree.files(course)) {
       hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
     }
+    hashes.remove(course.resolve(".gitignore")); // reading a key hides it from git
     return hashes;
   }
 
@@ -94,7 +95,7 @@ class OtherVersionTest {
         "slurm --submissions /class --out /new",
         "check /class",
         "calibrate",
-        "export-autograder gradescope /upload"
+        "export-autograder gradescope /upload --key /plan.key"
       })
   void itsPlanIsRefusedWithBothWaysForward(String command) throws Exception {
     assertRefused(command + " --plan /plans/changes.json", "1.7.0", COMMIT, "plan --update");
