@@ -8,7 +8,7 @@ package labkit.simulator;
  */
 public record StallPoint(int number, Kind kind, String place) {
 
-  /** Extra points have numbers of their own, so that older replay commands keep their meaning. */
+  /** Extra points have numbers of their own, and saved scripts select a point by its number. */
   public static final int FIRST_EXTRA = 1001;
 
   /**
