@@ -59,7 +59,7 @@ class EnvironmentTest {
 
   @Test
   void acceptsEveryKnownVariable() throws Exception {
-    Stream<String> others = Stream.of("TZ", "V", "RACES_IN", "PARTS", "MISTAKE", "MVN", "SOLUTION");
+    Stream<String> others = Stream.of("TZ", "V", "RACES_IN", "PARTS", "MUTANT", "MVN", "SOLUTION");
     List<String> names = Stream.concat(FlagParser.variableNames().stream(), others).toList();
     assertThat(names).contains("SIM", "DEBUG_SERVER");
     String assignments = String.join("= ", names) + "=";

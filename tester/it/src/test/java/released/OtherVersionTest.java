@@ -92,6 +92,7 @@ class OtherVersionTest {
   @ValueSource(
       strings = {
         "run --submissions /class --out /new",
+        "run --submissions /class --out /marks",
         "slurm --submissions /class --out /new",
         "check /class",
         "calibrate",
@@ -201,6 +202,7 @@ class OtherVersionTest {
     Output output = grade("merge /half-graded");
 
     assertThat(output.status()).isEqualTo(3);
+    assertThat(output.err()).contains("dee: this kit cannot finish", COMMIT);
     assertThat(course.resolve("half-graded/grades.csv"))
         .content()
         .contains("ada,GRADED,8.0,", "bob,GRADED,0.0,", "cy,INCOMPLETE,,", "dee,INCOMPLETE,,");
@@ -234,9 +236,18 @@ class OtherVersionTest {
     current.writeMetadata(new Metadata("kit", "key"));
 
     assertRefused("merge /new", "ada was graded with version 1.7.0");
-    assertRefused("run --submissions /class --plan /plans/changes.json --out /new", "move it out");
+    assertRefused(
+        "run --submissions /class --plan /plans/changes.json --out /new", "move that folder out");
     grade("export csv /new");
     assertThat(course.resolve("new/grades.csv")).content().contains("ada,NO_RESULT,,");
+  }
+
+  @Test
+  void aRowFromThisVersionCannotJoinItsFolder() throws Exception {
+    edit("marks/fay/result.json", "1.7.0", KitVersion.number());
+
+    assertRefused("merge /marks", "fay was graded with version " + KitVersion.number());
+    assertRefused("decide /marks fay 1 Reviewed.", "move that folder out");
   }
 
   /** One of the renamed tests is also the audit's probe, and the other is withheld. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class PlanChanges {
 
   private static final Gson GSON = new Gson();
+  private static final String WHOLE_PLAN = "the plan";
   private static final int LINE_WIDTH = 110;
   private static final String INDENT = "  ";
 
@@ -49,14 +50,18 @@ final class PlanChanges {
       changes.compare(owner, old.get(owner), now.get(owner));
     }
     return changes.ownersByChange.entrySet().stream()
-        .map(change -> change.getKey() + ": " + String.join(", ", change.getValue()))
+        .map(change -> change.getKey() + owners(change.getValue()))
         .flatMap(line -> Screen.wrap(INDENT + line, INDENT.length(), LINE_WIDTH).stream())
         .toList();
   }
 
+  private static String owners(List<String> owners) {
+    return owners.equals(List.of(WHOLE_PLAN)) ? "" : ": " + String.join(", ", owners);
+  }
+
   private static Map<String, JsonObject> settingsByOwner(Plan plan) {
     Map<String, JsonObject> settings = new LinkedHashMap<>();
-    settings.put("the plan", settingsOf(plan, "parts"));
+    settings.put(WHOLE_PLAN, settingsOf(plan, "parts"));
     for (LabPart part : plan.parts()) {
       settings.put("part " + part.name(), settingsOf(part, "tests"));
       part.tests()

@@ -111,6 +111,7 @@ final class RunCommand extends GraderCommand.Subcommand {
         Optional.ofNullable(timeLimitSeconds)
             .map(seconds -> new TimeLimit(Duration.ofSeconds(seconds), machine()));
     ResultsFolder results = new ResultsFolder(out);
+    options.requireCurrentTests(results);
     Batch batch = submissions.assignRows(project(), results);
     List<String> allIds = batch.rows();
     List<String> ids = selectedIds(allIds);

@@ -97,6 +97,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
       throw new UsageException("--memory must be a size such as 4G, not " + memory);
     }
     ResultsFolder results = new ResultsFolder(out);
+    options.requireCurrentTests(results);
     Batch batch = submissions.assignRows(project(), results);
     results.requireSupportedFormats(/* includingJournals= */ true);
     // This creates the key and stores the plan, because a job for one submission does neither.

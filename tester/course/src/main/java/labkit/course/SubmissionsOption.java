@@ -28,10 +28,10 @@ final class SubmissionsOption {
           "An LMS export, or a folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
-  /** Finds each student's row in the results; throws if it cannot take them, or there are none. */
+  /** Finds each student's row in the results; throws if there are no submissions. */
   Batch assignRows(ProjectLayout project, ResultsFolder results) throws IOException {
     KitClasses.requireUsableOnClassPath(results.path());
-    results.requireCurrentTests(", or grade into a new folder with --out");
+
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
     }

@@ -11,6 +11,9 @@ import labkit.ProjectLayout;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.Scorer;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
@@ -26,12 +29,18 @@ class KitVersionTest {
   @TempDir private Path out;
 
   private SubmissionResult merge(ResultsFolder.Metadata metadata) throws IOException {
-    new ResultsFolder(out)
-        .initialize(
-            DefaultPlan.of(TestList.read(ProjectLayout.CURRENT), List.of("3A"), 1), metadata);
+    TestList tests = TestList.read(ProjectLayout.CURRENT);
+    Plan plan = DefaultPlan.of(tests, List.of("3A"), 1);
+    new ResultsFolder(out).initialize(plan, metadata);
     Path folder = out.resolve("ada");
-    new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of(), null)
-        .write(folder);
+    IntakeFile intake =
+        new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of(), null);
+    intake.write(folder);
+    if (!metadata.testVersion().isCurrent()) {
+      new Scorer(plan, tests, "kit", "key", metadata.kitVersion())
+          .score(intake, new RunJournal())
+          .write(folder);
+    }
     assertThat(GraderCommand.run("merge", out.toString()))
         .isEqualTo(GraderCommand.EXIT_PARTIALLY_GRADED);
     return SubmissionResult.read(folder);
@@ -45,7 +54,7 @@ class KitVersionTest {
 
   @Test
   void mergeKeepsTheVersionThatMadeTheRunsAndBothPagesShowIt() throws IOException {
-    assertThat(merge(new ResultsFolder.Metadata("kit", "key", "0.7.3", null)).kitVersion())
+    assertThat(merge(new ResultsFolder.Metadata("kit", "key", "0.7.3", null, null)).kitVersion())
         .isEqualTo("0.7.3");
     for (String page : List.of("report.html", "ada/feedback/index.html")) {
       assertThat(out.resolve(page)).content().contains("0.7.3").doesNotContain(KitVersion.number());
@@ -55,7 +64,8 @@ class KitVersionTest {
 
   @Test
   void resultsWithoutAVersionAreNotAttributedToThisKit() throws IOException {
-    assertThat(merge(new ResultsFolder.Metadata("kit", "key", null, null)).kitVersion()).isNull();
+    assertThat(merge(new ResultsFolder.Metadata("kit", "key", null, null, null)).kitVersion())
+        .isNull();
     for (String file :
         List.of("grading.json", "ada/result.json", "report.html", "ada/feedback/index.html")) {
       assertThat(Files.readString(out.resolve(file)))

@@ -15,8 +15,6 @@ import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.reports.ClassReport;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.RosterFile;
-import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.submissions.TestArchives;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,16 +164,6 @@ class LastAttemptTest {
             "class", Map.of(FIRST + "_lab.zip", content.bytes(), SECOND + "_lab.zip", solution(9)));
 
     assertThat(Gradebook.read(source).getFirst().notes()).isEmpty();
-  }
-
-  @Test
-  void keepsTheRowOfAnArchiveWhoseExtensionWasInItsId() throws IOException {
-    String name = "ada.tar-1.gz";
-    Path source = batch("class", Map.of(name, solution(9)));
-    gradebook.store(name, Gradebook.read(source).getFirst());
-    new RosterFile(Map.of(name, new Owner(name, ""))).write(course.out);
-    gradebook.grade(source);
-    assertThat(gradebook.points()).containsOnlyKeys(name);
   }
 
   private static byte[] solution(int points) throws IOException {

@@ -14,6 +14,7 @@ import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 
 /**
@@ -70,6 +71,8 @@ record FrozenGrades(ResultsFolder folder, Plan plan, TestList testList, String o
   @Override
   public List<String> write(SubmissionResult result) throws IOException {
     folder.store(result);
-    return List.of();
+    return result.status() == Status.INCOMPLETE
+        ? List.of("this kit cannot finish the grades: " + obstacle)
+        : List.of();
   }
 }

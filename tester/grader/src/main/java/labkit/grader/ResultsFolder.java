@@ -49,19 +49,27 @@ public record ResultsFolder(Path path) {
    *
    * @param kitVersion null if that kit did not record its version
    * @param jdk the version of the JDK that graded last; null if that kit did not record it
+   * @param tests {@link KitVersion#ofTests}; null before 2.0.0. Those kits would regrade any folder
+   *     without asking, but they refuse a file with a key that they do not know.
    */
   public record Metadata(
       @SerializedName("kit") String kitHash,
       String keyHash,
       @Nullable String kitVersion,
-      @Nullable String jdk) {
+      @Nullable String jdk,
+      @Nullable String tests) {
 
     public Metadata(String kitHash, String keyHash) {
-      this(kitHash, keyHash, KitVersion.number(), Runtime.version().toString());
+      this(
+          kitHash,
+          keyHash,
+          KitVersion.number(),
+          Runtime.version().toString(),
+          KitVersion.ofTests());
     }
 
     public TestVersion testVersion() {
-      return new TestVersion(kitVersion);
+      return new TestVersion(tests == null ? kitVersion : tests);
     }
 
     public boolean hasSameKitAndKey(Metadata other) {
@@ -117,20 +125,24 @@ public record ResultsFolder(Path path) {
    * @param alternative what else the user can do, starting with ", or"; may be empty
    */
   public void requireCurrentTests(String alternative) throws IOException {
-    Optional<TestVersion> other =
-        tryReadMetadata().map(Metadata::testVersion).filter(it -> !it.isCurrent());
-    if (other.isPresent()) {
+    TestVersion version = tryReadMetadata().map(Metadata::testVersion).orElse(TestVersion.CURRENT);
+    if (!version.isCurrent()) {
       throw new UsageException(
-          "%s was graded with %s, but this kit has the tests of %s; %s to run this command%s"
-              .formatted(
-                  path, other.get(), TestVersion.CURRENT, other.get().howToGet(), alternative));
+          "%s was graded with %s, but this kit has the tests of %s; %s to go on with that folder and its plan%s"
+              .formatted(path, version, TestVersion.CURRENT, version.howToGet(), alternative));
     }
-    for (Path row : subfolders(path)) { // it may have been copied from another machine
-      other = SubmissionResult.tryRead(row).map(SubmissionResult::testVersion);
-      if (other.isPresent() && !other.get().isCurrent()) {
+    requireRowsFrom(version);
+  }
+
+  /** Throws if a row comes from other tests, as it may if it was copied from another machine. */
+  void requireRowsFrom(TestVersion version) throws IOException {
+    for (Path row : subfolders(path)) {
+      TestVersion other =
+          SubmissionResult.tryRead(row).map(SubmissionResult::testVersion).orElse(version);
+      if (!other.isSameAs(version)) {
         throw new UsageException(
-            "%s was graded with %s, but this kit has the tests of %s; move it out of %s%s"
-                .formatted(row, other.get(), TestVersion.CURRENT, path, alternative));
+            "%s was graded with %s, and cannot be mixed with grades from %s; move that folder out of %s"
+                .formatted(row, other, version, path));
       }
     }
   }

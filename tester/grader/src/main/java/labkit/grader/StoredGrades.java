@@ -22,9 +22,11 @@ public sealed interface StoredGrades permits ResultCalculator, FrozenGrades {
         version.isCurrent()
             ? plan.tests().flatMap(it -> testList.problemWithName(it.name()).stream()).findFirst()
             : Optional.of("they come from %s, so %s".formatted(version, version.howToGet()));
-    return obstacle.isPresent()
-        ? new FrozenGrades(folder, plan, testList, obstacle.get())
-        : ResultCalculator.forStoredRuns(folder, testList);
+    if (obstacle.isEmpty()) {
+      return ResultCalculator.forStoredRuns(folder, testList);
+    }
+    folder.requireRowsFrom(version);
+    return new FrozenGrades(folder, plan, testList, obstacle.get());
   }
 
   Plan plan();

@@ -21,7 +21,7 @@ class ChildProcessTest {
   void removesTheVariablesThatTheRunnerAndMakefilesRead() {
     assertThat(ChildProcess.removedVariables())
         .containsAll(FlagParser.variableNames())
-        .contains("RUN", "SOLUTION", "RAFT", "PARTS", "AOT", "HISTORY", "MISTAKE")
+        .contains("RUN", "SOLUTION", "RAFT", "PARTS", "AOT", "HISTORY", "MUTANT")
         .contains("LIBS", "LIBS_OF_POM", "LAB_TYPED", "MAKEFLAGS", "N")
         .doesNotContain("PATH", "HOME", "JAVA_HOME", "MVN", "LABS", "MAVEN", "KIT");
   }

@@ -60,7 +60,7 @@ public record ClassResults(
           missing.add(
               new Missing(
                   id,
-                  "this submission was graded with %s, but the class with %s"
+                  "this submission was graded with %s, but the rest of the class was graded with %s"
                       .formatted(result.testVersion(), version.get())));
         }
       } catch (BrokenFileException e) {

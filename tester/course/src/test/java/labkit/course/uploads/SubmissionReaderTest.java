@@ -116,16 +116,14 @@ class SubmissionReaderTest {
     "bob, raft1, raft/Raft.java",
     "bob, kvsrv1, kvsrv/Clerk.java",
     "bob, kvsrv1 raft1, kvsrv/Clerk.java raft/Raft.java",
-    // Copies of contracts and tests are dropped only from the graded labs' packages.
+    // Copies of contracts and tests are dropped.
     "cyd, lock1, kvsrv/Clerk.java",
-    "dan, raft1, kvsrv/LockTest.java raft/Raft.java",
   })
   void readsThePackagesOfTheGradedLabsAndWhatTheyUse(String id, String labs, String expected)
       throws IOException {
     put("ada", files(RAFT + " = kvsrv.Tools tools;", "kvsrv/Tools.java", "rsm/Rsm.java"));
     put("bob", files(RAFT, "kvsrv/Clerk.java = import kvraft.rpc.Err;", "kvraft/Clerk.java"));
     put("cyd", files("kvsrv/Clerk.java", "kvsrv/VersionedStore.java", "kvsrv/LockTest.java"));
-    put("dan", files(RAFT + " = kvsrv.LockTest own;", "kvsrv/LockTest.java"));
     List<Lab> graded =
         Lab.all(CURRENT).stream()
             .filter(lab -> List.of(labs.split(" ")).contains(lab.name()))

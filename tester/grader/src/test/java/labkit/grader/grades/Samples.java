@@ -48,7 +48,7 @@ public final class Samples {
         id,
         files,
         kit,
-        null,
+        KitVersion.number(),
         plan,
         "key1",
         Isolation.BOX,
