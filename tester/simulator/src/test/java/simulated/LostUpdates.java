@@ -4,7 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Map;
 import java.util.Stack;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
@@ -78,16 +80,28 @@ public final class LostUpdates {
     return it.count + array.get(0) + counter.get() + elements[0] + buffer.length() + stack.size();
   }
 
-  /** Whether a thread's increment ever comes between two reads through a method reference. */
-  public static boolean changesBetweenGetterCalls() throws Throwable {
+  /** Whether a thread's update ever comes between two reads in this style. */
+  @SuppressWarnings("JdkObsolete") // solutions use these classes too
+  public static boolean changesBetweenReads(String style) throws Throwable {
     AtomicInteger counter = new AtomicInteger();
-    IntSupplier get = counter::get;
+    Map<Object, Object> map = new ConcurrentHashMap<>();
+    StringBuffer buffer = new StringBuffer();
+    Number number = counter;
+    CharSequence text = buffer;
+    IntSupplier read =
+        switch (style) {
+          case "atomic reference" -> counter::get;
+          case "interface reference" -> map::size;
+          case "Number" -> () -> number.intValue() + 1;
+          case "CharSequence" -> () -> text.length() + 1;
+          default -> throw new IllegalArgumentException(style);
+        };
     boolean[] hasChanged = {false};
     twice(() -> {
-      int first = get.getAsInt();
-      int second = get.getAsInt();
+      int first = read.getAsInt();
+      int second = read.getAsInt();
       hasChanged[0] |= first != second;
-      counter.incrementAndGet();
+      map.put(counter.incrementAndGet(), buffer.append('x'));
     });
     return hasChanged[0];
   }

@@ -46,11 +46,12 @@ class JdkFeaturesTest {
     assertThat(counts).containsExactlyInAnyOrder(1, 2);
   }
 
-  @Test
-  void threadsSwitchAtAReferenceToAnAtomicsGetter() {
+  @ParameterizedTest
+  @ValueSource(strings = {"atomic reference", "interface reference", "Number", "CharSequence"})
+  void threadsSwitchBetweenReads(String style) {
     Set<Boolean> results = new HashSet<>();
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Samples.runTwice(seed, () -> results.add(LostUpdates.changesBetweenGetterCalls()));
+      Samples.runTwice(seed, () -> results.add(LostUpdates.changesBetweenReads(style)));
     }
 
     assertThat(results).containsExactlyInAnyOrder(false, true);

@@ -38,7 +38,8 @@ final class HookedCalls {
       Stream.of(
               "Collection List ArrayList LinkedList Vector Map HashMap LinkedHashMap TreeMap",
               "SortedMap NavigableMap Hashtable Set HashSet LinkedHashSet TreeSet SortedSet",
-              "NavigableSet Queue PriorityQueue Deque ArrayDeque")
+              "NavigableSet Queue PriorityQueue Deque ArrayDeque",
+              "AbstractCollection AbstractList AbstractMap AbstractQueue AbstractSet")
           .flatMap(names -> Stream.of(names.split(" ")))
           .map(name -> "java/util/" + name)
           .collect(Collectors.toUnmodifiableSet());
@@ -50,6 +51,14 @@ final class HookedCalls {
               + " java/io/ByteArrayOutputStream java/io/Reader java/io/Writer"
               + " java/lang/StringBuffer java/util/Dictionary java/util/Observable"
               + " java/util/Vector");
+
+  /** Types behind which an atomic or a class that locks internally may hide. */
+  private static final Set<String> SUPERTYPES =
+      CollectionMethods.setOfWords(
+          "java/io/DataInput java/io/DataOutput java/io/InputStream java/io/OutputStream"
+              + " java/io/DataInputStream java/io/DataOutputStream java/io/BufferedInputStream"
+              + " java/io/BufferedOutputStream java/lang/Appendable java/lang/CharSequence"
+              + " java/lang/Number");
 
   /** Not hooked in standalone mode ({@code @SimulatedTest}), which sees the real environment. */
   private static final Set<String> ENVIRONMENT_METHODS =
@@ -139,7 +148,7 @@ final class HookedCalls {
   }
 
   /**
-   * Whether a method reference, such as {@code lock::lock} or {@code counter::get}, needs the
+   * Whether a method reference, such as {@code lock::lock} or {@code map::get}, needs the
    * preemption points that a direct call would get.
    */
   static boolean isSynchronizingReference(ClassFiles classes, DirectMethodHandleDesc method) {
@@ -147,7 +156,7 @@ final class HookedCalls {
         && method.kind() != DirectMethodHandleDesc.Kind.INTERFACE_VIRTUAL) {
       return false;
     }
-    return locksInternally(classes, method.owner(), method.methodName())
+    return mayBeShared(classes, method.owner(), method.methodName())
         || classes.ancestors(method.owner()).stream().anyMatch(name -> name.startsWith(CONCURRENT));
   }
 
@@ -174,8 +183,14 @@ final class HookedCalls {
    */
   static boolean isCollectionCall(ClassFiles classes, InvokeInstruction call) {
     return call.opcode() != Opcode.INVOKESTATIC
-        && (COLLECTIONS.contains(call.owner().asInternalName())
-            || locksInternally(classes, call.owner().asSymbol(), call.name().stringValue()));
+        && mayBeShared(classes, call.owner().asSymbol(), call.name().stringValue());
+  }
+
+  private static boolean mayBeShared(ClassFiles classes, ClassDesc owner, String method) {
+    String name = owner.isClassOrInterface() ? ClassFiles.internalName(owner) : "";
+    return COLLECTIONS.contains(name)
+        || SUPERTYPES.contains(name)
+        || locksInternally(classes, owner, method);
   }
 
   /** The hook that replaces a call to wait or notify; empty for any other call. */
