@@ -4,6 +4,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,16 +64,22 @@ public record Adaptations(
   }
 
   /** Describes a key to which an edit of the handout's plan has given two values. */
-  public static Optional<String> conflictInHandout() {
-    return Optional.of(handoutPlan())
-        .filter(plan -> KitJar.isInHandout() && Files.isRegularFile(plan))
-        .flatMap(plan ->
-            DuplicateKey.firstConflict(SourceText.of(plan).text()).map(key -> key.describe(plan)));
+  public static Optional<String> conflictInHandout() throws IOException {
+    Path plan = handoutPlan();
+    return KitJar.isInHandout() && Files.isRegularFile(plan)
+        ? DuplicateKey.firstConflict(TextFile.read(plan)).map(key -> key.describe(plan))
+        : Optional.empty();
   }
 
   /** Reads a plan's. A missing or damaged plan has none here, because the grader reports that. */
   public static Adaptations read(Path plan) {
-    return Files.isRegularFile(plan) ? parse(SourceText.of(plan).text()) : NONE;
+    try {
+      return Files.isRegularFile(plan)
+          ? TextFile.tryDecode(Files.readAllBytes(plan)).map(Adaptations::parse).orElse(NONE)
+          : NONE;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Adaptations parse(String plan) {

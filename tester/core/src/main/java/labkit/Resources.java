@@ -1,5 +1,7 @@
 package labkit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -7,7 +9,11 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Reads files from the class path. A name has no leading slash: {@code labkit/version.txt}. */
+/**
+ * Reads files from the class path. A name has no leading slash: {@code labkit/version.txt}.
+ *
+ * <p>It uses no library, because the simulator of {@code @SimulatedTest} has none.
+ */
 public final class Resources {
 
   private Resources() {}
@@ -21,9 +27,11 @@ public final class Resources {
     }
   }
 
-  /** Like {@link #bytes}, for text in any encoding that {@link SourceText} knows. */
+  /**
+   * Like {@link #bytes}, for text that the kit has written. A course's own is a {@link TextFile}.
+   */
   public static Optional<String> text(String name) {
-    return bytes(name).map(bytes -> SourceText.of(bytes).text());
+    return bytes(name).map(bytes -> new String(bytes, UTF_8));
   }
 
   /** The text of a file without which the kit is incomplete. */

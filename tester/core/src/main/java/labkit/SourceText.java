@@ -1,31 +1,24 @@
 package labkit;
 
-import static org.apiguardian.api.API.Status.MAINTAINED;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.HexFormat;
-import org.apiguardian.api.API;
 
 /**
- * A source file's text, decoded from whichever encoding an editor used: UTF-8 with or without a
- * byte order mark (BOM), UTF-16 with one, or Windows-1252.
+ * A Java source, decoded like any {@link TextFile}, except that invalid bytes are replaced. An
+ * editor's settings should not cost a student points.
  *
- * @param text without a BOM
- * @param hasKnownEncoding whether it is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
- * @param isUtf8WithoutBom if so, javac can read the file directly
+ * @param isValid false if the user should be told about the {@link #PROBLEM}
  */
-@API(status = MAINTAINED)
-public record SourceText(String text, boolean hasKnownEncoding, boolean isUtf8WithoutBom) {
+public record SourceText(String text, boolean isValid) {
 
-  private static final Charset WINDOWS = Charset.forName("windows-1252");
+  /** Follows the file's name in a note. */
+  public static final String PROBLEM =
+      " is not UTF-8 text, so some of its characters are unreadable; save it as UTF-8";
+
+  /** Looks like a question mark, but is a letter. With U+FFFD, an identifier would not compile. */
+  private static final char REPLACEMENT = '\u0294';
 
   public static SourceText of(Path file) {
     try {
@@ -36,18 +29,8 @@ public record SourceText(String text, boolean hasKnownEncoding, boolean isUtf8Wi
   }
 
   public static SourceText of(byte[] bytes) {
-    String prefixHex = HexFormat.of().formatHex(bytes, 0, Math.min(3, bytes.length));
-    if (prefixHex.equals("efbbbf")) { // the UTF-8 byte order mark
-      return new SourceText(of(Arrays.copyOfRange(bytes, 3, bytes.length)).text, true, false);
-    }
-    if (prefixHex.startsWith("feff") || prefixHex.startsWith("fffe")) { // the UTF-16 marks
-      return new SourceText(new String(bytes, StandardCharsets.UTF_16), true, false);
-    }
-    try {
-      ByteBuffer all = ByteBuffer.wrap(bytes);
-      return new SourceText(StandardCharsets.UTF_8.newDecoder().decode(all).toString(), true, true);
-    } catch (CharacterCodingException _) {
-      return new SourceText(new String(bytes, WINDOWS), false, false);
-    }
+    return TextFile.tryDecode(bytes)
+        .map(text -> new SourceText(text, true))
+        .orElseGet(() -> new SourceText(TextFile.decodeReplacing(bytes, REPLACEMENT), false));
   }
 }

@@ -28,7 +28,7 @@ class LabListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void readsTheListHoweverItWasSaved(String encoding) throws IOException {
     String line = " Echo.1\techo\u00a0echo.EchoTest  raft,echo  caf\u00e9 au lait\r\n";
 
@@ -39,6 +39,14 @@ class LabListTest {
           assertThat(lab.packages()).containsExactly("raft", "echo");
           assertThat(lab.description()).isEqualTo("caf\u00e9 au lait");
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1252", "UTF-16LE"})
+  void refusesAnotherEncoding(String encoding) {
+    assertThatThrownBy(() -> Lab.all(project("# caf\u00e9", encoding)))
+        .isInstanceOf(LabList.InvalidException.class)
+        .hasMessageEndingWith("labs: " + TextFile.PROBLEM);
   }
 
   @ParameterizedTest

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Lab;
-import labkit.SourceText;
+import labkit.TextFile;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
 import mutants.Detector.Symptom;
@@ -70,7 +70,7 @@ final class CatalogFile {
   private static List<Entry> entries(Path path) throws IOException {
     List<Entry> entries = new ArrayList<>();
     int number = 0;
-    for (String line : SourceText.of(Files.readAllBytes(path)).text().lines().toList()) {
+    for (String line : TextFile.read(path).lines().toList()) {
       number++;
       if (line.isBlank() || line.startsWith("#")) {
         continue;

@@ -15,14 +15,11 @@ final class InputNotes {
   enum Reason {
     HIDDEN("skipped (hidden file)"),
     KIT_OUTPUT("skipped (written by the kit)"),
-    BINARY("skipped (not plain text, or contains NUL)"),
+    BINARY("skipped (binary; if it is text, save it as UTF-8)"),
     UNREADABLE("skipped (unreadable)"),
     DANGLING_LINK("skipped (broken link)"),
     LINK_LOOP("skipped (link to an enclosing folder)"),
     SEEN_BEFORE("counted once (also reachable by another path)"),
-    GUESSED_ENCODING("not UTF-8, so read as Windows-1252 (if that is wrong, convert to UTF-8)"),
-    GUESSED_UNICODE("no byte-order mark, but read as UTF-16 or UTF-32"),
-    INVALID_BYTES("invalid bytes were read as spaces (save the file again as UTF-8)"),
     ENDLESS_WORD("a word with millions of letters was counted as several words");
 
     private final String text;

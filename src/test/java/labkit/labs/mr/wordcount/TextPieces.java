@@ -1,13 +1,19 @@
 package labkit.labs.mr.wordcount;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import labkit.TextFile;
+import labkit.cluster.CheckFailedError;
 import labkit.labs.mr.wordcount.InputNotes.Reason;
 import labkit.labs.mr.wordcount.TextFiles.Found;
+import org.apache.commons.lang3.ArrayUtils;
 
 /**
  * Decodes the user's files and splits them into pieces, one for each map task (section 3.1 of the
@@ -22,6 +28,7 @@ final class TextPieces {
   private static final int MANY_FILES = 200;
 
   private static final int MAX_NAME_LENGTH = 40;
+  private static final int BLOCK_BYTES = 8_192;
 
   /** Saved terminal output has these, and their last letter would join the next word. */
   private static final Pattern COLOR_CODE = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
@@ -43,6 +50,7 @@ final class TextPieces {
    * @param consumer gets the name and the text of each piece. The name is unique, and short and
    *     plain enough for a solution to use it in the names of its own files.
    * @throws IOException if a file that was readable a moment ago no longer is
+   * @throws CheckFailedError if a text file is in another encoding, since its words would be wrong
    */
   static void split(List<Found> files, InputNotes notes, BiConsumer<String, String> consumer)
       throws IOException {
@@ -58,28 +66,47 @@ final class TextPieces {
   }
 
   private void append(Found file) throws IOException {
-    Optional<TextEncoding> encoding;
     try {
-      encoding = TextEncoding.of(file.path());
+      if (isBinary(file.path())) {
+        notes.add(Reason.BINARY, file.name());
+        return;
+      }
     } catch (IOException _) {
       notes.add(Reason.UNREADABLE, file.name());
       return;
     }
-    if (encoding.isEmpty()) {
-      notes.add(Reason.BINARY, file.name());
-      return;
-    }
-    encoding.get().doubt().ifPresent(reason -> notes.add(reason, file.name()));
     if (!pending.isEmpty()) {
       pending.append('\n');
     }
-    try (Reader in = encoding.get().open(file.path())) {
+    try (InputStream bytes = Files.newInputStream(file.path());
+        Reader in = TextFile.open(bytes)) {
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
         pending.append(buffer, 0, length);
         if (pending.length() > MAX_CHARS) {
           emit(file, findCut(file));
         }
       }
+    } catch (CharacterCodingException _) {
+      throw CheckFailedError.fatal(
+          "%s: %s", InputNotes.shorten(file.path().toString()), TextFile.PROBLEM);
+    }
+  }
+
+  /** Whether the file is a PDF, or has a zero byte that is not part of a UTF-16 character. */
+  private static boolean isBinary(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] block = in.readNBytes(BLOCK_BYTES);
+      String start = TextFile.decodeReplacing(block, '?');
+      if (start.startsWith("%PDF-") || start.contains("\0")) { // some PDFs are pure ASCII
+        return true;
+      }
+      if (TextFile.markedCharset(block).isPresent()) {
+        return false;
+      }
+      while (block.length > 0 && !ArrayUtils.contains(block, (byte) 0)) {
+        block = in.readNBytes(BLOCK_BYTES);
+      }
+      return block.length > 0;
     }
   }
 

@@ -9,8 +9,6 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.DuplicateKey;
+import labkit.TextFile;
 import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +49,6 @@ public final class HistoryFile {
       new GsonBuilder().setStrictness(Strictness.STRICT).disableHtmlEscaping().create();
 
   private static final int FORMAT = 1;
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private static final Comparator<Line> BY_SEQ =
       Comparator.comparing(line -> line.seq, Comparator.nullsFirst(Comparator.naturalOrder()));
@@ -195,12 +193,11 @@ public final class HistoryFile {
 
   private static List<Line> readLines(Path file) throws IOException {
     List<Line> lines = new ArrayList<>();
-    Charset charset = detectCharset(file);
-    try (BufferedReader in = Files.newBufferedReader(file, charset)) {
+    try (InputStream bytes = Files.newInputStream(file);
+        BufferedReader in = new BufferedReader(TextFile.open(bytes))) {
       long lineNumber = 0;
       for (String text = in.readLine(); text != null; text = in.readLine()) {
         lineNumber++;
-        text = lineNumber == 1 && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         if (!text.isBlank()) {
           Line line = parseLine(lineNumber, text);
           if (!isFormatHeader(line)) {
@@ -209,23 +206,9 @@ public final class HistoryFile {
         }
       }
     } catch (CharacterCodingException _) {
-      throw new IOException("the file is not valid " + charset);
+      throw new IOException(TextFile.PROBLEM);
     }
     return lines;
-  }
-
-  /** Detects UTF-16, which PowerShell writes, by a byte-order mark or an early zero byte. */
-  private static Charset detectCharset(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      int first = in.read();
-      int second = in.read();
-      if ((first == 0xFF && second == 0xFE) || (first > 0 && second == 0)) {
-        return StandardCharsets.UTF_16LE;
-      }
-      return (first == 0xFE && second == 0xFF) || (first == 0 && second > 0)
-          ? StandardCharsets.UTF_16BE
-          : StandardCharsets.UTF_8;
-    }
   }
 
   private static Line parseLine(long lineNumber, String text) throws IOException {

@@ -132,9 +132,7 @@ class HistoryFileTest {
   @CsvSource({
     "UTF-8, '\uFEFF'",
     "UTF-16LE, '\uFEFF'",
-    "UTF-16LE, ''",
     "UTF-16BE, '\uFEFF'",
-    "UTF-16BE, ''",
   })
   void readsUtf16AndByteOrderMarks(Charset charset, String mark) throws IOException {
     String put =
@@ -151,6 +149,13 @@ class HistoryFileTest {
     assertThatThrownBy(() -> HistoryFile.read(file))
         .hasMessageStartingWith("line 2: ")
         .hasMessageEndingWith("rubbish");
+  }
+
+  @Test
+  void refusesUtf16WithoutAMark() throws IOException {
+    Path file = Files.writeString(folder.resolve("saved.jsonl"), CALL, Charset.forName("UTF-16LE"));
+
+    assertThatThrownBy(() -> HistoryFile.read(file)).hasMessageEndingWith("save it as UTF-8");
   }
 
   @Test

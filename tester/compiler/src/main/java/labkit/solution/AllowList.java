@@ -2,7 +2,6 @@ package labkit.solution;
 
 import java.io.IOException;
 import java.lang.constant.MethodTypeDesc;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
+import labkit.TextFile;
 
 /** The classes and members that a solution may use, read from {@code build/allowed}. */
 public final class AllowList {
@@ -26,7 +26,7 @@ public final class AllowList {
   private AllowList() {}
 
   public static AllowList read(ProjectLayout project) throws IOException {
-    return parse(Files.readAllLines(project.buildFile("allowed")));
+    return parse(TextFile.read(project.buildFile("allowed")).lines().toList());
   }
 
   static AllowList parse(List<String> lines) {

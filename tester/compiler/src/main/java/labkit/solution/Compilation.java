@@ -89,31 +89,27 @@ public record Compilation(
           (JavacTask) compiler.getTask(output, manager, null, options(folder), null, files);
       DeclarationCheck declarations = new DeclarationCheck(solution, task);
       task.addTaskListener(declarations);
+      for (Path file : solution) { // first, because the encoding may be the cause of an error
+        if (!SourceText.of(file).isValid()) {
+          notes.add("note: " + file + SourceText.PROBLEM);
+        }
+      }
       if (!task.call()) {
         throw new SolutionRejectedException(notes);
-      }
-      for (Path file : solution) {
-        if (!SourceText.of(file).hasKnownEncoding()) {
-          String problem = " is not encoded in UTF-8, so characters such as ä may be misread";
-          notes.add("note: " + file + problem + "; save it as UTF-8");
-        }
       }
       notes.addAll(declarations.notes());
     }
   }
 
-  /** Decodes the file if necessary, because javac reads only UTF-8 without a byte-order mark. */
+  /** Decodes the file for javac, which rejects a byte order mark and invalid bytes. */
   private static JavaFileObject source(StandardJavaFileManager manager, Path file) {
-    JavaFileObject source = manager.getJavaFileObjects(file).iterator().next();
-    SourceText text = SourceText.of(file);
-    return text.isUtf8WithoutBom()
-        ? source
-        : new ForwardingJavaFileObject<>(source) {
-          @Override
-          public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text.text();
-          }
-        };
+    String text = SourceText.of(file).text();
+    return new ForwardingJavaFileObject<>(manager.getJavaFileObjects(file).iterator().next()) {
+      @Override
+      public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+        return text;
+      }
+    };
   }
 
   private List<String> options(Path folder) {

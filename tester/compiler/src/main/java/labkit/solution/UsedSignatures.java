@@ -25,6 +25,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.SourceText;
 
 /**
  * The few declarations of a solution that the labs' tests use, one per line. The tests compile
@@ -79,7 +80,7 @@ public final class UsedSignatures {
     Set<String> words = new HashSet<>();
     for (Path file : FileTree.files(sources)) {
       CAPITALIZED_WORD
-          .matcher(Files.readString(file))
+          .matcher(SourceText.of(file).text())
           .results()
           .map(MatchResult::group)
           .forEach(words::add);

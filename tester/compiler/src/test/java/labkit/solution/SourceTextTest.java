@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import labkit.SourceText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SourceTextTest {
@@ -24,6 +27,7 @@ class SourceTextTest {
       "package raft; class Greeting { String hello = \"Grüße\"; }\r\n";
 
   @TempDir private Path folder;
+  private final List<String> notes = new ArrayList<>();
 
   record EncodedFile(String description, byte[] bytes) {
 
@@ -38,8 +42,7 @@ class SourceTextTest {
         new EncodedFile("plain UTF-8", TEXT.getBytes(UTF_8)),
         new EncodedFile("UTF-8 with a byte order mark", ("\uFEFF" + TEXT).getBytes(UTF_8)),
         new EncodedFile("UTF-16", ("\uFEFF" + TEXT).getBytes(UTF_16LE)),
-        new EncodedFile("UTF-16, big-endian", ("\uFEFF" + TEXT).getBytes(UTF_16BE)),
-        new EncodedFile("old Windows editors", TEXT.getBytes(Charset.forName("windows-1252"))));
+        new EncodedFile("UTF-16, big-endian", ("\uFEFF" + TEXT).getBytes(UTF_16BE)));
   }
 
   @ParameterizedTest
@@ -51,21 +54,36 @@ class SourceTextTest {
   @ParameterizedTest
   @MethodSource("encodedFiles")
   void compilesEveryEncoding(EncodedFile encoded) throws Exception {
-    Path file = Files.write(folder.resolve("Greeting.java"), encoded.bytes());
-    Path classes = Files.createDirectory(folder.resolve("classes"));
-    List<String> flags = List.of("-encoding", "UTF-8", "-proc:none");
-    List<String> notes = new ArrayList<>();
-    new Compilation(ProjectLayout.CURRENT, List.of(file), List.of(), List.of(), flags)
-        .compileInto(classes, notes);
-    assertThat(Files.readAllBytes(classes.resolve("raft/Greeting.class")))
+    compile(encoded.bytes());
+
+    assertThat(Files.readAllBytes(folder.resolve("classes/raft/Greeting.class")))
         .containsSequence("Grüße".getBytes(UTF_8));
-    assertThat(notes).hasSize(encoded.description().startsWith("old") ? 1 : 0);
+    assertThat(notes).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-1252, int größe = 'ä'; int ü = größe; // für",
+    "GBK, String s = \"实验\"; // 实验四",
+    "windows-1251, int срок; String s = \"срок\";"
+  })
+  void compilesAnotherEncodingWithANote(Charset encoding, String members) throws Exception {
+    compile("package raft; class Greeting { %s\n}".formatted(members).getBytes(encoding));
+
+    assertThat(notes).singleElement().asString().contains("Greeting.java", "save it as UTF-8");
   }
 
   @Test
-  void onlyPlainUtf8IsLeftToTheCompiler() {
-    assertThat(encodedFiles().filter(file -> SourceText.of(file.bytes()).isUtf8WithoutBom()))
-        .hasSize(1);
-    assertThat(SourceText.of(new byte[0])).isEqualTo(new SourceText("", true, true));
+  void explainsTheErrorsInUtf16WithoutAMark() {
+    assertThatThrownBy(() -> compile(TEXT.replace("üß", "uss").getBytes(UTF_16LE)))
+        .isInstanceOf(SolutionRejectedException.class)
+        .hasMessageContainingAll("Greeting.java", "save it as UTF-8");
+  }
+
+  private void compile(byte[] source) throws Exception {
+    Path file = Files.write(folder.resolve("Greeting.java"), source);
+    List<String> flags = List.of("-encoding", "UTF-8", "-proc:none");
+    new Compilation(ProjectLayout.CURRENT, List.of(file), List.of(), List.of(), flags)
+        .compileInto(Files.createDirectory(folder.resolve("classes")), notes, Writer.nullWriter());
   }
 }

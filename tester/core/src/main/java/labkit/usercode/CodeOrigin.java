@@ -84,7 +84,11 @@ public enum CodeOrigin {
 
   /** The lab harness's libraries, which also stay unsimulated if a standalone project uses it. */
   private static final List<String> HARNESS_LIBRARIES =
-      List.of("com.google.gson.", "org.apache.commons.lang3.", "org.apache.commons.text.");
+      List.of(
+          "com.google.gson.",
+          "org.apache.commons.io.",
+          "org.apache.commons.lang3.",
+          "org.apache.commons.text.");
 
   /**
    * A lab run never simulates logging libraries, even if a solution brings them. Their classes may

@@ -60,8 +60,16 @@ class ScriptReadingTest {
         TEXT.replace("\r\n", "\r").getBytes(UTF_8),
         ("\uFEFF" + TEXT).getBytes(UTF_8),
         ("\uFEFF" + TEXT).getBytes(UTF_16LE),
-        ("\uFEFF" + TEXT).getBytes(UTF_16BE),
-        TEXT.getBytes(Charset.forName("windows-1252")));
+        ("\uFEFF" + TEXT).getBytes(UTF_16BE));
+  }
+
+  @Test
+  void refusesAnotherEncoding() throws IOException {
+    Path file = Files.writeString(folder.resolve("a.play"), TEXT, Charset.forName("windows-1252"));
+
+    assertThatThrownBy(() -> ScriptFile.of(file))
+        .isInstanceOf(ScriptException.class)
+        .hasMessageContainingAll("a.play", "save it as UTF-8");
   }
 
   @ParameterizedTest

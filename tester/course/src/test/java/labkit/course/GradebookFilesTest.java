@@ -3,6 +3,7 @@ package labkit.course;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static labkit.course.GradedCourse.DEFAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
@@ -42,18 +43,27 @@ class GradebookFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"windows-1252", "UTF-8", "UTF-16LE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void keepsTheFormatOfARosterFromExcel(Charset encoding) throws IOException {
     GradedCourse course = course();
-    String mark = encoding.name().startsWith("UTF") ? "\uFEFF" : "";
     String roster =
-        mark
-            + "Fall, 2026;;;\r\n;;;\r\nName;Student ID;Lab 3;Lab 4\r\n\"Zoë; \"\"Z\"\"\";ada;1,50;A?\r\n\r\nB;42;=1+1;B?\r\n";
+        "\uFEFFFall, 2026;;;\r\n;;;\r\nName;Student ID;Lab 3;Lab 4\r\n\"Zoë; \"\"Z\"\"\";ada;1,50;A?\r\n\r\nB;42;=1+1;B?\r\n";
     course.export(
         roster.replaceAll(".\\?", "").getBytes(encoding),
         new GradebookOptions("lab 4", null, "10"));
     assertThat(course.graded)
         .hasBinaryContent(roster.replace("A?", "7,5").replace("B?", "10").getBytes(encoding));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1252", "UTF-16LE"})
+  void refusesAnotherEncodingAndKeepsTheEarlierExport(Charset encoding) throws IOException {
+    GradedCourse course = course();
+    course.export("ID,Grade\nada,");
+
+    assertThatThrownBy(() -> course.export("ID,Name\nada,Zoë".getBytes(encoding), DEFAULTS))
+        .hasMessageEndingWith("save it as \"CSV UTF-8\"");
+    assertThat(course.graded).hasContent("ID,Grade\nada,75\n");
   }
 
   @Test
@@ -63,7 +73,7 @@ class GradebookFilesTest {
         "sep=;\nFall\n"
             + CANVAS.replace(',', ';')
             + "Points Possible;;;;12,5\n;;;;\nZoë;1;ada;A;;\n";
-    course.export(saved.getBytes(Charset.forName("windows-1252")), DEFAULTS);
+    course.export(saved.getBytes(UTF_8), DEFAULTS);
     assertThat(course.graded)
         .content(UTF_8)
         .isEqualTo(CANVAS + "Points Possible,,,,\"12,5\"\nZoë,1,ada,A,9.38\n");

@@ -12,7 +12,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import labkit.grader.grades.JsonFile;
+import labkit.TextFile;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 
@@ -48,7 +48,7 @@ public final class SeedKey {
     if (Files.notExists(file)) {
       create(file);
     }
-    String text = JsonFile.withoutByteOrderMark(Files.readString(file)).strip();
+    String text = TextFile.read(file).strip();
     if (text.equals("public")) {
       return PUBLIC;
     }

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Requirement;
-import labkit.SourceText;
 import labkit.events.Plurals;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
@@ -40,7 +39,7 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
     for (String lab : labs) {
       Path file = handout.resolve(LabPages.pageOf(lab));
       if (Files.exists(file)) {
-        String page = SourceText.of(file).text();
+        String page = Files.readString(file);
         String adapted = adapt(lab, page);
         if (!adapted.equals(page)) {
           Files.writeString(file, adapted);
@@ -48,8 +47,9 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
       }
     }
     for (Path page : HandoutWriter.markdownFilesIn(handout)) {
+      String text = Files.readString(page);
       plan.adaptations().withheldTests().stream()
-          .filter(test -> mention(test).matcher(SourceText.of(page).text()).find())
+          .filter(test -> mention(test).matcher(text).find())
           .forEach(test ->
               HandoutWriter.printNote(
                   "%s mentions %s, which the plan withholds"

@@ -1,7 +1,5 @@
 package labkit.handout;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -18,6 +16,8 @@ import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.ProjectLayout;
+import labkit.SourceText;
+import labkit.UsageException;
 import labkit.packaging.Archive;
 import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
@@ -35,10 +35,14 @@ public final class CustomContracts {
   private CustomContracts() {}
 
   public static void main(String[] arguments) throws IOException {
-    if (!update(
-        ProjectLayout.CURRENT, Path.of(arguments[0]), Path.of(arguments[1]), arguments[2])) {
-      System.err.println(
-          "The contracts that build/kit-files lists do not compile. They must not use a solution.");
+    try {
+      if (!update(
+          ProjectLayout.CURRENT, Path.of(arguments[0]), Path.of(arguments[1]), arguments[2])) {
+        throw new UsageException(
+            "The contracts that build/kit-files lists do not compile. They must not use a solution.");
+      }
+    } catch (UsageException e) {
+      System.err.println(e.getMessage());
       System.exit(1);
     }
   }
@@ -88,7 +92,7 @@ public final class CustomContracts {
     published.addAll(javaFiles(project.testSources()));
     Set<String> usedPackages = new TreeSet<>();
     for (Path file : published) {
-      String text = Files.readString(file, ISO_8859_1); // accepts any bytes
+      String text = SourceText.of(file).text();
       if (text.contains(".rpc.")) {
         RPC_PACKAGE.matcher(text).results().forEach(found -> usedPackages.add(found.group(1)));
       }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import labkit.Lab;
-import labkit.SourceText;
+import labkit.TextFile;
 
 /**
  * The first command that a lab's students run. It comes from the table in Getting started, so that
@@ -20,7 +20,7 @@ record FirstTest(String command, Optional<String> failure) {
       Pattern.compile("(?m)^\\| \\[[^]]*]\\((\\S+)\\) \\| `(make [^`]*)` \\| (.*) \\|$");
 
   static FirstTest of(Lab lab) throws IOException {
-    return ROW.matcher(SourceText.of(lab.project().root().resolve(PAGE)).text())
+    return ROW.matcher(TextFile.read(lab.project().root().resolve(PAGE)))
         .results()
         .filter(row ->
             PAGE.resolveSibling(row.group(1)).normalize().equals(LabPages.pageOf(lab.part())))

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
 import labkit.SourceText;
+import labkit.TextFile;
 import labkit.events.OneLine;
 import labkit.grader.grades.TestList;
 import labkit.solution.KitFiles;
@@ -34,7 +35,7 @@ final class SolutionLeaks {
    */
   SolutionLeaks(ProjectLayout project) throws IOException {
     this.project = project;
-    List<String> listedFiles = Files.readAllLines(project.buildFile("kit-files"));
+    List<String> listedFiles = TextFile.read(project.buildFile("kit-files")).lines().toList();
     List<String> publicSources = new ArrayList<>();
     Map<Path, String> unlistedRpcFiles = new HashMap<>();
     List<Path> contracts =

@@ -47,6 +47,12 @@ class CourseIntroTest {
   }
 
   @Test
+  void refusesAnotherEncoding() {
+    assertThatThrownBy(() -> readmeWith("# 实验四", Charset.forName("GBK")))
+        .hasMessageContainingAll("INTRO", "intro.md", "UTF-8");
+  }
+
+  @Test
   void refusesAFolder() {
     assertThatThrownBy(() -> CourseIntro.read(folder)).hasMessageEndingWith("not a readable file");
   }

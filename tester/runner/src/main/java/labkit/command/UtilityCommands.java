@@ -9,6 +9,7 @@ import labkit.FileTree;
 import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.TextFile;
 import labkit.files.CleanCommand;
 import labkit.runner.CheckHistoryCommand;
 import labkit.solution.SolutionCommand;
@@ -45,7 +46,7 @@ record UtilityCommands(
   private void printHelp() throws IOException {
     // The tests of a precompiled package still run, but they are not the student's work.
     Set<String> given = GivenPackages.usedBy(project, variables.values()).keySet();
-    for (String line : Files.readAllLines(project.buildFile("usage"))) {
+    for (String line : TextFile.read(project.buildFile("usage")).lines().toList()) {
       if (line.startsWith("  LAB ")) {
         labs.stream()
             .filter(lab -> !isAlias(lab) && !given.contains(lab.testPackage()))

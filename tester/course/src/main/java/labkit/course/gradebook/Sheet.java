@@ -1,7 +1,5 @@
 package labkit.course.gradebook;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -18,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.SourceText;
+import labkit.TextFile;
 import labkit.UsageException;
 import labkit.grader.grades.PlainText;
 import org.apache.commons.csv.CSVFormat;
@@ -39,8 +37,7 @@ final class Sheet {
   private static final Pattern SPACES = Pattern.compile("[\\s\\h]+");
 
   private final Path file;
-  private final Charset charset;
-  private final boolean hasByteOrderMark;
+  private final Optional<Charset> markedCharset;
   private final String lineEnd;
   private final char delimiter;
   private final List<Row> rows = new ArrayList<>();
@@ -90,17 +87,13 @@ final class Sheet {
   Sheet(Path file, Predicate<String> isIdHeading) throws IOException {
     this.file = file;
     byte[] bytes = readBytes();
-    SourceText decoded = SourceText.of(bytes);
-    String text = decoded.text();
-    if (text.contains("\0") || (!decoded.hasKnownEncoding() && text.contains("\uFFFD"))) {
-      throw error("this is not a CSV file in a known encoding; save it as \"CSV UTF-8\"");
-    }
+    String text =
+        TextFile.tryDecode(bytes)
+            .orElseThrow(() -> error("the file is not UTF-8 text; save it as \"CSV UTF-8\""));
     if (text.isBlank()) {
       throw error("the file is empty; download it again");
     }
-    hasByteOrderMark = decoded.hasKnownEncoding() && !decoded.isUtf8WithoutBom();
-    charset =
-        decoded.hasKnownEncoding() ? unicodeCharset(bytes[0]) : Charset.forName("windows-1252");
+    markedCharset = TextFile.markedCharset(bytes);
     lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
     Header found = findHeader(text, isIdHeading);
     delimiter = found.delimiter;
@@ -125,14 +118,6 @@ final class Sheet {
       throw error("the file is larger than %d MB; export fewer columns".formatted(MAX_MEGABYTES));
     }
     return Files.readAllBytes(file);
-  }
-
-  private static Charset unicodeCharset(byte first) {
-    return switch (Byte.toUnsignedInt(first)) {
-      case 0xFF -> UTF_16LE;
-      case 0xFE -> UTF_16BE;
-      default -> UTF_8;
-    };
   }
 
   private static CSVFormat.Builder format(char delimiter) {
@@ -238,9 +223,7 @@ final class Sheet {
   /** Every row, with the original's encoding and delimiter. */
   byte[] toOriginalFormat() throws IOException {
     String text = print(rows.stream().map(row -> row.cells).toList(), delimiter);
-    return charset.newEncoder().canEncode(text)
-        ? text.getBytes(charset)
-        : (BYTE_ORDER_MARK + text).getBytes(UTF_8);
+    return text.getBytes(markedCharset.orElse(UTF_8));
   }
 
   /** What Canvas and Moodle import: UTF-8, commas, the header first, and rows of equal length. */
@@ -260,7 +243,7 @@ final class Sheet {
   }
 
   private String print(List<List<String>> table, char separator) throws IOException {
-    StringBuilder text = new StringBuilder(hasByteOrderMark ? BYTE_ORDER_MARK : "");
+    StringBuilder text = new StringBuilder(markedCharset.isPresent() ? BYTE_ORDER_MARK : "");
     // Cells get quotes only where CSV needs them. By default, Brightspace's # would get them too.
     CSVFormat quoted = format(separator).setQuoteMode(QuoteMode.ALL).get();
     CSVFormat bare = format(separator).setQuote(null).get();

@@ -2,10 +2,9 @@ package labkit.course.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import labkit.SourceText;
+import labkit.TextFile;
 import labkit.UsageException;
 import labkit.grader.grades.StudentsFile.Student;
 import org.apache.commons.lang3.StringUtils;
@@ -40,9 +39,6 @@ final class GradescopeStudents {
 
   static final String FILE = "submission_metadata.yml";
 
-  /** A file up to this size may be in any encoding. A larger one must be in Unicode. */
-  private static final int MAX_BUFFERED_BYTES = 16 << 20;
-
   private static final Set<String> NULLS = Set.of("~", "null");
 
   private final Iterator<Event> events;
@@ -58,15 +54,13 @@ final class GradescopeStudents {
    */
   static Map<String, List<Student>> parse(InputStream file) throws IOException {
     Parse parser = new Parse(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build());
-    byte[] start = file.readNBytes(MAX_BUFFERED_BYTES);
     try {
-      Iterable<Event> events =
-          start.length < MAX_BUFFERED_BYTES
-              ? parser.parseString(SourceText.of(start).text())
-              : parser.parseInputStream(
-                  new SequenceInputStream(new ByteArrayInputStream(start), file));
+      Iterable<Event> events = parser.parseReader(TextFile.open(file));
       return new GradescopeStudents(events.iterator()).readSubmissions();
     } catch (YamlEngineException | IllegalArgumentException e) {
+      if (e.getCause() instanceof CharacterCodingException) {
+        throw new TextFile.EncodingException(FILE);
+      }
       throw new UsageException(
           "%s is not valid YAML (%s); export the submissions from Gradescope again"
               .formatted(FILE, describe(e)));

@@ -14,10 +14,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import labkit.DuplicateKey;
-import labkit.SourceText;
+import labkit.TextFile;
 import labkit.UsageException;
 import labkit.course.reports.AutograderPackager.Assignment;
 import labkit.grader.grades.GraderFiles;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * The settings of a PrairieLearn question. That host pulls only public images, so the question uses
@@ -53,7 +54,7 @@ public record PrairieLearnQuestion(Path folder) {
   }
 
   private JsonObject readInfo() {
-    String text = SourceText.of(infoFile()).text();
+    String text = Failable.get(() -> TextFile.read(infoFile()));
     DuplicateKey.firstConflict(text)
         .ifPresent(key -> {
           throw new UsageException(key.describe(infoFile()));

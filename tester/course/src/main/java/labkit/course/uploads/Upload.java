@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.SourceText;
+import labkit.TextFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.Lms;
 import org.apache.commons.lang3.StringUtils;
@@ -89,8 +89,8 @@ public record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> l
       return Optional.empty();
     }
     try (InputStream in = entry.bytes().get()) {
-      return SourceText.of(in.readNBytes(MAX_RECEIPT_BYTES))
-          .text()
+      // The limit may fall inside a character, and only the username matters.
+      return TextFile.decodeReplacing(in.readNBytes(MAX_RECEIPT_BYTES), '\uFFFD')
           .lines()
           .findFirst()
           .map(RECEIPT_USERNAME::matcher)

@@ -35,10 +35,17 @@ class GradescopeStudentsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16"})
   void readsAFileThatAnEditorHasSaved(String encoding) throws IOException {
     assertThat(parse(ZOE.replace("\n", "\r\n").getBytes(Charset.forName(encoding))))
         .isEqualTo(ONLY_ZOE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1252", "UTF-16LE"})
+  void refusesAnotherEncoding(Charset encoding) {
+    assertThatThrownBy(() -> parse(ZOE.getBytes(encoding)))
+        .hasMessageContainingAll(GradescopeStudents.FILE, "save it as UTF-8");
   }
 
   @ParameterizedTest

@@ -13,8 +13,6 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,9 +21,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import labkit.DuplicateKey;
 import labkit.FileTree;
+import labkit.TextFile;
 import labkit.files.AtomicFile;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
-import org.apache.commons.lang3.Strings;
 
 /**
  * Stores records as JSON files with a {@link FileFormat} number. Equal records produce identical
@@ -44,9 +42,6 @@ public final class JsonFile {
 
   private static final Gson COMPACT_GSON = new Gson();
   private static final Gson ONE_LINE_GSON = new GsonBuilder().serializeNulls().create();
-
-  /** Some editors add this to the start of a file. */
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** A larger file counts as corrupt, because the grader never writes one. */
   private static final long MAX_BYTES = 64L << 20;
@@ -185,12 +180,7 @@ public final class JsonFile {
 
   /** Replaces invalid UTF-8 instead of throwing, so that one corrupt line spoils no others. */
   static List<String> readLines(Path file) throws IOException {
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    return withoutByteOrderMark(text).lines().toList();
-  }
-
-  public static String withoutByteOrderMark(String text) {
-    return Strings.CS.removeStart(text, BYTE_ORDER_MARK);
+    return TextFile.decodeReplacing(Files.readAllBytes(file), '\uFFFD').lines().toList();
   }
 
   private static JsonElement parse(Path file, String text) throws BrokenFileException {
@@ -205,13 +195,13 @@ public final class JsonFile {
     String problem;
     try {
       if (Files.size(file) <= MAX_BYTES) {
-        return Files.readString(file);
+        return TextFile.read(file);
       }
       problem = "the file is larger than %s bytes".formatted(MAX_BYTES);
     } catch (NoSuchFileException _) {
       problem = "file not found";
-    } catch (CharacterCodingException _) {
-      problem = "the file is not valid UTF-8";
+    } catch (TextFile.EncodingException _) {
+      problem = TextFile.PROBLEM;
     } catch (IOException e) {
       problem = "cannot read the file: " + e.getMessage();
     }
@@ -221,7 +211,7 @@ public final class JsonFile {
   /** Returns JSON null unless the text is exactly one JSON value. */
   static JsonElement parseOrJsonNull(String text) {
     try {
-      return parseOrThrow(withoutByteOrderMark(text));
+      return parseOrThrow(text);
     } catch (JsonParseException | IOException _) {
       return JsonNull.INSTANCE;
     }

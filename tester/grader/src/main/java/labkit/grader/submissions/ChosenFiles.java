@@ -67,10 +67,8 @@ public final class ChosenFiles {
 
   private static byte[] toUtf8(Source source, List<String> notes) {
     SourceText decoded = SourceText.of(source.bytes());
-    if (!decoded.hasKnownEncoding()) {
-      notes.add(
-          source.path()
-              + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
+    if (!decoded.isValid()) {
+      notes.add(source.path() + SourceText.PROBLEM);
     }
     return decoded.text().getBytes(UTF_8);
   }

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import labkit.SourceText;
 
 /**
  * Handles non-ASCII file names in any locale. Java's own conversions lose characters unless the
@@ -19,6 +19,9 @@ import labkit.SourceText;
 public final class FileNames {
 
   private static final int MAX_SHOWN_LENGTH = 80;
+
+  /** For names that are not valid UTF-8. */
+  private static final Charset LEGACY_CHARSET = Charset.forName("windows-1252");
 
   private FileNames() {}
 
@@ -91,6 +94,8 @@ public final class FileNames {
   private static String decode(String uriPath) {
     String escaped = uriPath.replace("+", "%2B");
     byte[] bytes = URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1);
-    return SourceText.of(bytes).text(); // also decodes names in Windows-1252
+    // Unlike its contents, a file's name has no declared encoding, and student IDs depend on it.
+    String name = new String(bytes, UTF_8);
+    return Arrays.equals(name.getBytes(UTF_8), bytes) ? name : new String(bytes, LEGACY_CHARSET);
   }
 }

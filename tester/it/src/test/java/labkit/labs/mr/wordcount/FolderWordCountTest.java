@@ -10,7 +10,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,38 +84,27 @@ class FolderWordCountTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void readsUnicodeWithAndWithoutAByteOrderMark(String encoding) throws IOException {
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void honorsAByteOrderMark(String encoding) throws IOException {
     write("marked.txt", ("\ufeff" + TEXT).getBytes(Charset.forName(encoding)));
-    write("plain.txt", TEXT.getBytes(Charset.forName(encoding)));
-    assertThat(count()).isEqualTo(Map.of("größe", 4L, "café", 4L, "œuf", 2L));
-    assertThat(notes())
-        .hasSize(encoding.equals("UTF-8") ? 0 : 1)
-        .allMatch(note -> note.matches(".*UTF-16.*: plain.txt"));
+
+    assertThat(count()).isEqualTo(WORDS);
+    assertThat(notes()).isEmpty();
   }
 
   @Test
-  void notesAGuessedLegacyEncoding() throws IOException {
+  void refusesTextInAnotherEncoding() throws IOException {
     write("old.txt", (" ".repeat(100_000) + TEXT).getBytes(Charset.forName("windows-1252")));
-    assertThat(count()).isEqualTo(WORDS);
-    assertThat(notes()).singleElement().asString().contains("Windows-1252").endsWith("old.txt");
+
+    assertThatThrownBy(this::count).hasMessageContainingAll("old.txt", "save it as UTF-8");
   }
 
   @Test
-  void oneInvalidByteDoesNotSpoilTheRestOfAFile() throws IOException {
-    byte[] bytes = (TEXT + " é").getBytes(UTF_8);
-    write("cut.txt", Arrays.copyOf(bytes, bytes.length - 1));
-    assertThat(count()).isEqualTo(WORDS);
-    assertThat(notes()).singleElement().asString().endsWith("cut.txt");
-    assertNotes("invalid bytes", notes());
-  }
-
-  @Test
-  void distinguishesAStrayNulFromNonLatinUtf16() throws IOException {
-    write("export.txt", "a field:\n\0next");
+  void skipsUtf16WithoutAMarkAndSaysHowToSaveIt() throws IOException {
     write("russian.txt", "привет мир".getBytes(Charset.forName("UTF-16LE")));
-    assertThat(count()).isEqualTo(Map.of("привет", 1L, "мир", 1L));
-    assertThat(notes()).first().asString().contains("NUL").endsWith(": export.txt");
+
+    assertThat(count()).isEmpty();
+    assertThat(notes()).singleElement().asString().contains("UTF-8").endsWith(": russian.txt");
   }
 
   @Test
@@ -168,7 +156,7 @@ class FolderWordCountTest {
     write("target/words.txt", "leftover");
     write("book.pdf", "%PDF-1.4 stream");
     write("late.bin", "word ".repeat(10_000) + "\0");
-    write("noise.gz", "\037\213word".getBytes(ISO_8859_1));
+    write("noise.gz", "\037\213\010\0word".getBytes(ISO_8859_1));
     assertThat(count()).isEqualTo(WORDS);
     assertNotes("skipped files", notes.lines());
   }
