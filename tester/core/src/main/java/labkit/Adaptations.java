@@ -63,11 +63,11 @@ public record Adaptations(
     return KitJar.HOME.buildFile("plan.json");
   }
 
-  /** Describes a key to which an edit of the handout's plan has given two values. */
+  /** Describes a key that an edit of the handout's plan has repeated. */
   public static Optional<String> conflictInHandout() throws IOException {
     Path plan = handoutPlan();
     return KitJar.isInHandout() && Files.isRegularFile(plan)
-        ? DuplicateKey.firstConflict(TextFile.read(plan)).map(key -> key.describe(plan))
+        ? DuplicateKey.find(TextFile.read(plan)).map(key -> key.describe(plan))
         : Optional.empty();
   }
 

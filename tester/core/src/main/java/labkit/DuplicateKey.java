@@ -1,114 +1,64 @@
 package labkit;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * A key that occurs again in the same JSON object. Gson silently keeps the last value, so check any
  * file that people may edit.
  *
  * @param path such as {@code parts[0].name}
- * @param isRedundant whether it has the same value as before
  */
-public record DuplicateKey(String path, int line, boolean isRedundant) {
+public record DuplicateKey(String path, int line) {
 
-  /** Searches at any depth, up to the first syntax error. */
-  public static List<DuplicateKey> findAll(String json) {
-    List<DuplicateKey> found = new ArrayList<>();
-    Lines lines = new Lines(json);
-    JsonReader reader = new JsonReader(lines);
-    reader.setStrictness(Strictness.LENIENT);
-    try {
-      JsonElement _ = read(reader, lines, found);
-    } catch (IOException | JsonParseException _) {
-      // The caller's own parser reports that.
-    }
-    return found;
-  }
+  /** Accepts what Gson's lenient mode lets people write, to find the duplicates after it. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(
+              JsonReadFeature.ALLOW_JAVA_COMMENTS,
+              JsonReadFeature.ALLOW_YAML_COMMENTS,
+              JsonReadFeature.ALLOW_SINGLE_QUOTES,
+              JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+          .build();
 
-  /** The first duplicate whose value differs from the earlier one. */
-  public static Optional<DuplicateKey> firstConflict(String json) {
-    return findAll(json).stream().filter(key -> !key.isRedundant).findFirst();
-  }
-
-  private static JsonElement read(JsonReader reader, Lines lines, List<DuplicateKey> found)
-      throws IOException {
-    return switch (reader.peek()) {
-      case BEGIN_OBJECT -> readObject(reader, lines, found);
-      case BEGIN_ARRAY -> {
-        JsonArray array = new JsonArray();
-        reader.beginArray();
-        while (reader.hasNext()) {
-          array.add(read(reader, lines, found));
+  /** The first one at any depth. A syntax error ends the search; the caller's parser reports it. */
+  public static Optional<DuplicateKey> find(String json) {
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
+      try {
+        parser.nextToken();
+        parser.skipChildren();
+      } catch (JacksonException e) {
+        if (e.getOriginalMessage().startsWith("Duplicate")) { // it has no type of its own
+          String path = pathOf(parser.streamReadContext()).replaceFirst("^\\.", "");
+          return Optional.of(new DuplicateKey(path, parser.currentLocation().getLineNr()));
         }
-        reader.endArray();
-        yield array;
       }
-      default -> JsonParser.parseReader(reader);
-    };
+      return Optional.empty();
+    }
   }
 
-  private static JsonObject readObject(JsonReader reader, Lines lines, List<DuplicateKey> found)
-      throws IOException {
-    JsonObject object = new JsonObject();
-    reader.beginObject();
-    while (reader.hasNext()) {
-      String key = reader.nextName();
-      JsonElement earlier = object.get(key);
-      if (earlier == null) {
-        object.add(key, read(reader, lines, found));
-      } else {
-        String path = reader.getPath().replaceFirst("^\\$\\.?", "");
-        int line = lines.number;
-        found.add(new DuplicateKey(path, line, earlier.equals(read(reader, lines, found))));
-      }
+  private static String pathOf(TokenStreamContext place) {
+    if (place.inRoot()) {
+      return "";
     }
-    reader.endObject();
-    return object;
+    return pathOf(place.getParent())
+        + (place.inArray() ? "[" + place.getCurrentIndex() + "]" : "." + place.currentName());
   }
 
   public String problem() {
-    String shown = path.replaceAll("\\p{C}", "?");
-    return "duplicate key %.200s; %s"
-        .formatted(shown, isRedundant ? "remove one" : "merge the two values, or remove one");
+    return "duplicate key %.200s; merge the two values, or remove one"
+        .formatted(path.replaceAll("\\p{C}", "?"));
   }
 
   /** The problem, preceded by its location. */
   public String describe(Object file) {
     return "%s, line %d: %s".formatted(file, line, problem());
-  }
-
-  /** Hands out at most one line at a time, because Gson has no getter for its own line. */
-  private static final class Lines extends StringReader {
-    private final String text;
-    private int position;
-    private int number = 1;
-
-    Lines(String text) {
-      super(text);
-      this.text = text;
-    }
-
-    @Override
-    public int read(char[] buffer, int offset, int length) throws IOException {
-      int limit = Math.min(text.length(), position + length);
-      int lineEnd = text.indexOf('\n', Math.min(position + 1, limit), limit);
-      if (text.startsWith("\n", position)) {
-        number++;
-      }
-      int count = super.read(buffer, offset, lineEnd < 0 ? length : lineEnd - position);
-      position += Math.max(0, count);
-      return count;
-    }
   }
 }

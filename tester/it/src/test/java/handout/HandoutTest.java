@@ -160,7 +160,7 @@ class HandoutTest {
         build/plan.json build/sim.args build/usage
         docs/lab3.md docs/lab4.md docs/authors/models.md docs/authors/simulated-test.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar lib/tests.zip
-        lib/commons-compress.jar lib/commons-io.jar
+        lib/commons-compress.jar lib/commons-io.jar lib/jackson-core.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
         lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar
         lib/junit-jupiter.jar lib/junit-jupiter-api.jar lib/junit-jupiter-engine.jar

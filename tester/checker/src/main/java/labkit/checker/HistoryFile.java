@@ -89,7 +89,7 @@ public final class HistoryFile {
               .filter(Objects::nonNull)
               .count();
       if (json.chars().filter(it -> it == ':').count() > fields) {
-        Optional<DuplicateKey> duplicate = DuplicateKey.firstConflict(json);
+        Optional<DuplicateKey> duplicate = DuplicateKey.find(json);
         if (duplicate.isPresent()) {
           throw error(duplicate.get().problem());
         }

@@ -1,5 +1,6 @@
 package labkit.course;
 
+import labkit.grader.grades.PlanFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -57,6 +58,9 @@ record ClassOutputs(ResultsFolder results) {
 
   /** Recomputes every stored result, and returns the exit status. */
   int recomputeAll(TestList testList) throws IOException {
+    PlanFile.duplicateKey(results.planFile())
+        .ifPresent(problem ->
+            System.err.println("warning: " + problem + " (for now, the last one counts)"));
     ResultCalculator calculator = ResultCalculator.forStoredRuns(results, testList);
     unknownIdNotes(calculator.scorer().plan(), List.of()).forEach(System.err::println);
     List<String> ids = results.ids();

@@ -29,7 +29,7 @@ public final class ThirdPartyNotices {
 
   private static final Pattern JAR = Pattern.compile("(?<artifact>.+?)-(?<version>\\d.*)\\.jar");
   private static final Pattern LEGAL_FILE =
-      Pattern.compile("(?i)META-INF/(?:(?:LICENSE|NOTICE)[^/]*|licenses/[^/]+)");
+      Pattern.compile("(?i)META-INF/(?:(?:LICENSE|NOTICE)[^/]*|[^/]+-LICENSE|licenses/[^/]+)");
   private static final Pattern OWN_LICENSE = Pattern.compile("(?i)META-INF/LICENSE(?:\\.\\w+)?");
 
   private static final String RESOURCES = "labkit/packaging/";

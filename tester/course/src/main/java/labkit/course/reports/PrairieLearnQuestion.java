@@ -55,7 +55,7 @@ public record PrairieLearnQuestion(Path folder) {
 
   private JsonObject readInfo() {
     String text = Failable.get(() -> TextFile.read(infoFile()));
-    DuplicateKey.firstConflict(text)
+    DuplicateKey.find(text)
         .ifPresent(key -> {
           throw new UsageException(key.describe(infoFile()));
         });

@@ -111,7 +111,7 @@ public final class JsonFile {
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
     String text = readText(file);
     JsonElement json = FileFormat.removeFormatNumber(file.toString(), parse(file, text));
-    Optional<DuplicateKey> duplicate = DuplicateKey.firstConflict(text);
+    Optional<DuplicateKey> duplicate = DuplicateKey.find(text);
     if (duplicate.isPresent()) {
       throw new UnknownFormatException(duplicate.get().describe(file));
     }

@@ -26,6 +26,7 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
   static HandoutCourse read(ProjectLayout handout) throws IOException {
     PublishedTests published = PublishedTests.read(handout);
     TestList testList = TestList.ofHandout(handout, published);
+    PlanFile.requireUniqueKeys(PublishedTests.planFile(handout));
     try {
       Plan plan = PlanFile.read(PublishedTests.planFile(handout), testList);
       return new HandoutCourse(plan, testList, published);

@@ -1,5 +1,6 @@
 package labkit.grader.grades;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -53,6 +54,15 @@ class PlanFileTest {
   @BeforeAll
   static void readTestList() throws IOException {
     testList = TestList.read(ProjectLayout.CURRENT);
+  }
+
+  @Test
+  void opensAStoredPlanWithARepeatedKey() throws Exception {
+    String repeated = PLAN.replace("\"seeds\": 7", "\"seeds\": 7, \"seeds\": 7");
+    Path stored = Files.writeString(folder.resolve("stored.json"), repeated, UTF_16);
+
+    assertThat(PlanFile.read(stored, testList)).isEqualTo(read(PLAN));
+    assertThat(PlanFile.duplicateKey(stored).orElseThrow()).contains("line 1: duplicate key seeds");
   }
 
   @Test

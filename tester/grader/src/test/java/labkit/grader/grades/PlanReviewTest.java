@@ -39,10 +39,10 @@ class PlanReviewTest {
           'changes': {}, 'changes': {'suspectLines': false} | 'TestBasic4A' | line 2: duplicate key changes
           'limits': {'heapMb': 512, 'heap\\u004db': 256} | 'TestBasic4A' | duplicate key limits.heapMb
           'allowed': {'ada': ['java.io.File'], 'ada': []} | 'TestBasic4A' | duplicate key allowed.ada
-          'seeds': 1, 'seeds': 2, 'seeds': 1 | 'TestBasic4A' | duplicate key seeds
+          'seeds': 1, 'seeds': 1 | 'TestBasic4A' | duplicate key seeds
           'seeds': 1 | 'TestBasic4A', 'points': 2 | line 3: duplicate key parts[0].tests[0].points
           """)
-  void refusesAKeyWithTwoValues(String settings, String test, String reason) {
+  void refusesARepeatedKey(String settings, String test, String reason) {
     assertThatThrownBy(() -> read(settings, test))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(reason);
