@@ -3,6 +3,7 @@ package labkit.processes;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import labkit.ProcessTree;
 import labkit.events.ThreadNames;
 import labkit.usercode.RemoteThrowable;
 import labrpc.NetworkClosedException;
@@ -55,7 +56,7 @@ final class ProcessEvents {
 
   static void killChildren() {
     if (hasChildren) {
-      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+      ProcessTree.killDescendants(ProcessHandle.current());
     }
   }
 

@@ -1,7 +1,7 @@
 package labkit.command;
 
 import java.io.IOException;
-import java.util.List;
+import labkit.ProcessTree;
 import org.jspecify.annotations.Nullable;
 
 /** Runs processes one at a time, and can end them with all their descendants. Thread-safe. */
@@ -32,10 +32,7 @@ final class ChildProcesses {
   synchronized void stop() {
     isStopped = true;
     if (running != null) {
-      // They can be found only while their parent lives, but it must not get to replace them.
-      List<ProcessHandle> descendants = running.descendants().toList();
-      running.destroyForcibly();
-      descendants.forEach(ProcessHandle::destroyForcibly);
+      ProcessTree.kill(running.toHandle());
       running.onExit().join();
     }
   }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitJar;
+import labkit.ProcessTree;
 import labkit.files.CacheFolder;
 import labkit.grader.grades.Isolation;
 import labkit.workers.AwakeClock;
@@ -180,7 +181,7 @@ public abstract sealed class Sandbox implements AutoCloseable
 
   /** Kills a sandboxed process and all its descendants, and cleans up after them. */
   public final void terminate(Process process) throws IOException {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    ProcessTree.killDescendants(process.toHandle());
     boolean hasEnded = false;
     try {
       kill(process.toHandle());
