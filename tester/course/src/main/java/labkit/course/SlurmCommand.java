@@ -147,16 +147,13 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     SortedMap<String, Object> all = new TreeMap<>(settings);
     all.put("OUT", out.toAbsolutePath());
     List<String> assignments = new ArrayList<>();
-    all.forEach((name, value) -> assignments.add(name + "=" + shellQuote(value)));
+    all.forEach(
+        (name, value) -> assignments.add(name + "=" + ShellWord.quoteForPosix(value.toString())));
     files.write(folder.resolve("job.env"), asLines(assignments));
     return folder.resolve("submit.sh");
   }
 
   private static String asLines(List<String> lines) {
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
-  }
-
-  private static String shellQuote(Object value) {
-    return "'" + value.toString().replace("'", "'\\''") + "'";
   }
 }

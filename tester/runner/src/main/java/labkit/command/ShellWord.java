@@ -16,7 +16,12 @@ public final class ShellWord {
       return value;
     }
     return StringUtils.containsAny(value, "\"$`!\\") && !SystemUtils.IS_OS_WINDOWS
-        ? "'" + value.replace("'", "'\\''") + "'"
+        ? quoteForPosix(value)
         : '"' + value + '"';
+  }
+
+  /** For a POSIX shell only. It expands nothing in the result, not even a tilde. */
+  public static String quoteForPosix(String value) {
+    return value.matches("[A-Za-z0-9_./-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
   }
 }

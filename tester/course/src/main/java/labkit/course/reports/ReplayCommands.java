@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Adaptations;
+import labkit.command.ShellWord;
 import labkit.course.reports.FailureCause.Occurrence;
 import labkit.course.results.ClassResults;
 import labkit.grader.compilation.StoredCode;
@@ -126,7 +127,6 @@ final class ReplayCommands {
   }
 
   private static String shellQuote(String word) {
-    String safe = PlainText.sanitizeLine(word, MAX_COMMAND_LENGTH);
-    return safe.matches("[A-Za-z0-9_./-]+") ? safe : "'" + safe.replace("'", "'\\''") + "'";
+    return ShellWord.quoteForPosix(PlainText.sanitizeLine(word, MAX_COMMAND_LENGTH));
   }
 }
