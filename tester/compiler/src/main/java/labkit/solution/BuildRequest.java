@@ -150,7 +150,7 @@ record BuildRequest(
       throw SolutionRejectedException.usageError(
           ("%s=%s: a path must not contain control characters or these characters, which"
                   + " are special in shells and class paths: %s")
-              .formatted(variable, SourceFolder.quoted(value), FORBIDDEN.replace("", " ").strip()));
+              .formatted(variable, SourceNames.quoted(value), FORBIDDEN.replace("", " ").strip()));
     }
     require(!value.isEmpty(), variable + " is empty; set it to a folder");
     return Path.of(value);

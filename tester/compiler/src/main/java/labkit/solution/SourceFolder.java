@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.regex.Pattern;
 import labkit.KitJar;
 import labkit.Lab;
 
@@ -42,22 +41,13 @@ public record SourceFolder(List<Path> files, List<String> rejections) {
   /** A file's path for messages, quoted unless {@link SourceNames#isSafePath} accepts it. */
   static String quoteIfUnsafe(Path folder, Path file) {
     String name = folder.resolve(file).toString();
-    return SourceNames.isSafePath(file.toString()) ? name : quoted(name);
+    return SourceNames.isSafePath(file.toString()) ? name : SourceNames.quoted(name);
   }
 
   /** A file's path for messages, quoted if it contains control characters. */
   static String quoteIfUnprintable(Path file) {
     String name = file.toString();
-    return name.chars().anyMatch(Character::isISOControl) ? quoted(name) : name;
-  }
-
-  /** Quotes a name and escapes its control characters. */
-  static String quoted(String name) {
-    return "\""
-        + Pattern.compile("\\p{Cc}")
-            .matcher(name.replace("\n", "\\n"))
-            .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
-        + "\"";
+    return name.chars().anyMatch(Character::isISOControl) ? SourceNames.quoted(name) : name;
   }
 
   private static final class Reader extends SimpleFileVisitor<Path> {

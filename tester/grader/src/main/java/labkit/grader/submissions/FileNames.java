@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import labkit.solution.SourceNames;
 
 /**
  * Handles non-ASCII file names in any locale. Java's own conversions lose characters unless the
@@ -75,16 +76,10 @@ public final class FileNames {
 
   /** Quotes a name for a message, escaping control characters and truncating it if necessary. */
   public static String quoted(String name) {
-    StringBuilder line = new StringBuilder("\"");
-    name.codePoints()
-        .limit(MAX_SHOWN_LENGTH)
-        .forEach(c -> {
-          int type = Character.getType(c);
-          boolean isPrintable =
-              type != Character.CONTROL && type != Character.FORMAT && type != Character.SURROGATE;
-          line.append(isPrintable ? Character.toString(c) : "\\u%04x".formatted(c));
-        });
-    return line.append(name.length() > MAX_SHOWN_LENGTH ? "...\"" : "\"").toString();
+    return SourceNames.quoted(
+        name.codePointCount(0, name.length()) > MAX_SHOWN_LENGTH
+            ? name.substring(0, name.offsetByCodePoints(0, MAX_SHOWN_LENGTH)) + "..."
+            : name);
   }
 
   private static String uriPath(Path path) {
