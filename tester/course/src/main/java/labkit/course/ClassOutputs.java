@@ -1,6 +1,5 @@
 package labkit.course;
 
-import labkit.grader.grades.PlanFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -38,6 +38,14 @@ class ThirdPartyNoticesTest {
   }
 
   @Test
+  void includesTheLicenseOfCodeThatALibraryBundles() throws IOException {
+    Path jar = jar("jackson-core-3.1.jar", "META-INF/Parser-LICENSE", "Bundled terms");
+
+    assertThat(ThirdPartyNotices.write(List.of(jar), folder)).isEmpty();
+    assertThat(folder.resolve(ThirdPartyNotices.NAME)).content().contains("Bundled terms");
+  }
+
+  @Test
   void reportsAJarThatHasNoEntryOrNoLicenseText() throws IOException {
     List<Path> jars =
         List.of(
