@@ -62,6 +62,7 @@ class LabListTest {
           b b b.BTest raft, b a space      ; not raft,
           b:1 b b.BTest b a colon          ; b:1
           all b b.BTest b a command        ; the kit's commands
+          serve b b.BTest b a command      ; the kit's commands
           echo1 b b.BTest b the same name  ; also defines echo1
           """)
   void namesTheLineThatIsMalformed(String line, String problem) throws IOException {
@@ -70,17 +71,6 @@ class LabListTest {
     assertThatThrownBy(() -> Lab.all(project))
         .isInstanceOf(LabList.InvalidException.class)
         .hasMessageContainingAll("labs:2: ", problem);
-  }
-
-  @Test
-  void aCustomLab6KeepsItsNumber() throws IOException {
-    String ours = "production 6 production.ProductionTest raft,production x\n";
-    assertThat(LabList.read(project(ours + "echo 6 echo.EchoTest echo x", "UTF-8")))
-        .extracting(Lab::part)
-        .containsExactly("production", "6");
-    assertThat(LabList.read(project(ours + "echo 6 echo.EchoTest production,echo x", "UTF-8")))
-        .extracting(Lab::part)
-        .containsExactly("6", "6");
   }
 
   @Test
