@@ -1,15 +1,15 @@
 package simulated;
 
 import java.io.ByteArrayOutputStream;
-
-import java.util.Stack;
-
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Stack;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 
@@ -58,6 +58,17 @@ public final class LostUpdates {
             IntSupplier get = counter::get;
             IntConsumer set = counter::set;
             yield () -> set.accept(get.getAsInt() + 1);
+          }
+          case "lock reference" -> {
+            Lock lock = new ReentrantLock();
+            Runnable acquire = lock::lock;
+            Runnable release = lock::unlock;
+            yield () -> {
+              int read = elements[0]; // too early
+              acquire.run();
+              elements[0] = read + 1;
+              release.run();
+            };
           }
           case "StringBuffer" -> () -> buffer.setLength(buffer.length() + 1);
           case "Stack" -> () -> stack.setSize(stack.size() + 1);

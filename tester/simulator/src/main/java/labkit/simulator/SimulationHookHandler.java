@@ -1,12 +1,10 @@
 package labkit.simulator;
 
-import java.util.Hashtable;
-
-import java.util.Vector;
-
 import java.util.ArrayList;
+import java.util.Hashtable;
 import java.util.List;
 import java.util.Optional;
+import java.util.Vector;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;

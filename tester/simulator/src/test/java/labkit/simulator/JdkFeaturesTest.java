@@ -33,6 +33,7 @@ class JdkFeaturesTest {
         "atomic array",
         "subclass",
         "method reference",
+        "lock reference",
         "StringBuffer",
         "Stack"
       })
@@ -45,14 +46,14 @@ class JdkFeaturesTest {
     assertThat(counts).containsExactlyInAnyOrder(1, 2);
   }
 
-  /** The labs' tests use such references, so a switch there would change their seeds' runs. */
   @Test
-  void threadsDoNotSwitchAtAReferenceToAnAtomicsGetter() {
+  void threadsSwitchAtAReferenceToAnAtomicsGetter() {
+    Set<Boolean> results = new HashSet<>();
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Set<Boolean> results = new HashSet<>();
       Samples.runTwice(seed, () -> results.add(LostUpdates.changesBetweenGetterCalls()));
-      assertThat(results).as("seed %d", seed).containsExactly(false);
     }
+
+    assertThat(results).containsExactlyInAnyOrder(false, true);
   }
 
   @Test

@@ -139,22 +139,16 @@ final class HookedCalls {
   }
 
   /**
-   * Whether a method reference, such as {@code counter::set}, needs preemption points to expose
-   * lost updates. In a lab run, only updates of atomics get them: the labs' tests use {@code
-   * ::get}, so preempting there would change the run of every existing seed.
+   * Whether a method reference, such as {@code lock::lock} or {@code counter::get}, needs the
+   * preemption points that a direct call would get.
    */
   static boolean isSynchronizingReference(ClassFiles classes, DirectMethodHandleDesc method) {
     if (method.kind() != DirectMethodHandleDesc.Kind.VIRTUAL
         && method.kind() != DirectMethodHandleDesc.Kind.INTERFACE_VIRTUAL) {
       return false;
     }
-    List<String> ancestors = classes.ancestors(method.owner());
-    if (Standalone.isOn()) {
-      return locksInternally(classes, method.owner(), method.methodName())
-          || ancestors.stream().anyMatch(name -> name.startsWith(CONCURRENT));
-    }
-    return !method.methodName().equals("get")
-        && ancestors.stream().anyMatch(name -> name.startsWith(CONCURRENT + "atomic/"));
+    return locksInternally(classes, method.owner(), method.methodName())
+        || classes.ancestors(method.owner()).stream().anyMatch(name -> name.startsWith(CONCURRENT));
   }
 
   /** In standalone mode, the hook that lets a wait end spuriously; empty for any other call. */
