@@ -1,8 +1,10 @@
 package labkit.simulator;
 
 import java.util.ArrayList;
+import java.util.Hashtable;
 import java.util.List;
 import java.util.Optional;
+import java.util.Vector;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
@@ -164,7 +166,10 @@ final class SimulationHookHandler extends HookHandler {
   private static boolean isThreadSafe(Object collection) {
     String type = collection.getClass().getName();
     return type.startsWith("java.util.concurrent.")
-        || type.startsWith("java.util.Collections$Synchronized");
+        || type.startsWith("java.util.Collections$Synchronized")
+        || collection instanceof Vector
+        || collection instanceof Hashtable
+        || collection instanceof StringBuffer;
   }
 
   @Override

@@ -32,7 +32,10 @@ class JdkFeaturesTest {
         "field updater",
         "atomic array",
         "subclass",
-        "method reference"
+        "method reference",
+        "lock reference",
+        "StringBuffer",
+        "Stack"
       })
   void threadsSwitchBetweenAtomicAccesses(String style) {
     Set<Integer> counts = new HashSet<>();
@@ -43,14 +46,22 @@ class JdkFeaturesTest {
     assertThat(counts).containsExactlyInAnyOrder(1, 2);
   }
 
-  /** The labs' tests use such references, so a switch there would change their seeds' runs. */
   @Test
-  void threadsDoNotSwitchAtAReferenceToAnAtomicsGetter() {
+  void threadsSwitchAtAReferenceToAnAtomicsGetter() {
+    Set<Boolean> results = new HashSet<>();
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Set<Boolean> results = new HashSet<>();
       Samples.runTwice(seed, () -> results.add(LostUpdates.changesBetweenGetterCalls()));
-      assertThat(results).as("seed %d", seed).containsExactly(false);
     }
+
+    assertThat(results).containsExactlyInAnyOrder(false, true);
+  }
+
+  @Test
+  void aLoopOverASynchronizedStreamIsNotMistakenForPolling() {
+    int count = 200_000;
+
+    assertThat(Samples.result(() -> LostUpdates.nanosToWriteBytes(count)))
+        .isLessThan(10L * count * OperationCosts.LOOP_ITERATION_NANOS);
   }
 
   @Test

@@ -100,7 +100,8 @@ final class HookedCalls {
 
   /**
    * Whether a call gets preemption points: it targets java.util.concurrent, perhaps through a
-   * subclass, a handle that may access a volatile variable, or a class that locks internally.
+   * subclass, a handle that may access a volatile variable, or in standalone mode a class that
+   * locks internally.
    */
   static boolean isSynchronizingCall(ClassFiles classes, InvokeInstruction call) {
     String owner = call.owner().asInternalName();
@@ -110,7 +111,8 @@ final class HookedCalls {
         || (owner.equals("java/lang/invoke/MethodHandle")
             && call.name().stringValue().startsWith("invoke"))
         || (call.opcode() == Opcode.INVOKEVIRTUAL && extendsConcurrentClass(classes, call))
-        || locksInternally(classes, call.owner().asSymbol(), call.name().stringValue());
+        || (Standalone.isOn()
+            && locksInternally(classes, call.owner().asSymbol(), call.name().stringValue()));
   }
 
   /** Whether a synchronizing call gives up a lock, signals, or involves no other thread at all. */
@@ -123,12 +125,10 @@ final class HookedCalls {
             && call.name().stringValue().matches("unlock|isHeldByCurrentThread"));
   }
 
-  /** Only in standalone mode, because new preemption points would change every lab's seeds. */
   private static boolean locksInternally(ClassFiles classes, ClassDesc owner, String method) {
-    return Standalone.isOn()
-        && (owner.equals(SYSTEM)
-            ? method.endsWith("Property")
-            : classes.ancestors(owner).stream().anyMatch(SYNCHRONIZED_CLASSES::contains));
+    return owner.equals(SYSTEM)
+        ? method.endsWith("Property")
+        : classes.ancestors(owner).stream().anyMatch(SYNCHRONIZED_CLASSES::contains);
   }
 
   private static boolean extendsConcurrentClass(ClassFiles classes, InvokeInstruction call) {
@@ -139,22 +139,16 @@ final class HookedCalls {
   }
 
   /**
-   * Whether a method reference, such as {@code counter::set}, needs preemption points to expose
-   * lost updates. In a lab run, only updates of atomics get them: the labs' tests use {@code
-   * ::get}, so preempting there would change the run of every existing seed.
+   * Whether a method reference, such as {@code lock::lock} or {@code counter::get}, needs the
+   * preemption points that a direct call would get.
    */
   static boolean isSynchronizingReference(ClassFiles classes, DirectMethodHandleDesc method) {
     if (method.kind() != DirectMethodHandleDesc.Kind.VIRTUAL
         && method.kind() != DirectMethodHandleDesc.Kind.INTERFACE_VIRTUAL) {
       return false;
     }
-    List<String> ancestors = classes.ancestors(method.owner());
-    if (Standalone.isOn()) {
-      return locksInternally(classes, method.owner(), method.methodName())
-          || ancestors.stream().anyMatch(name -> name.startsWith(CONCURRENT));
-    }
-    return !method.methodName().equals("get")
-        && ancestors.stream().anyMatch(name -> name.startsWith(CONCURRENT + "atomic/"));
+    return locksInternally(classes, method.owner(), method.methodName())
+        || classes.ancestors(method.owner()).stream().anyMatch(name -> name.startsWith(CONCURRENT));
   }
 
   /** In standalone mode, the hook that lets a wait end spuriously; empty for any other call. */
@@ -173,10 +167,15 @@ final class HookedCalls {
     return instanceHook(hook, owner, call.typeSymbol());
   }
 
-  /** Whether the call targets a common collection type, which threads may share without a lock. */
-  static boolean isCollectionCall(InvokeInstruction call) {
+  /**
+   * Whether the call targets a common collection type or a class that locks internally, which
+   * threads may share without a lock. Unlike a synchronizing call, it is not preempted under a lock
+   * and never counts as polling: a Raft that writes its log byte by byte is only computing.
+   */
+  static boolean isCollectionCall(ClassFiles classes, InvokeInstruction call) {
     return call.opcode() != Opcode.INVOKESTATIC
-        && COLLECTIONS.contains(call.owner().asInternalName());
+        && (COLLECTIONS.contains(call.owner().asInternalName())
+            || locksInternally(classes, call.owner().asSymbol(), call.name().stringValue()));
   }
 
   /** The hook that replaces a call to wait or notify; empty for any other call. */
