@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.FileTree;
 import labkit.TestName;
+import labkit.files.FileTree;
 import labkit.solution.KitFiles;
 
 /** A handout for Labs 3 to 5, in which a benchmark edits the code and times commands. */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import mutants.GradeSample;
 import mutants.PatchedSolution;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.FileTree;
+import labkit.files.FileTree;
 
 /**
  * Hardware that a command is made to see. Nothing is added or taken away: the command merely gets

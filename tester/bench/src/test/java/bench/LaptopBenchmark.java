@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 
 /** The part of {@code make grade-bench} that grades on other hardware and with other threads. */
 record LaptopBenchmark(BenchHandout handout, Optional<BenchHandout> baseline, Path folder) {

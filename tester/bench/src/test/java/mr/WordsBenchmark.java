@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.labs.mr.wordcount.WordCount;
 
 /**

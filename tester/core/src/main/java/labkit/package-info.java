@@ -4,8 +4,7 @@
  * project's paths ({@link labkit.ProjectLayout}). {@link labkit.KitModule} says which of the kit's
  * code can change a grade.
  *
- * <p>{@link labkit.FileTree}, {@link labkit.SourceText} and {@link labkit.ProcessGoneException} are
- * here because released tests import them.
+ * <p>{@link labkit.TextFile} decodes every file that people edit, such as the list of labs.
  */
 @NullMarked
 package labkit;

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import labkit.files.FileTree;
 
 /**
  * Compares text that people read with a file in the module's {@code src/test/golden}, so that no

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import labkit.FileTree;
 import labkit.cluster.Cluster;
 import labkit.cluster.ServersFolder;
 import labkit.cluster.raft.Guarantees;
+import labkit.files.FileTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 

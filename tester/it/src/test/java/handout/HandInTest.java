@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import javax.tools.ToolProvider;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.packaging.Archive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import labkit.FileTree;
 import labkit.files.CacheFolder;
+import labkit.files.FileTree;
 
 /**
  * Files that a release left in its users' hands. They are stored in an archive named after the

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.SeedKey;
 import labkit.handout.UnpackedFiles;
 import labkit.handout.UnpackedFiles.Entry;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.sandbox.Sandboxes;

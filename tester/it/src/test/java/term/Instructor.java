@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 import ownlab.KitCopy;

@@ -3,8 +3,8 @@ package mutants;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.FileTree;
 import labkit.Lab;
+import labkit.files.FileTree;
 import labkit.solution.KitFiles;
 import org.apache.commons.lang3.function.Failable;
 

@@ -8,7 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.FileTree;
+import labkit.files.FileTree;
 
 /**
  * The files that one word count writes. A run takes the first workspace that no other run has

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.serve.HttpConnection.Reply;
 
 /**

@@ -23,7 +23,7 @@ import javax.tools.ToolProvider;
 import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.Resources;
-import labkit.SourceText;
+import labkit.files.SourceText;
 
 /**
  * Runs javac in this process, with the kit first on the class path. Javac finds the tests' helper

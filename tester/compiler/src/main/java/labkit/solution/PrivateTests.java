@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.SourceText;
+import labkit.files.SourceText;
 
 /** The files of tests that an instructor keeps out of every handout. */
 public record PrivateTests(ProjectLayout project) {

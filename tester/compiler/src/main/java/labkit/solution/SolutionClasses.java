@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import labkit.FileTree;
 import labkit.Resources;
+import labkit.files.FileTree;
 
 /** Resolves classes and members of a solution, the JDK and the kit, without loading any class. */
 final class SolutionClasses {

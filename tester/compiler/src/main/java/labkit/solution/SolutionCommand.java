@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.files.FileTree;
 
 /**
  * Compiles the solution that the make variables SOLUTION, RAFT and LIBS choose, without tests.

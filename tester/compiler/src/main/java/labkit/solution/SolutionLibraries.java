@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.usercode.CodeOrigin;
 
 /**

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import labkit.Lab;
-import labkit.SourceText;
 import labkit.events.Plurals;
+import labkit.files.SourceText;
 
 /**
  * The source files to compile: the solution's, with its Raft replaced by the one that the make

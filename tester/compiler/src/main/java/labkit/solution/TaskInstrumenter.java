@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.usercode.MethodReferenceRewriter;
 
 /**

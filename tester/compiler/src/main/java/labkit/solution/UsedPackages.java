@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.SourceText;
+import labkit.files.SourceText;
 
 /**
  * Finds the packages that a solution's packages depend on, for both local builds and the grader. It

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.FileTree;
-import labkit.SourceText;
+import labkit.files.FileTree;
+import labkit.files.SourceText;
 
 /**
  * The few declarations of a solution that the labs' tests use, one per line. The tests compile

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import labkit.FileTree;
 
 /**
  * Manages folders whose contents can be generated again. A power loss, a sync tool or a person may

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import labkit.FileTree;
 
 /** Where the sources of kit.jar's modules are in the kit's repository. */
 public final class TesterSources {

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import labkit.FileTree;
 import labkit.Resources;
+import labkit.files.FileTree;
 
 /**
  * Tells apart the classes in a build's folder, which holds the solution, its precompiled packages

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.Resources;
-import labkit.SourceText;
 import labkit.files.CacheFolder;
+import labkit.files.SourceText;
 
 /**
  * A copy of a solution's source files beside its classes, for a report to quote. The originals may

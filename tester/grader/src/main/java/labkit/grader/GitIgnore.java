@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import labkit.FileTree;
+import labkit.files.FileTree;
 
 /**
  * Keeps secrets out of git. This does not depend on whether a repository exists, because someone

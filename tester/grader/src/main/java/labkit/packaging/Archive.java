@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 

@@ -20,8 +20,8 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import labkit.ProjectLayout;
-import labkit.SourceText;
 import labkit.cluster.raft.PlaysScript;
+import labkit.files.SourceText;
 
 /** Finds the scripts that only private or withheld tests play. They are part of those tests. */
 final class PrivateScripts {

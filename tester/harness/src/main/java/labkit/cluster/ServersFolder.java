@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import labkit.ProcessGoneException;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.FileStore;
 import labkit.cluster.environment.FilesInMemory;

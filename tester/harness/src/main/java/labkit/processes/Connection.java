@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import labkit.ProcessGoneException;
+import labkit.cluster.ProcessGoneException;
 import labkit.processes.Frame.Kind;
 import labkit.usercode.RemoteThrowable;
 import labrpc.Transport;

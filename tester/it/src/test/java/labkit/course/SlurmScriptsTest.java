@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.ScriptedMachine;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

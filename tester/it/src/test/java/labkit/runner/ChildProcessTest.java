@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import org.junit.jupiter.api.Test;
 
 /** Child processes behave the same regardless of the variables that the tests were started with. */

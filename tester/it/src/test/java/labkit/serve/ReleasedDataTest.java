@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import kvraft.Clerk;
 import kvraft.KvServer;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import mutants.Patch;
 import mutants.PatchedSolution;

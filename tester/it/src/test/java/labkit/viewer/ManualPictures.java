@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import labkit.FileTree;
 import labkit.ProjectLayout;
+import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import mutants.Patch;
 import mutants.PatchedSolution;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.FileTree;
 import labkit.files.AtomicFile;
+import labkit.files.FileTree;
 import labkit.script.ScriptFile;
 
 /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.SourceText;
+import labkit.files.SourceText;
 
 /**
  * Guesses the names of a lab's tests from the text of their sources, because a student's other labs

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.files.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -24,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import kvraft.rpc.GetArgs;
 import kvraft.rpc.PutArgs;
 import kvraft.rpc.PutReply;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.serve.HttpConnection.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.serve.ClusterFile.Progress;
 import labkit.serve.StateFormat.Contents;
 import org.junit.jupiter.api.Test;

@@ -27,7 +27,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import labkit.FileTree;
+import labkit.files.FileTree;
 
 /**
  * Finds the lab parts that a submission has not started, by comparing it with the starter code (the

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.grades.SampleClass;
 import labkit.grader.grades.SubmissionResult;
 import org.junit.jupiter.api.Test;

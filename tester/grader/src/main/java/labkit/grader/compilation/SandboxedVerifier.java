@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.SandboxedProgram;
 import labkit.grader.sandbox.SandboxedProgram.Result;

@@ -19,16 +19,16 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.SourceText;
 import labkit.UsageException;
 import labkit.execution.SimulationLimits;
 import labkit.execution.TestFinder;
 import labkit.files.CacheFolder;
 import labkit.files.FileChecksum;
+import labkit.files.FileTree;
+import labkit.files.SourceText;
 import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
 

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.FileTree;
 import labkit.UsageException;
+import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
 
 /**

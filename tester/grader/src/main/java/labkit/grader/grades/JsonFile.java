@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import labkit.DuplicateKey;
-import labkit.FileTree;
 import labkit.TextFile;
 import labkit.files.AtomicFile;
+import labkit.files.FileTree;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 
 /**

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.grades.Isolation;
 
 /**

@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 
 /** Makes files world-readable, for a sandbox's user. It never descends into a linked folder. */
 public final class ReadableFiles {

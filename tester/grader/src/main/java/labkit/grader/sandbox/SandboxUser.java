@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.grades.Isolation;
 
 /**

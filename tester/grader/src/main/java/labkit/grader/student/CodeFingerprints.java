@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.grades.ShortHash;
 import labkit.usercode.SolutionSource;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.SourceText;
+import labkit.files.SourceText;
 import labkit.grader.submissions.FileSelection.Conflict;
 import labkit.grader.submissions.UploadContents.Source;
 import labkit.grader.submissions.UploadHistory.Arrival;

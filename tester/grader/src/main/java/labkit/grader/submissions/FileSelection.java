@@ -15,7 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.SourceText;
+import labkit.files.SourceText;
 import labkit.solution.UsedPackages;
 
 /**

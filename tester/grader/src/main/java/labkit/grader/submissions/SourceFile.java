@@ -1,6 +1,6 @@
 package labkit.grader.submissions;
 
-import labkit.SourceText;
+import labkit.files.SourceText;
 
 /**
  * One Java file of an upload.

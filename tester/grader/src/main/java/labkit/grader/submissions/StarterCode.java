@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import labkit.KitJar;
-import labkit.SourceText;
+import labkit.files.SourceText;
 import labkit.solution.SourceFingerprint;
 
 /** The skeletons that students start from. Paths are relative to a source root. */

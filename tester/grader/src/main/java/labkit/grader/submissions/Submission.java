@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.files.Sha256;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.StudentsFile.Student;

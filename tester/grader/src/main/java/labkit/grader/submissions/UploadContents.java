@@ -3,7 +3,7 @@ package labkit.grader.submissions;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import labkit.SourceText;
+import labkit.files.SourceText;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import labkit.FileTree;
+import labkit.files.FileTree;
 import labkit.grader.student.CodeFingerprints.Entry;
 import labkit.grader.student.CodeFingerprints.Fingerprint;
 import labkit.solution.Compilation;

@@ -1,4 +1,4 @@
-package labkit;
+package labkit.cluster;
 
 import static org.apiguardian.api.API.Status.MAINTAINED;
 

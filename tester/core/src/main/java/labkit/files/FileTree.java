@@ -1,4 +1,4 @@
-package labkit;
+package labkit.files;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.MAINTAINED;
@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Lists, copies and deletes a folder with its contents. Links to folders are not followed. */
+/**
+ * Lists, copies and deletes a folder with its contents. Links to folders are not followed.
+ *
+ * <p>It uses no library, because the simulator of {@code @SimulatedTest} has none.
+ */
 @API(status = MAINTAINED)
 public final class FileTree {
 

@@ -1,9 +1,10 @@
-package labkit;
+package labkit.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import labkit.TextFile;
 
 /**
  * A Java source, decoded like any {@link TextFile}, except that invalid bytes are replaced. An
