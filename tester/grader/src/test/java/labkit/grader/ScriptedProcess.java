@@ -225,23 +225,18 @@ final class ScriptedProcess extends Process {
     exitStatus.complete(SIGKILL_STATUS);
   }
 
-  @Override
-  public Stream<ProcessHandle> descendants() {
-    return Stream.empty();
-  }
-
-  /** A handle that can only kill this process. */
+  /** A handle that has no descendants, and can only kill this process. */
   @Override
   public ProcessHandle toHandle() {
     return (ProcessHandle)
         Proxy.newProxyInstance(
             ScriptedProcess.class.getClassLoader(),
             new Class<?>[] {ProcessHandle.class},
-            (_, method, _) -> {
-              if (!method.getName().equals("destroyForcibly")) {
-                throw new UnsupportedOperationException(method.getName());
-              }
-              return exitStatus.complete(SIGKILL_STATUS);
-            });
+            (_, method, _) ->
+                switch (method.getName()) {
+                  case "descendants" -> Stream.empty();
+                  case "destroyForcibly" -> exitStatus.complete(SIGKILL_STATUS);
+                  default -> throw new UnsupportedOperationException(method.getName());
+                });
   }
 }
