@@ -65,6 +65,15 @@ class LabProgramTest {
   }
 
   @Test
+  void namesABuildFileThatIsNotUtf8() {
+    HandoutCopy handout = HandoutCopy.shared().copy("encoding");
+
+    assertThat(handout.run("printf '\\374' >>build/lab-tests && ./lab rsm1").text())
+        .contains("build/lab-tests: the file is not UTF-8 text")
+        .doesNotContain("Exception");
+  }
+
+  @Test
   void refusesAPlanWithADuplicateKey() {
     HandoutCopy handout = HandoutCopy.shared().copy("duplicate-key");
 
