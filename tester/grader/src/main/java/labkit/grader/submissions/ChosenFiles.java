@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.SourceText;
+import labkit.files.SourceText;
 import labkit.grader.submissions.FileSelection.Conflict;
 import labkit.grader.submissions.UploadContents.Source;
 import labkit.grader.submissions.UploadHistory.Arrival;
@@ -67,10 +67,8 @@ public final class ChosenFiles {
 
   private static byte[] toUtf8(Source source, List<String> notes) {
     SourceText decoded = SourceText.of(source.bytes());
-    if (!decoded.hasKnownEncoding()) {
-      notes.add(
-          source.path()
-              + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
+    if (!decoded.isValid()) {
+      notes.add(source.path() + SourceText.PROBLEM);
     }
     return decoded.text().getBytes(UTF_8);
   }
