@@ -62,9 +62,7 @@ record ClassOutputs(ResultsFolder results) {
 
   /** Recomputes every stored result, and returns the exit status. */
   int recomputeAll(TestList testList) throws IOException {
-    PlanFile.duplicateKey(results.planFile())
-        .ifPresent(problem ->
-            System.err.println("warning: " + problem + " (for now, the last one counts)"));
+
     StoredGrades grades = StoredGrades.open(results, testList);
     unknownIdNotes(grades.plan(), List.of()).forEach(System.err::println);
     List<String> ids = results.ids();

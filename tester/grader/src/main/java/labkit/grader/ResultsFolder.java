@@ -168,7 +168,9 @@ public record ResultsFolder(Path path) {
     return path.resolve(PlanFile.NAME);
   }
 
+  /** The plan to grade by. An instructor may have edited it, so a repeated key is refused. */
   public Plan readPlan(TestList testList) throws IOException {
+    PlanFile.requireUniqueKeys(planFile());
     return PlanFile.read(planFile(), testList);
   }
 

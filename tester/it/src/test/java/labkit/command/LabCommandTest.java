@@ -60,7 +60,7 @@ class LabCommandTest {
   @Test
   void makeDoesNotOfferTheTargetsThatItPassesToLab() throws Exception {
     assertThat(ShellCommand.run("make -s list-targets").text().split("\\s+"))
-        .contains("lint", "mutants", "mistakes", "handout")
+        .contains("lint", "mutants", "handout")
         .doesNotContain("raft1", "all", "check", "why", "play", "Makefile");
   }
 

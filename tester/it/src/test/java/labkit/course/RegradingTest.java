@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.GradeCommand.Output;
@@ -169,10 +170,13 @@ class RegradingTest {
 
   @Test
   void namesTheJdkIfThatHasChanged() throws Exception {
-    out.initialize(requested, new Metadata("kit", "key", null, "25.0.1+8"));
+    out.initialize(requested, new Metadata("kit", "key", null, "25.0.1+8", KitVersion.ofTests()));
     assertWording(
-        "a JDK update", choosePlan(new Metadata("kit", "key", null, "25.0.2+10"), "s03").printed());
-    assertThatThrownBy(() -> choosePlan(new Metadata("new", "key", null, "26+35"), "s03"))
+        "a JDK update",
+        choosePlan(new Metadata("kit", "key", null, "25.0.2+10", KitVersion.ofTests()), "s03")
+            .printed());
+    assertThatThrownBy(() ->
+            choosePlan(new Metadata("new", "key", null, "26+35", KitVersion.ofTests()), "s03"))
         .message()
         .satisfies(message -> assertWording("a different JDK", message));
   }

@@ -219,6 +219,20 @@ class StoredFilesTest {
   }
 
   @Test
+  void mergeRefusesAnEditThatRepeatsAKey() throws Exception {
+    Path stored = file("plan.json");
+    Files.writeString(
+        stored, Files.readString(stored).replace("\"points\":", "\"points\": 9, \"points\":"));
+    Map<String, String> before = files();
+
+    assertThat(errorsAndStatus("merge", out.toString()))
+        .contains("duplicate key")
+        .endsWith("status 2");
+
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
   void aCorruptLineKeepsTheGrade() throws Exception {
     Path journal = file("journal");
     Files.writeString(journal, Files.readString(journal).replace("PASSED", "PAUSED"));

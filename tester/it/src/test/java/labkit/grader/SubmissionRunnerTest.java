@@ -60,6 +60,9 @@ class SubmissionRunnerTest {
         }
 
 
+        @Test void failsAtOnce() {
+          throw new AssertionError("as planned");
+        }
         @Test void differsByProcess() throws Exception {
           Thread.sleep(1 + Outside.process());
           doesNothing();
@@ -179,13 +182,13 @@ class SubmissionRunnerTest {
 
   @Test
   void tracesAFailureWithoutAWarmWorker() throws Exception {
-    RunKey key = new RunKey("tellsItsRules", RaftImplementation.OWN, 1);
+    RunKey key = new RunKey("failsAtOnce", RaftImplementation.OWN, 1);
 
     assertThat(
             runner.runWithTraces(
                 runner.request(classPath, RunFixtures.IDENTITY, lab(), key, 1),
                 WantedFiles.NO_FILES))
-        .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("true"));
+        .hasValueSatisfying(it -> assertThat(it.requireFailure().reason()).endsWith("as planned"));
   }
 
   private StoredRun runChecked(String test) throws Exception {

@@ -62,7 +62,8 @@ class PlanFileTest {
     Path stored = Files.writeString(folder.resolve("stored.json"), repeated, UTF_16);
 
     assertThat(PlanFile.read(stored, testList)).isEqualTo(read(PLAN));
-    assertThat(PlanFile.duplicateKey(stored).orElseThrow()).contains("line 1: duplicate key seeds");
+    assertThatThrownBy(() -> PlanFile.requireUniqueKeys(stored))
+        .hasMessageContaining("line 1: duplicate key seeds");
   }
 
   @Test
