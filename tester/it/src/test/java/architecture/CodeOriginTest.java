@@ -32,11 +32,9 @@ class CodeOriginTest {
   private static final Set<String> SIMULATED_PACKAGES =
       Set.of(
           "labkit.cluster",
-          "labkit.cluster.attacks",
           "labkit.cluster.environment",
           "labkit.cluster.guarantees",
           "labkit.cluster.internal",
-          "labkit.cluster.network",
           "labkit.cluster.raft",
           "labkit.cluster.scripts",
           "labkit.processes.remote",
@@ -65,7 +63,7 @@ class CodeOriginTest {
           "labrpc.json.QuickWriter");
 
   /** Everything else is user code: the contracts, and what students write in the same packages. */
-  private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.", "runner.");
+  private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.");
 
   /** Helpers that the labs' tests share. Like those tests, they count as user code. */
   private static final String SHARED_TEST_PACKAGE = "labkit.cluster.clients";

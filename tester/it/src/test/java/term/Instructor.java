@@ -114,7 +114,7 @@ final class Instructor {
         "src/test/java/echo/EchoTest.java", "package echo; class EchoTest { TestHelper helper; }");
     append("src/test/java/echo/TestHelper.java", "package echo; class TestHelper {}");
     append("src/test/java/echo/SecretTest.java", "package echo; class SecretTest {}");
-    append("src/handout/docs/echo.md", "# Echo\n\nRead about [calls](rpc.md#calls).");
+    append("src/handout/docs/echo.md", "# Echo\n\nRead about [calls](students/rpc.md#calls).");
     append(
         "src/main/java/echo/rpc/SecretCalls.java",
         "package echo.rpc; class SecretCalls { echo.Echo echo; }");
