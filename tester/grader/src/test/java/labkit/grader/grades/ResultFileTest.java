@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.files.GeneratedFolder;
 import labkit.grader.GoldenEntries;
@@ -68,6 +69,7 @@ class ResultFileTest {
               "id": "ada",
               "submission": "5a5a",
               "kit": "k1",
+              "kitVersion": "%s",
               "plan": {
                 "name": "lab4",
                 "hash": "p1"
@@ -80,7 +82,8 @@ class ResultFileTest {
               ],
               "points": 12.5,
               "of": 100.0,
-            """);
+            """
+                .formatted(KitVersion.number()));
   }
 
   @Test

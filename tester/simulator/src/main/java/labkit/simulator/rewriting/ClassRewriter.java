@@ -234,7 +234,11 @@ public final class ClassRewriter implements ClassTransform {
 
   private CodeTransform instructionTransform(MethodModel method) {
     CodeTransform base =
-        CodeTransform.ofStateful(() -> new InstructionRewriter(type, methodReferences));
+        CodeTransform.ofStateful(() ->
+            new InstructionRewriter(
+                type,
+                methodReferences,
+                freeSlot -> raceInstrumenter.hooksForBridge(method, freeSlot)));
     CodeTransform hooked =
         raceInstrumenter.withHooks(
             type.classes().resetsStaticsOnFirstUse()

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 import labkit.usercode.MethodReferenceRewriter;
@@ -49,13 +50,20 @@ final class InstructionRewriter implements CodeTransform {
   private final boolean isKit; // the kit's own code is never preempted
   private final boolean yieldsAfterSync; // false in kit code, or if a method grew too large
 
+  /** Given a free local variable, adds the race detector's hooks to a wrapper's body. */
+  private final IntFunction<CodeTransform> raceHooks;
+
   /** A jump to one of these is a loop's back edge. */
   private final Set<Label> seenLabels = new HashSet<>();
 
   private int line;
 
-  InstructionRewriter(RewrittenClass type, MethodReferenceRewriter references) {
+  InstructionRewriter(
+      RewrittenClass type,
+      MethodReferenceRewriter references,
+      IntFunction<CodeTransform> raceHooks) {
     this.references = references;
+    this.raceHooks = raceHooks;
     classes = type.classes();
     isKit = type.isKit();
     yieldsAfterSync = type.yieldsAfterSync();
@@ -241,8 +249,13 @@ final class InstructionRewriter implements CodeTransform {
 
   /** Wraps a method reference, which the JVM would otherwise call without a preemption point. */
   private Optional<MethodReferenceRewriter.Body> yieldingBody(DirectMethodHandleDesc method) {
-    return !isKit && HookedCalls.isSynchronizingReference(classes, method)
-        ? Optional.of((code, call, _) -> emitWithYields(code, call))
-        : Optional.empty();
+    if (isKit || !HookedCalls.isSynchronizingReference(classes, method)) {
+      return Optional.empty();
+    }
+    int referenceLine = line;
+    return Optional.of((code, call, freeSlot) ->
+        code.transforming(
+            raceHooks.apply(freeSlot),
+            hooked -> emitWithYields(hooked.lineNumber(referenceLine), call)));
   }
 }

@@ -74,6 +74,18 @@ final class RaceInstrumenter {
                     () -> new UserMethodInstrumenter(type, references, name, freeSlot)));
   }
 
+  /** The same hooks, for the bridge that stands in for one of this method's method references. */
+  CodeTransform hooksForBridge(MethodModel method, int freeSlot) {
+    if (ignoresEdges) {
+      return this::suppressKitEdges;
+    }
+    String name = method.methodName().stringValue();
+    // Only accept(), because a bridge is neither a constructor nor a static initializer.
+    return reportsAccesses
+        ? new UserMethodInstrumenter(type, references, name, freeSlot)::accept
+        : CodeTransform.ACCEPT_ALL;
+  }
+
   /** Inserts a hook into every exception handler, to reset what the unwound calls left set. */
   private static CodeTransform hookCatches() {
     Set<Label> handlers = new HashSet<>();
