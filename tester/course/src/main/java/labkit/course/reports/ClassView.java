@@ -383,7 +383,7 @@ public final class ClassView {
         .filter(version -> !version.isCurrent())
         .findFirst()
         .map(version ->
-            "Graded with %s. To replay a run, first %s.".formatted(version, version.howToGet()))
+            "Graded with %s. To grade or replay, first %s.".formatted(version, version.howToGet()))
         .orElse("");
   }
 }
