@@ -32,13 +32,13 @@ INSTRUCTOR_TARGETS := test handout grade javadoc
 test: quick-tests
 
 # The students' folder and zip, for the labs in PARTS. What they need from other labs is included compiled, and so is
-# RAFT, if set. PLAN is the course's grading plan, NAME names the folder and zip, and the file INTRO opens its README.
+# RAFT, if set. PLAN is the assignment or its plan, NAME names the folder and zip, and the file INTRO opens its README.
 # The shell reads these variables from its environment, so they may contain any character. One that another program
 # has exported does not count.
 if_typed = $(if $(filter command override,$(origin $1)),$2,$3)
 handout: target/kit.jar
 	@sh lab check-targets
-	@$(BRIEF_JAVA) labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT,target/handout)" "$${PARTS-3 4}" \
+	@$(BRIEF_JAVA) labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT,target/handout)" "$${PARTS-}" \
 	  "$(call if_typed,PLAN,$$PLAN)" "$(call if_typed,NAME,$$NAME)" "$(call if_typed,INTRO,$$INTRO)"
 
 # Grades a class; see docs/instructors/grading.md. The variables reach the grader exactly as they were typed.
@@ -57,7 +57,7 @@ demo: FORCE
 help::
 	@echo
 	@echo '  demo              plant a bug in a copy of the reference solution, and watch a test find it'
-	@echo '  handout           build the student folder and zip: PARTS="3 4" PLAN=FILE NAME=lab4 INTRO=FILE'
+	@echo '  handout           build the student folder and zip: PLAN=lab4 PARTS="3 4" NAME=cs451 INTRO=FILE'
 	@echo '  grade             grade a class; see docs/instructors/grading.md'
 	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'

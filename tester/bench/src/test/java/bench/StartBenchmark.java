@@ -69,7 +69,7 @@ public final class StartBenchmark {
     Files.createDirectories(scratch);
     folder = scratch;
     time("archive to the first failing test", unpackCommand() + " && " + RUN, "--- FAIL");
-    folder = scratch.resolve("raft-labs");
+    folder = scratch.resolve("lab");
     startShell(RUN).waitFor();
     awaitCaches();
     time("nothing edited, to the first line of a test", RUN, FIRST_LINE);
@@ -82,7 +82,7 @@ public final class StartBenchmark {
   }
 
   private String unpackCommand() {
-    return "unzip -q '" + zip.toAbsolutePath() + "' && cd raft-labs";
+    return "unzip -q '" + zip.toAbsolutePath() + "' && mv raft-labs* lab && cd lab";
   }
 
   /** The first run records JVM caches in the background, which would slow down the next runs. */

@@ -19,6 +19,7 @@ import labkit.handout.UnpackedFiles;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,10 +133,11 @@ class HandoutTest {
               assertThat(entry.getUnixMode())
                   .as(entry.getName())
                   .isEqualTo(
-                      Files.isExecutable(folder.resolveSibling(entry.getName()))
+                      Files.isExecutable(
+                              folder.resolve(StringUtils.substringAfter(entry.getName(), "/")))
                           ? 0100755
                           : 0100644));
-      assertThat(zip.getEntry("raft-labs/lab").getUnixMode()).isEqualTo(0100755);
+      assertThat(folder.resolve("lab")).isExecutable();
     }
   }
 

@@ -18,8 +18,13 @@ public record KitCopy(Path folder) {
 
   /** Copies the sources and the built kit into a folder, keeping the files' times. */
   public static KitCopy create(Path folder) throws IOException, InterruptedException {
+    return copyOf(Path.of("").toAbsolutePath(), folder);
+  }
+
+  public static KitCopy copyOf(Path kit, Path folder) throws IOException, InterruptedException {
     ShellCommand.Result copied =
-        ShellCommand.run("tar -cf - %s %s | tar -xf - -C '%s'".formatted(SOURCES, BUILT, folder));
+        ShellCommand.runIn(
+            kit, "tar -cf - %s %s | tar -xf - -C '%s'".formatted(SOURCES, BUILT, folder));
     if (copied.status() != 0) {
       throw new IOException("cannot copy the kit: " + copied.text());
     }

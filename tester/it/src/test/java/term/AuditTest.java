@@ -38,6 +38,15 @@ class AuditTest {
   }
 
   @Test
+  void theInstructorCanRepeatAnAuditInTheSandbox() throws Exception {
+    assertThat(
+            Instructor.run(
+                "build/grade replay '%s' %s TestBasic4A --audit"
+                    .formatted(GradedClass.get().out(), SHARING)))
+        .contains("TestBasic4A failed in separate processes", "NullPointerException");
+  }
+
+  @Test
   void withoutTheAuditThoseServersEarnTheirPointsAndEveryCommandSaysSo() throws Exception {
     GradedClass copy = GradedClass.get().copy("unaudited");
     JsonObject plan = copy.plan();

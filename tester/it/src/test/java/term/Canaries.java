@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.files.FileTree;
 import labkit.grader.SeedKey;
 import labkit.handout.UnpackedFiles;
@@ -35,12 +36,19 @@ record Canaries(List<String> all) {
     return new Canaries(all);
   }
 
-  /** The files below a folder that contain a canary. */
+  Canaries with(String... more) {
+    return new Canaries(Stream.concat(all.stream(), Stream.of(more)).toList());
+  }
+
   static List<String> findIn(Path root) throws IOException {
-    Canaries canaries = read();
+    return read().filesIn(root);
+  }
+
+  /** The files below a folder that contain a canary. */
+  List<String> filesIn(Path root) throws IOException {
     List<String> found = new ArrayList<>();
     for (Path file : FileTree.files(root)) {
-      if (canaries.occurIn(new Entry(file.toString(), Files.readAllBytes(file)))) {
+      if (occurIn(new Entry(file.toString(), Files.readAllBytes(file)))) {
         found.add(root.relativize(file).toString());
       }
     }

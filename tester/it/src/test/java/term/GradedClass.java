@@ -130,9 +130,7 @@ record GradedClass(Path folder, ShellCommand.Result output) {
 
   /** The command that replays a test's first run. */
   String replayCommand(String id, String test) throws IOException, InterruptedException {
-    return Instructor.run(
-            "build/grade replay '%s' %s %s 1 --key '%s' 2>/dev/null"
-                .formatted(out(), id, test, Instructor.KEY))
+    return Instructor.run("build/grade replay '%s' %s %s 1 --command".formatted(out(), id, test))
         .strip();
   }
 }

@@ -218,7 +218,7 @@ final class Instructor {
     Files.writeString(FileTree.withParents(KIT.resolve(file)), line + "\n", CREATE, APPEND);
   }
 
-  private static String succeed(ShellCommand.Result result) {
+  static String succeed(ShellCommand.Result result) {
     assertThat(result.status()).as(result.text()).isZero();
     return result.text();
   }

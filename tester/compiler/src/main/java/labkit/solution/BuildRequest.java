@@ -70,6 +70,10 @@ record BuildRequest(
     }
     Map<String, Path> given = GivenPackages.usedBy(project, variables);
     Optional<Path> raft = raft(variables, Optional.ofNullable(given.remove(RAFT)));
+    GradedCode.requireConsent(solution, variables);
+    if (raft.isPresent()) {
+      GradedCode.requireConsent(raft.get(), variables);
+    }
     return new BuildRequest(
         project, solution, raft, List.copyOf(given.values()), libraries(variables));
   }

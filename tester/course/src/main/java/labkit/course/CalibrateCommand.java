@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.Plan;
@@ -53,7 +54,9 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     results.requireSupportedFormats(/* includingJournals= */ true);
     results.requireSupportedRuns(SKELETON);
     new EditGuard(results).checkRows(List.of(SKELETON));
-    GradingSettings settings = options.createSettings(project(), folder, machine());
+    Assignment course = options.assignment.findWithoutResults();
+    GradingSettings settings =
+        options.createSettings(project(), course, machine()).withResults(results);
     List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
         Grading.run(
@@ -67,9 +70,9 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     Map<String, Double> floors =
         result.tests().stream().collect(Collectors.toMap(TestResult::name, TestResult::rate));
     // Read the plan again, because it may have been edited while the skeleton ran.
-    Plan before = PlanFile.read(options.planFile, settings.testList());
+    Plan before = PlanFile.read(course.planFile(), settings.testList());
     Plan plan = before.withFloors(floors);
-    PlanChanges.apply(options.planFile, before, plan);
+    PlanChanges.apply(course.planFile(), before, plan);
     if (!plan.equals(before)) {
       new UnreachablePoints(plan, settings.testList()).warnings().forEach(System.err::println);
     }

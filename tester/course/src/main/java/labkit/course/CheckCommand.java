@@ -13,6 +13,7 @@ import labkit.Lab;
 import labkit.course.intake.Batches;
 import labkit.course.uploads.SubmissionReader;
 import labkit.files.FileTree;
+import labkit.grader.Assignments;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.grades.AboutFile;
@@ -60,17 +61,18 @@ final class CheckCommand extends GraderCommand.Subcommand {
 
   @Option(
       names = "--plan",
-      paramLabel = "FILE",
-      description = "Use this plan's labs, Raft setting and per-student exceptions.")
-  private @Nullable Path planFile;
+      paramLabel = "PLAN",
+      description = "Use this assignment's labs, Raft setting and per-student exceptions.")
+  private @Nullable String assignment;
 
   @Override
   public Integer call() throws Exception {
     TestList testList = TestList.read(project());
+    Optional<Path> planFile = planFile();
     Optional<Plan> plan =
-        planFile == null
+        planFile.isEmpty()
             ? Optional.empty()
-            : Optional.of(PlanReview.read(planFile, testList, System.err::println));
+            : Optional.of(PlanReview.read(planFile.get(), testList, System.err::println));
     plan.ifPresent(
         it -> new UnreachablePoints(it, testList).warnings().forEach(System.err::println));
     Set<RaftImplementation> rafts =
@@ -162,5 +164,13 @@ final class CheckCommand extends GraderCommand.Subcommand {
               : Submission.refused("", "", source, "file not found"));
     }
     return all;
+  }
+
+  /** Without a choice, a course's only plan applies. */
+  private Optional<Path> planFile() throws IOException {
+    Assignments assignments = MakeVariables.assignments();
+    List<Path> plans =
+        assignment == null ? assignments.plans() : List.of(assignments.planNamed(assignment));
+    return plans.size() == 1 ? Optional.of(plans.getFirst()) : Optional.empty();
   }
 }

@@ -29,26 +29,26 @@ record ClassOutputs(ResultsFolder results) {
 
   /** Writes the CSV tables, the class report, and each student's feedback page. */
   void writeReports(TestList testList) throws IOException {
-    Exports.write(Exports.Format.CSV, results.path());
-    Exports.refreshExcelTables(results.path());
-    ClassReport.write(
-        results.path(),
-        testList,
-        unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
+    results
+        .locks()
+        .run(() -> {
+          Exports.write(Exports.Format.CSV, results.path());
+          Exports.refreshExcelTables(results.path());
+          ClassReport.write(
+              results.path(),
+              testList,
+              unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
+        });
   }
 
   /**
-   * Keeps the results out of git, since {@code reveal} adds secret seeds to them. A folder that is
-   * in use may also hold the instructor's own work, so only the report and these rows are hidden
-   * there.
+   * Keeps the results out of git, since {@code reveal} adds secret seeds to them. A new folder is
+   * ignored as a whole, but one that was in use may also hold the instructor's own work.
    */
   void hideFromGit(Collection<String> ids) throws IOException {
-    String[] entries = results.path().toFile().list();
-    if (entries == null || entries.length == 0) {
-      GitIgnore.addContents(results.path());
-    }
+
     GitIgnore.add(results.path().resolve(ClassReport.NAME));
-    GitIgnore.add(results.path().resolve(Enrollment.SET_ASIDE_FOLDER));
+
     for (String id : ids) {
       GitIgnore.add(results.submissionFolder(id));
     }
@@ -62,6 +62,10 @@ record ClassOutputs(ResultsFolder results) {
 
   /** Recomputes every stored result, and returns the exit status. */
   int recomputeAll(TestList testList) throws IOException {
+    return results.locks().call(() -> recomputeWithLock(testList));
+  }
+
+  private int recomputeWithLock(TestList testList) throws IOException {
 
     StoredGrades grades = StoredGrades.open(results, testList);
     unknownIdNotes(grades.plan(), List.of()).forEach(System.err::println);

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 final class DecideCommand extends GraderCommand.Subcommand {
 
   @Parameters(index = "0", paramLabel = "OUT", description = GraderCommand.HELP_OUT)
-  private Path out = Path.of("");
+  private String out = "";
 
   @Parameters(index = "1", paramLabel = "ID", description = "The submission's ID in grades.csv.")
   private String id = "";
@@ -55,17 +55,22 @@ final class DecideCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    ResultsFolder results = ResultsFolder.open(out);
+    ResultsFolder results = GraderCommand.openResults(out);
+    return results.locks().call(() -> decide(results));
+  }
+
+  private int decide(ResultsFolder results) throws IOException {
     if (!results.ids().contains(id)) {
       throw new UsageException(
           "submission %s not found in %s; check its ID in grades.csv, or grade it first"
-              .formatted(id, out));
+              .formatted(id, results.path()));
     }
     Path folder = results.submissionFolder(id);
     IntakeFile intake =
         IntakeFile.read(folder)
-            .orElseThrow(
-                () -> new UsageException(id + ": intake.json is corrupt; regrade this submission"));
+            .orElseThrow(() ->
+                new UsageException(
+                    id + " has no readable intake.json; finish grading this submission first"));
     TestList testList = TestList.read(project());
     StoredGrades grades = StoredGrades.open(results, testList);
     SubmissionResult earned;

@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import labkit.files.AtomicFile;
+import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
+import labkit.grader.RowAccess;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RunJournal;
@@ -22,13 +24,13 @@ import labkit.grader.submissions.Submission;
  */
 final class DuplicateSubmissions {
 
-  private final ResultsFolder resultsFolder;
+  private final GradingSettings settings;
   private final List<Submission> originals = new ArrayList<>();
   private final List<Submission> copies = new ArrayList<>();
   private final Map<String, Submission> byHash = new HashMap<>();
 
-  DuplicateSubmissions(ResultsFolder resultsFolder, List<Submission> all) {
-    this.resultsFolder = resultsFolder;
+  DuplicateSubmissions(GradingSettings settings, List<Submission> all) {
+    this.settings = settings;
     for (Submission each : all) {
       boolean isCopy = !each.isRefused() && byHash.putIfAbsent(each.hash(), each) != null;
       (isCopy ? copies : originals).add(each);
@@ -57,16 +59,26 @@ final class DuplicateSubmissions {
   }
 
   private void copyToDuplicates(String glob, boolean overwrite) throws IOException {
+    ResultsFolder results = settings.resultsFolder();
     for (Submission copy : copies) {
-      Path folder = Files.createDirectories(resultsFolder.submissionFolder(copy.id()));
-      Path from =
-          resultsFolder.submissionFolder(Objects.requireNonNull(byHash.get(copy.hash())).id());
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(from, glob)) {
-        for (Path file : files) {
-          Path target = folder.resolve(file.getFileName());
-          if (overwrite || Files.notExists(target)) {
-            Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
-          }
+      Submission original = Objects.requireNonNull(byHash.get(copy.hash()));
+      new RowAccess(settings, copy)
+          .runIfCurrent(() -> {
+            if (new RowAccess(settings, original).isCurrent()) {
+              Path folder = Files.createDirectories(results.submissionFolder(copy.id()));
+              copyFiles(results.submissionFolder(original.id()), glob, folder, overwrite);
+            }
+          });
+    }
+  }
+
+  private static void copyFiles(Path from, String glob, Path folder, boolean overwrite)
+      throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(from, glob)) {
+      for (Path file : files) {
+        Path target = folder.resolve(file.getFileName());
+        if (overwrite || Files.notExists(target)) {
+          AtomicFile.write(target, out -> Files.copy(file, out));
         }
       }
     }

@@ -1,5 +1,7 @@
 package labkit.course;
 
+import static java.util.function.Predicate.not;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,12 +9,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import labkit.UsageException;
-import labkit.course.intake.BatchReader;
 import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
+import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.ResultsFolder.Metadata;
@@ -23,23 +24,21 @@ import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.TestList;
 
 /**
- * The earlier grades in a results folder. All grades in a folder must share one plan, kit and seed
- * key (the secret from which seeds are derived), so these stay fixed when only some submissions are
- * regraded, for example after an appeal.
+ * The earlier grades in a results folder. All of them share one assignment, plan, kit and seed key
+ * (the secret from which seeds are derived). Only a run that grades most of the class may change
+ * the plan or the kit, and no run removes a row.
  *
  * @param owners the students who are about to be graded, by ID
- * @param otherIds the submissions in the folder that are not being regraded and keep their grades
- * @param droppedIds the students who no longer have a submission
- * @param otherBatchIds the students of other batches, who stay unless the plan, kit or key changes
- * @param isLateBatch whether the other submissions were missing, rather than left out on request
+ * @param otherIds the rows that are not being graded
+ * @param isWholeClass whether this run's plan and kit also apply to those rows
  */
 record EarlierGrading(
     ResultsFolder resultsFolder,
     Map<String, Owner> owners,
     List<String> otherIds,
-    List<String> droppedIds,
-    List<String> otherBatchIds,
-    boolean isLateBatch) {
+    boolean isWholeClass) {
+  private static final String NEW_ASSIGNMENT =
+      "for a new assignment, move its plan to grading/NAME/plan.json and add --plan NAME";
 
   /** For grading some of a batch's submissions, which leaves all other rows alone. */
   static EarlierGrading forSome(ResultsFolder resultsFolder, Batch batch, Collection<String> ids)
@@ -47,30 +46,54 @@ record EarlierGrading(
     Map<String, Owner> owners = new TreeMap<>(batch.owners());
     owners.keySet().retainAll(ids);
     List<String> others = resultsFolder.ids().stream().filter(id -> !ids.contains(id)).toList();
+    return new EarlierGrading(resultsFolder, owners, others, others.isEmpty());
+  }
+
+  /** For grading a whole batch, which is taken for late submissions if it lacks most rows. */
+  static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch) throws IOException {
+    List<String> before = resultsFolder.ids();
+    List<String> missing = before.stream().filter(id -> !batch.owners().containsKey(id)).toList();
     return new EarlierGrading(
-        resultsFolder, owners, others, List.of(), List.of(), /* isLateBatch= */ false);
+        resultsFolder, batch.owners(), missing, 2 * missing.size() <= before.size());
   }
 
   /**
-   * For grading a whole batch. Students who are missing from it have dropped the course, unless
-   * they belong to another batch, or most are missing, as in a batch of late submissions.
+   * Throws if the folder has another assignment's grades. A name alone does not tell, because
+   * people start the next plan from a copy of the last. Dropping a part is only a correction.
    */
-  static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch, Path source)
+  static void requireSameAssignment(Assignment assignment, Plan requested, TestList testList)
       throws IOException {
-    List<String> before = resultsFolder.ids();
-    List<String> missing = before.stream().filter(id -> !batch.owners().containsKey(id)).toList();
-    // Students who left and are back count as present.
-    Set<String> stored = new Enrollment(resultsFolder).roster().folders().keySet();
-    long present = batch.rows().stream().filter(stored::contains).count();
-    if (missing.size() <= present) {
-      List<String> elsewhere =
-          BatchReader.rowsOfOtherBatches(source, resultsFolder.path(), batch, missing);
-      List<String> dropped = missing.stream().filter(id -> !elsewhere.contains(id)).toList();
-      return new EarlierGrading(
-          resultsFolder, batch.owners(), List.of(), dropped, elsewhere, /* isLateBatch= */ false);
+    ResultsFolder results = assignment.results();
+    if (!results.hasRows()) {
+      return;
     }
-    return new EarlierGrading(
-        resultsFolder, batch.owners(), missing, List.of(), List.of(), /* isLateBatch= */ true);
+    Optional<Plan> stored = PlanFile.tryRead(results.planFile(), testList);
+    List<String> names =
+        stored.isPresent()
+            ? List.of(stored.get().name())
+            : results.storedResults().stream().map(it -> it.plan().name()).toList();
+    Optional<String> otherName = names.stream().filter(not(requested.name()::equals)).findFirst();
+    if (otherName.isPresent()) {
+      throw new UsageException(
+          "%s has the grades for %s, but %s is the plan for %s; %s"
+              .formatted(
+                  results.path(),
+                  otherName.get(),
+                  assignment.planFile(),
+                  requested.name(),
+                  NEW_ASSIGNMENT));
+    }
+    if (stored.isPresent() && !isCorrectionOf(stored.get(), requested, testList)) {
+      throw new UsageException(
+          "%s has grades for other parts or tests than those in %s; %s. If it is the same assignment, copy %2$s over %s"
+              .formatted(
+                  results.path(), assignment.planFile(), NEW_ASSIGNMENT, results.planFile()));
+    }
+  }
+
+  private static boolean isCorrectionOf(Plan stored, Plan requested, TestList testList) {
+    return stored.gradedParts(testList).containsAll(requested.gradedParts(testList))
+        && requested.tests().anyMatch(test -> stored.test(test.name()).isPresent());
   }
 
   /**
@@ -85,31 +108,11 @@ record EarlierGrading(
   Plan resume(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
     Plan plan = choosePlan(requested, requestedFile, current, testList);
-    boolean keepsOtherBatches = hasSameSettings(plan, current, testList);
     noteJdkUpdate(current);
-    DefaultFiles.hideFromGit(resultsFolder.path());
     new ClassOutputs(resultsFolder).hideFromGit(owners.keySet());
     storePlan(plan, requested, requestedFile, current, testList);
-    if (isLateBatch) {
-      System.err.printf(
-          "most students in %s have no submission this time, so their earlier grades stay in the tables: %s%n",
-          resultsFolder.path(), String.join(", ", otherIds));
-    }
     new Enrollment(resultsFolder).enroll(owners);
-    setAside(droppedIds, "they have no submission");
-
-    if (!keepsOtherBatches) {
-      setAside(otherBatchIds, "their batch has yet to be graded with the new plan, kit or key");
-    }
     return plan;
-  }
-
-  private boolean hasSameSettings(Plan plan, Metadata current, TestList testList)
-      throws IOException {
-    return resultsFolder.tryReadMetadata().filter(current::hasSameKitAndKey).isPresent()
-        && PlanFile.tryRead(resultsFolder.planFile(), testList)
-            .filter(stored -> stored.hash().equals(plan.hash()))
-            .isPresent();
   }
 
   /** Instructors may edit the stored plan, so it is replaced only if no edit would be lost. */
@@ -149,15 +152,6 @@ record EarlierGrading(
     resultsFolder.initialize(plan, current);
   }
 
-  private void setAside(List<String> ids, String reason) throws IOException {
-    if (!ids.isEmpty()) {
-      Path folder = new Enrollment(resultsFolder).setAside(ids);
-      resultsFolder.announce(
-          "removed from the tables because %s: %s; their grades are kept in %s"
-              .formatted(reason, String.join(", ", ids), folder));
-    }
-  }
-
   private void noteJdkUpdate(Metadata current) throws IOException {
     Optional<String> storedJdk =
         resultsFolder
@@ -173,26 +167,26 @@ record EarlierGrading(
 
   /**
    * Returns the stored plan if other grades depend on it, and otherwise the requested one. Tells
-   * the user if the two differ. Throws if the other grades used a different kit or key, or are for
-   * another assignment.
+   * the user if the two differ. Throws if the other grades used a different kit, or are for other
+   * parts.
    */
   private Plan choosePlan(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
-    if (!resultsFolder.isInitialized() || otherIds.isEmpty()) {
+    if (!resultsFolder.isInitialized() || isWholeClass) {
       return requested;
     }
     Metadata stored = resultsFolder.readMetadata();
-    if (!stored.hasSameKitAndKey(current)) {
+    if (!stored.kitHash().equals(current.kitHash())) {
       throw new UsageException(
-          "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
+          "%s already contains grades for %s that were computed with a different %s; go back to it, or first grade the whole class again"
               .formatted(
                   resultsFolder.path(), describeOthers(), describeDifference(stored, current)));
     }
     Plan plan = resultsFolder.readPlan(testList);
-    if (!isSameAssignment(plan, requested, testList)) {
+    if (!plan.gradedParts(testList).equals(requested.gradedParts(testList))) {
       throw new UsageException(
-          "%s already contains grades for %s, from a plan with another name or other tests than %s; for a new assignment, choose another folder with --out, or else regrade the whole class"
-              .formatted(resultsFolder.path(), describeOthers(), requestedFile));
+          "%s already contains grades for %s, for more parts than %s has; %s, or else regrade the whole class"
+              .formatted(resultsFolder.path(), describeOthers(), requestedFile, NEW_ASSIGNMENT));
     }
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
@@ -203,17 +197,8 @@ record EarlierGrading(
     return plan.withAllowancesOf(requested);
   }
 
-  /** A name alone does not tell, because people start the next plan from a copy of the last. */
-  private static boolean isSameAssignment(Plan stored, Plan requested, TestList testList) {
-    return stored.name().equals(requested.name())
-        && stored.gradedParts(testList).equals(requested.gradedParts(testList))
-        && requested.tests().anyMatch(test -> stored.test(test.name()).isPresent());
-  }
-
   private static String describeDifference(Metadata stored, Metadata current) {
-    if (stored.kitHash().equals(current.kitHash())) {
-      return "key";
-    }
+
     return stored.jdk() == null || release(stored).equals(release(current))
         ? "kit"
         : "JDK (%s, not %s)".formatted(stored.jdk(), current.jdk());

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class GradebookCommand extends GraderCommand.Subcommand {
 
   @Parameters(index = "0", paramLabel = "OUT", description = GraderCommand.HELP_OUT)
-  private Path out = Path.of("");
+  private String out = "";
 
   @Parameters(
       index = "1",
@@ -56,10 +56,11 @@ final class GradebookCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    ResultsFolder results = ResultsFolder.open(out);
+    ResultsFolder results = GraderCommand.openResults(out);
     TestList testList = TestList.read(project());
     GradebookOptions options = new GradebookOptions(column, idColumn, points);
-    GradebookFindings findings = GradebookExport.write(results.path(), file, options, testList);
+    GradebookFindings findings =
+        results.locks().call(() -> GradebookExport.write(results.path(), file, options, testList));
     System.out.print(findings.text());
     new ClassOutputs(results).printAuditWarnings(testList);
     return findings.isComplete() ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;

@@ -11,7 +11,9 @@ import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.reports.Exports;
+import labkit.course.reports.Visibility;
 import labkit.events.Plurals;
+import labkit.grader.Assignment;
 import labkit.grader.Machine;
 import labkit.grader.ResultsFolder;
 import labkit.grader.Signals;
@@ -80,8 +82,9 @@ public final class GraderCommand {
   static final String HELP_EXIT_USAGE =
       "2:invalid arguments, plan or stored file, or the sandbox does not work";
   static final String HELP_KEY =
-      "The secret key for the hidden seeds, such as grading/plan.json.key.";
-  static final String HELP_OUT = "The results folder, such as grading/marks.";
+      "The secret key for the hidden seeds, if it has been moved since grading.";
+  static final String HELP_OUT =
+      "The assignment's name, or its results folder, such as grading/marks.";
 
   @Option(
       names = {"-h", "--help"},
@@ -140,6 +143,7 @@ public final class GraderCommand {
     CommandLine line =
         new CommandLine(new GraderCommand(ProjectLayout.CURRENT, machine))
             .registerConverter(Path.class, MakeVariables::resolvePath)
+            .setExpandAtFiles(false) // a word of a reason may start with @
             .setDefaultValueProvider(MakeVariables::valueFor)
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setAbbreviatedOptionsAllowed(true)
@@ -208,6 +212,11 @@ public final class GraderCommand {
     };
   }
 
+  /** Opens the results of an assignment, which the user may name in any way. */
+  static ResultsFolder openResults(String typed) throws IOException {
+    return MakeVariables.assignments().findGraded(typed, null).results();
+  }
+
   @Command(name = "help", description = "Prints help for a command.")
   int help(
       @Parameters(
@@ -239,8 +248,8 @@ public final class GraderCommand {
         HELP_EXIT_USAGE,
         RunCommand.HELP_EXIT_INCOMPLETE
       })
-  int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) Path path) throws IOException {
-    return new ClassOutputs(ResultsFolder.open(path)).recomputeAll(TestList.read(project));
+  int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) String out) throws IOException {
+    return new ClassOutputs(openResults(out)).recomputeAll(TestList.read(project));
   }
 
   @Command(
@@ -251,15 +260,19 @@ public final class GraderCommand {
   int export(
       @Parameters(paramLabel = "FORMAT", description = "One of ${COMPLETION-CANDIDATES}.")
           Exports.Format format,
-      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out,
+      @Parameters(paramLabel = "OUT", description = HELP_OUT) String out,
       @Mixin VisibilityOption visibility)
       throws IOException {
-    ResultsFolder results = ResultsFolder.open(out);
-    new EditGuard(results).adoptEarlierFiles();
-    Exports.write(format, results.path(), visibility.get(format == Exports.Format.GRADESCOPE))
-        .forEach(System.err::println);
+    ResultsFolder results = openResults(out);
+    Visibility shown = visibility.get(format == Exports.Format.GRADESCOPE);
+    results
+        .locks()
+        .run(() -> {
+          new EditGuard(results).adoptEarlierFiles();
+          Exports.write(format, results.path(), shown).forEach(System.err::println);
+        });
     new ClassOutputs(results).printAuditWarnings(TestList.read(project));
-    System.err.println("the exports are in " + Exports.describeLocation(format, out));
+    System.err.println("the exports are in " + Exports.describeLocation(format, results.path()));
     return EXIT_OK;
   }
 
@@ -269,12 +282,11 @@ public final class GraderCommand {
       footer = "  build/grade diff grading/marks grading/marks-again",
       exitCodeList = {"0:no differences", "1:the results differ", HELP_EXIT_USAGE})
   int diff(
-      @Parameters(paramLabel = "OUT1", description = HELP_OUT) Path one,
+      @Parameters(paramLabel = "OUT1", description = HELP_OUT) String one,
       @Parameters(paramLabel = "OUT2", description = "The results folder to compare it with.")
-          Path other)
+          String other)
       throws IOException {
-    List<String> lines =
-        Differences.between(ResultsFolder.open(one).path(), ResultsFolder.open(other).path());
+    List<String> lines = Differences.between(openResults(one).path(), openResults(other).path());
     lines.forEach(System.out::println);
     System.out.println(
         lines.isEmpty() ? "no differences" : Plurals.of(lines.size(), "difference", "differences"));
@@ -285,19 +297,23 @@ public final class GraderCommand {
       name = "reveal",
       description = {
         "Reveals the hidden seeds of failed runs to students.",
-        "Adds a replay command for each failure to the feedback pages. Run this only after the",
-        "deadline, and use a different plan name or key for the next assignment."
+        "Adds a replay command for each failure to the feedback pages. Later uploads get new seeds."
       },
-      footer = "  build/grade reveal grading/marks --key grading/plan.json.key",
+      footer = "  build/grade reveal lab4",
       exitCodeList = {HELP_EXIT_OK, HELP_EXIT_USAGE})
   int reveal(
-      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out,
-      @Option(names = "--key", paramLabel = "FILE", required = true, description = HELP_KEY)
-          Path key)
+      @Parameters(paramLabel = "OUT", description = HELP_OUT) String out,
+      @Option(names = "--key", paramLabel = "FILE", description = HELP_KEY) @Nullable Path key)
       throws IOException {
+    Assignment assignment = MakeVariables.assignments().findGraded(out, key);
+    int count =
+        assignment
+            .results()
+            .locks()
+            .call(() -> HiddenSeedReplays.open(project, assignment).reveal());
     System.out.printf(
-        "revealed the seeds for %d submissions; give your next plan a different name so that it gets new seeds%n",
-        HiddenSeedReplays.open(project, out, key).reveal());
+        "revealed the seeds for %s; later uploads will get new ones%n",
+        Plurals.of(count, "submission", "submissions"));
     return EXIT_OK;
   }
 }

@@ -1,17 +1,27 @@
 package labkit.course;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
+import labkit.grader.ResultsFolder;
+import labkit.grader.RowAccess;
 import labkit.grader.RunOrder;
 import labkit.grader.Signals;
 import labkit.grader.SubmissionAudit;
 import labkit.grader.SubmissionGrader;
+import labkit.grader.SubmissionRunner;
 import labkit.grader.TimeLimit;
 import labkit.grader.WorkQueue;
 import labkit.grader.WorkQueue.Job;
@@ -24,8 +34,13 @@ import org.jspecify.annotations.Nullable;
  * some tests in separate processes to check that servers share no memory. A problem with one
  * submission does not affect the others. A disk or machine error stops grading, and rerunning the
  * command resumes it.
+ *
+ * <p>Other commands may grade the same class meanwhile. A row that one of them is working on is
+ * left for later, and a result is stored only while it is current; see {@link RowAccess}.
  */
 final class Grading {
+
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final GradingSettings settings;
   private final int threads;
@@ -38,7 +53,12 @@ final class Grading {
   /** Prepared submissions whose runs have not all finished. */
   private final Queue<SubmissionGrader> unfinished = new ConcurrentLinkedQueue<>();
 
-  private final Queue<SubmissionAudit> unaudited = new ConcurrentLinkedQueue<>();
+  /** Submissions whose rows another command was working on. */
+  private final Queue<SubmissionGrader> deferred = new ConcurrentLinkedQueue<>();
+
+  private final Map<SubmissionAudit, RowAccess> unaudited =
+      Collections.synchronizedMap(new LinkedHashMap<>());
+  private final AtomicLong nextCheckNanos = new AtomicLong(System.nanoTime());
 
   private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
 
@@ -69,8 +89,7 @@ final class Grading {
         new GradingProgress("submissions", submissions.size(), settings.maxRunsPerSubmission())) {
       Grading grading = new Grading(settings, threads, limit, progress);
       limit.ifPresent(grading::enforce);
-      DuplicateSubmissions duplicates =
-          new DuplicateSubmissions(settings.resultsFolder(), submissions);
+      DuplicateSubmissions duplicates = new DuplicateSubmissions(settings, submissions);
       boolean completed =
           Signals.runInterruptibly(grading.queue::stop, () -> grading.gradeAll(duplicates));
       return completed ? Optional.of(grading.summary) : Optional.empty();
@@ -94,15 +113,22 @@ final class Grading {
   private void grade(List<Submission> submissions) throws InterruptedException, IOException {
     summary.expect(submissions.size());
     int threadsEach = Math.ceilDiv(threads, Math.max(1, submissions.size()));
-    queue.run(submissions.stream().map(it -> preparationJob(it, threadsEach)).toList(), threads);
-    if (!unaudited.isEmpty() && !queue.isStopped()) {
-      runAudits();
-    }
-    for (SubmissionGrader cutShort : unfinished) {
-      try {
-        finish(cutShort);
-      } catch (IOException e) {
-        abort(e);
+    List<Job> jobs = submissions.stream().map(it -> preparationJob(it, threadsEach)).toList();
+    try {
+      while (!jobs.isEmpty()) {
+        queue.run(jobs, threads);
+        jobs = deferredJobs();
+      }
+      if (!unaudited.isEmpty() && !queue.isStopped()) {
+        runAudits();
+      }
+    } finally {
+      for (SubmissionGrader cutShort : unfinished) {
+        try {
+          finish(cutShort);
+        } catch (IOException e) {
+          abort(e);
+        }
       }
     }
     progress.clear();
@@ -121,30 +147,94 @@ final class Grading {
   // ---- Runs
 
   private Job preparationJob(Submission submission, int expectedThreads) {
-    return runner -> {
-      SubmissionGrader grader =
-          new SubmissionGrader(
-              settings, submission, order, _ -> progress.countRun(), expectedThreads);
+    return runner ->
+        prepare(
+            new SubmissionGrader(
+                settings, submission, order, _ -> onRunFinished(), expectedThreads),
+            runner);
+  }
+
+  private void prepare(SubmissionGrader grader, SubmissionRunner runner) throws IOException {
+    RowAccess row = grader.row();
+    if (!row.tryClaim()) {
+      deferred.add(grader); // waiting here could deadlock, since we hold other rows
+      return;
+    }
+    try {
+      if (!row.isCurrent()) {
+        reportSuperseded(row);
+        return;
+      }
       for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
-        System.err.println(submission.id() + ": " + problem);
+        System.err.println(row.id() + ": " + problem);
       }
+      row.tryClaim(); // for the runs
       unfinished.add(grader);
       queue.add(grader.runs(), _ -> finish(grader)); // finishes once all of its runs are done
-    };
+    } finally {
+      row.release();
+    }
+  }
+
+  /** Waits until the first deferred row is free, and returns a job for each. */
+  private List<Job> deferredJobs() throws IOException {
+    SubmissionGrader first = deferred.peek();
+    if (first == null || !first.row().awaitClaim(queue)) {
+      return List.of();
+    }
+    first.row().release();
+    List<Job> jobs = deferred.stream().<Job>map(it -> runner -> prepare(it, runner)).toList();
+    deferred.clear();
+    return queue.isStopped() ? List.of() : jobs;
+  }
+
+  /** Checks all rows, because one with slow failures may get no thread for hours. */
+  private void onRunFinished() throws IOException {
+    progress.countRun();
+    long due = nextCheckNanos.get();
+    long now = System.nanoTime();
+    if (now - due >= 0 && nextCheckNanos.compareAndSet(due, now + CHECK_INTERVAL.toNanos())) {
+      for (SubmissionGrader grader : unfinished) {
+        grader.stopUnlessCurrent();
+      }
+    }
   }
 
   private void finish(SubmissionGrader grader) throws IOException {
     unfinished.remove(grader);
-    SubmissionResult result =
-        isOutOfTime ? grader.writeResultAfter(limit.orElseThrow()) : grader.writeResult();
-    progress.countFinished();
-    SubmissionAudit audit = grader.newAudit();
-    if (audit.pendingTests().isEmpty()) {
-      report(result);
-    } else {
-      unaudited.add(audit);
+    RowAccess row = grader.row();
+    try {
+      grader.closeJournal();
+      Optional<Finished> finished =
+          row.callIfCurrent(() ->
+              new Finished(
+                  isOutOfTime ? grader.writeResultAfter(limit.orElseThrow()) : grader.writeResult(),
+                  grader.newAudit()));
+      if (finished.isEmpty()) {
+        reportSuperseded(row);
+        return;
+      }
+      progress.countFinished();
+      if (finished.get().audit().pendingTests().isEmpty()) {
+        report(finished.get().result());
+      } else {
+        unaudited.put(finished.get().audit(), row);
+      }
+    } finally {
+      row.release();
     }
+  }
+
+  private record Finished(SubmissionResult result, SubmissionAudit audit) {}
+
+  /** Counts the row as it now stands. */
+  private void reportSuperseded(RowAccess row) throws IOException {
+    ResultsFolder results = settings.resultsFolder();
+    SubmissionResult.tryRead(results.submissionFolder(row.id())).ifPresent(summary::add);
+    progress.countFinished();
+    progress.clear();
+    results.announce(row.id() + ": skipped, because the upload or the plan has changed meanwhile");
   }
 
   private void report(SubmissionResult result) throws IOException {
@@ -155,15 +245,29 @@ final class Grading {
     settings.resultsFolder().log(line);
   }
 
-  private void runAudits() throws InterruptedException {
+  private void runAudits() throws InterruptedException, IOException {
     progress.startPhase("audits", unaudited.size());
-    new AuditRounds(List.copyOf(unaudited), this::finishAudit).run(queue, threads, List.of());
+    Map<SubmissionAudit, RowAccess> rows = new LinkedHashMap<>(unaudited);
+    new AuditRounds(
+            List.copyOf(rows.keySet()),
+            (audit, job) -> requireNonNull(rows.get(audit)).onCompiledCode(job, queue),
+            audit -> finishAudit(audit, requireNonNull(rows.get(audit))))
+        .run(queue, threads, List.of());
+    if (!queue.isStopped()) {
+      for (RowAccess row : unaudited.values()) {
+        reportSuperseded(row);
+      }
+    }
+    unaudited.clear();
   }
 
-  private void finishAudit(SubmissionAudit audit) throws IOException {
-    unaudited.remove(audit);
-    report(audit.writeResult());
-    progress.countFinished();
+  private void finishAudit(SubmissionAudit audit, RowAccess row) throws IOException {
+    Optional<SubmissionResult> result = row.callIfCurrent(audit::writeResult);
+    if (result.isPresent()) {
+      unaudited.remove(audit);
+      report(result.get());
+      progress.countFinished();
+    }
   }
 
   // ---- Time limit

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import labkit.files.HomeFolder;
+import labkit.grader.Assignments;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
@@ -32,8 +33,15 @@ final class MakeVariables {
    * and passes the original one in GRADE_FROM.
    */
   static Path resolvePath(String path) {
-    String folder = StringUtils.defaultString(System.getenv("GRADE_FROM"));
-    return Path.of(folder).resolve(HomeFolder.expand(path));
+    return workingFolder().resolve(HomeFolder.expand(path));
+  }
+
+  static Assignments assignments() {
+    return new Assignments(workingFolder());
+  }
+
+  private static Path workingFolder() {
+    return Path.of(StringUtils.defaultString(System.getenv("GRADE_FROM")));
   }
 
   /** The value of the option's variable; null unless it was given on the command line. */

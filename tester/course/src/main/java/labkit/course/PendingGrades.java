@@ -6,16 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import labkit.KitJar;
-import labkit.Lab;
+import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
+import labkit.grader.RowAccess;
 import labkit.grader.SubmissionBuild;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.JsonFile;
-import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -30,11 +28,17 @@ record PendingGrades(GradingSettings settings) {
 
   private static final String NOT_STARTED = "this upload has not been graded yet";
 
-  /** Brings these submissions' results up to date, and returns the IDs that have work left. */
+  /** In a row's folder: its earlier grades, numbered from the oldest. */
+  private static final String REPLACED_FOLDER = "replaced";
+
+  /**
+   * Brings these submissions' results up to date, and returns the IDs that have work left. Call it
+   * with the folder's lock.
+   */
   List<String> record(List<Submission> submissions) throws IOException {
     ResultsFolder results = settings.resultsFolder();
     for (Submission submission : submissions) {
-      new SubmissionBuild(settings, submission).requireUnedited();
+      requireUneditedSources(submission);
     }
     ResultCalculator calculator = settings.calculator();
     List<String> unfinished = new ArrayList<>();
@@ -42,8 +46,9 @@ record PendingGrades(GradingSettings settings) {
       Optional<String> note =
           new IdentityNotes(results)
               .replacedGrade(submission, settings.plan(), settings.kit().hash());
+      Optional<Path> copy = keepReplacedGrade(submission.id(), submission.hash());
       if (note.isPresent()) {
-        results.announce(note.get());
+        results.announce(note.get() + copy.map(it -> "; it is kept in " + it).orElse(""));
       }
       calculator.adoptPlan(List.of(submission.id()));
       SubmissionResult result = calculator.compute(currentIntake(submission));
@@ -55,19 +60,66 @@ record PendingGrades(GradingSettings settings) {
     return unfinished;
   }
 
+  /** Rescores rows that are not being graded, since the plan or the kit may have changed. */
+  void update(List<String> ids) throws IOException {
+    ResultCalculator calculator = settings.calculator();
+    for (String id : ids) {
+      Optional<IntakeFile> intake = IntakeFile.read(settings.resultsFolder().submissionFolder(id));
+      if (intake.isPresent()) {
+        keepReplacedGrade(id, intake.get().submissionHash());
+        calculator.adoptPlan(List.of(id));
+        calculator.write(calculator.compute(intake.get()));
+      }
+    }
+  }
+
+  /** A row that is in use may be half written. Compiling checks it again. */
+  private void requireUneditedSources(Submission submission) throws IOException {
+    RowAccess row = new RowAccess(settings, submission);
+    if (row.tryClaim()) {
+      try {
+        new SubmissionBuild(settings, submission).requireUnedited();
+      } finally {
+        row.release();
+      }
+    }
+  }
+
+  /** Saves a finished grade that other code or another kit will replace, with its evidence. */
+  private Optional<Path> keepReplacedGrade(String id, String submissionHash) throws IOException {
+    Path row = settings.resultsFolder().submissionFolder(id);
+    if (SubmissionResult.tryRead(row).filter(it -> isReplaced(it, submissionHash)).isEmpty()) {
+      return Optional.empty();
+    }
+    Path parent = row.resolve(REPLACED_FOLDER);
+    Path copy = parent.resolve(Integer.toString(1));
+    for (int number = 2; Files.exists(copy); number++) {
+      copy = parent.resolve(Integer.toString(number));
+    }
+    for (String name : List.of(SubmissionResult.NAME, "src", "feedback")) {
+      if (Files.exists(row.resolve(name))) {
+        FileTree.copy(row.resolve(name), FileTree.withParents(copy.resolve(name)));
+      }
+    }
+    return Optional.of(copy);
+  }
+
+  private boolean isReplaced(SubmissionResult stored, String submissionHash) {
+    return stored.status() != Status.INCOMPLETE
+        && !(stored.submissionHash().equals(submissionHash)
+            && stored.kitHash().equals(settings.kit().hash()));
+  }
+
   /** Keeps the stored intake if it still holds, and otherwise replaces it with a pending one. */
   private IntakeFile currentIntake(Submission submission) throws IOException {
     Path row = Files.createDirectories(settings.resultsFolder().submissionFolder(submission.id()));
-    Path inputsFile = row.resolve(ResultsFolder.INPUTS);
-    String inputs = hashInputs(submission) + "\n";
+    RowAccess access = new RowAccess(settings, submission);
     // Another grader may have written the intake since.
     Optional<IntakeFile> stored =
         IntakeFile.read(row)
             .filter(it -> it.submissionHash().equals(submission.hash()))
             .filter(it -> it.kitHash().equals(settings.kit().hash()));
-    if (stored.isPresent()
-        && Files.exists(inputsFile)
-        && inputs.equals(Files.readString(inputsFile))) {
+    if (stored.isPresent() && access.isRecorded()) {
       return stored.get();
     }
     IntakeFile pending =
@@ -76,25 +128,8 @@ record PendingGrades(GradingSettings settings) {
     new StudentsFile(submission.students()).write(row);
     new AboutFile(submission.id(), submission.name(), allowedCode(submission), submission.notes())
         .write(row);
-    JsonFile.writeText(inputsFile, inputs); // last, so that a crash cannot vouch for an old intake
+    access.record(); // last, so that a crash cannot vouch for an old intake
     return pending;
-  }
-
-  private String hashInputs(Submission submission) throws IOException {
-    ShortHash hash = new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed")));
-    List<Object> inputs =
-        List.of(
-            submission.hash(),
-            submission.uploadHash(),
-            submission.name(),
-            submission.refusals(),
-            submission.notes(),
-            allowedCode(submission),
-            settings.kit().hash(),
-            settings.labs().stream().map(Lab::name).sorted().toList(),
-            settings.rafts().stream().sorted().toList());
-    inputs.forEach(input -> hash.add(input.toString()));
-    return hash.toString();
   }
 
   private List<String> allowedCode(Submission submission) {

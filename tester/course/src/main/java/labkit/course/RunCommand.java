@@ -3,14 +3,13 @@ package labkit.course;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import labkit.UsageException;
+import labkit.course.ClassImport.Imported;
 import labkit.course.PublicSeedSearch.SearchLimits;
-import labkit.course.intake.Roster.Batch;
 import labkit.course.reports.ClassReport;
+import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.TimeLimit;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  build/grade run --submissions submissions",
-      "  build/grade run --submissions submissions --only ada,bob",
+      "  build/grade run --plan lab4 --submissions late --only ada,bob",
       "",
       "make grade SUBMISSIONS=submissions is equivalent, but exits with status 0 instead of 1."
     },
@@ -54,9 +53,8 @@ final class RunCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
-      defaultValue = DefaultFiles.RESULTS,
-      description = "The results folder; default: ${DEFAULT-VALUE} (make: OUT).")
-  private Path out = Path.of("");
+      description = "The results folder; default: marks, beside the plan (make: OUT).")
+  private @Nullable Path out;
 
   @Option(
       names = "--only",
@@ -86,7 +84,7 @@ final class RunCommand extends GraderCommand.Subcommand {
       })
   private @Nullable Integer replayBudgetSeconds;
 
-  /** For Slurm jobs, which cannot safely share a list of checksums on a network file system. */
+  /** For Slurm jobs, which would each rewrite the whole class's pages. */
   @Option(
       names = "--no-reports",
       description = "Leaves the tables and pages to merge.",
@@ -110,26 +108,17 @@ final class RunCommand extends GraderCommand.Subcommand {
     Optional<TimeLimit> limit =
         Optional.ofNullable(timeLimitSeconds)
             .map(seconds -> new TimeLimit(Duration.ofSeconds(seconds), machine()));
-    ResultsFolder results = new ResultsFolder(out);
-    options.requireCurrentTests(results);
-    Batch batch = submissions.assignRows(project(), results);
-    List<String> allIds = batch.rows();
-    List<String> ids = selectedIds(allIds);
-    // A journal holds one submission's stored runs. Check only the selected submissions' journals,
-    // because a batch system may run many graders at once.
+    Assignment assignment = options.assignment.find(out);
+    ResultsFolder results = assignment.results();
+    submissions.requireUsable(results);
     results.requireSupportedFormats(/* includingJournals= */ false);
-    for (String id : ids) {
-      results.requireSupportedRuns(id);
-    }
-    EditGuard guard = new EditGuard(results);
-    if (skipsReports) {
-      guard.checkRows(ids);
-    } else {
-      guard.checkReportsAnd(ids);
-    }
-    GradingSettings settings = initialize(batch, ids);
-    List<Submission> chosen = submissions.read(batch, ids, settings);
-    if (!new PendingGrades(settings).record(chosen).isEmpty()) {
+    GradingSettings requested = options.createSettings(project(), assignment, machine());
+    Imported imported =
+        new ClassImport(assignment, options, submissions, only, !skipsReports)
+            .run(project(), requested);
+    GradingSettings settings = imported.settings();
+    List<Submission> chosen = imported.submissions();
+    if (!imported.unfinished().isEmpty()) {
       writeReports(settings); // in case this process is killed
     }
     int jobs = options.chooseParallelRuns(settings.plan());
@@ -145,11 +134,15 @@ final class RunCommand extends GraderCommand.Subcommand {
           settings, chosen, new SearchLimits(publicSeedCount, replayBudgetSeconds, limit), jobs);
       writeReports(settings);
     }
+    List<String> ids = chosen.stream().map(Submission::id).toList();
     new IdentityNotes(results).possibleDuplicates(ids).forEach(System.err::println);
-    new ClassOutputs(results).unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
+    new ClassOutputs(results)
+        .unknownIdNotes(settings.plan(), imported.batchIds())
+        .forEach(System.err::println);
     new ClassOutputs(results).printAuditWarnings(settings.testList());
     System.out.println(summary.get().totalsLine());
-    System.out.println("report: " + out.resolve(ClassReport.NAME).toAbsolutePath().normalize());
+    System.out.println(
+        "report: " + results.path().resolve(ClassReport.NAME).toAbsolutePath().normalize());
     return status;
   }
 
@@ -157,34 +150,5 @@ final class RunCommand extends GraderCommand.Subcommand {
     if (!skipsReports) {
       new ClassOutputs(settings.resultsFolder()).writeReports(settings.testList());
     }
-  }
-
-  /** Reads the grading plan and the secret seed key, and stores the plan and the key's hash. */
-  private GradingSettings initialize(Batch batch, List<String> ids) throws Exception {
-    GradingSettings requested = options.createSettings(project(), out, machine());
-    EarlierGrading earlier =
-        only.isEmpty()
-            ? EarlierGrading.forAll(requested.resultsFolder(), batch, submissions.folder)
-            : EarlierGrading.forSome(requested.resultsFolder(), batch, ids);
-    return options.withPlan(earlier.resume(requested, options.planFile), requested);
-  }
-
-  private List<String> selectedIds(List<String> allIds) {
-    if (only.isEmpty()) {
-      return allIds;
-    }
-    List<String> chosen =
-        only.stream().flatMap(argument -> splitIds(argument, allIds)).distinct().toList();
-    for (String id : chosen) {
-      if (!allIds.contains(id)) {
-        throw new UsageException("submission %s not found in %s".formatted(id, submissions.folder));
-      }
-    }
-    return chosen;
-  }
-
-  /** Splits at commas, unless the whole argument is an id that contains a comma. */
-  private static Stream<String> splitIds(String argument, List<String> allIds) {
-    return allIds.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
   }
 }

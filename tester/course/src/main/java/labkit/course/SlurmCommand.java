@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import labkit.Resources;
 import labkit.UsageException;
 import labkit.command.ShellWord;
-import labkit.course.intake.Roster.Batch;
+import labkit.course.ClassImport.Imported;
+import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Isolation;
-import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "Writes scripts that grade a class on a Slurm cluster.",
       "Prints the command that submits the jobs. Paths must be identical on every node."
     },
-    footer = "  build/grade slurm --submissions submissions --out marks --cpus 4",
+    footer = "  build/grade slurm --plan lab4 --submissions submissions --cpus 4",
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
 final class SlurmCommand extends GraderCommand.Subcommand {
 
@@ -47,12 +47,11 @@ final class SlurmCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
-      defaultValue = DefaultFiles.RESULTS,
       description = {
         "The results folder, on a file system that all nodes share;",
-        "default: ${DEFAULT-VALUE} (make: OUT)."
+        "default: marks, beside the plan."
       })
-  private Path out = Path.of("");
+  private @Nullable Path out;
 
   @Option(
       names = "--cpus",
@@ -96,29 +95,26 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     if (!memory.matches("[1-9][0-9]*[KMGT]?")) {
       throw new UsageException("--memory must be a size such as 4G, not " + memory);
     }
-    ResultsFolder results = new ResultsFolder(out);
-    options.requireCurrentTests(results);
-    Batch batch = submissions.assignRows(project(), results);
+    Assignment assignment = options.assignment.find(out);
+    ResultsFolder results = assignment.results();
+    submissions.requireUsable(results);
     results.requireSupportedFormats(/* includingJournals= */ true);
-    // This creates the key and stores the plan, because a job for one submission does neither.
-    GradingSettings requested = options.readSettings(project(), out, machine());
-    new EditGuard(results).checkReportsAnd(batch.rows());
-    Plan plan =
-        EarlierGrading.forAll(results, batch, submissions.folder)
-            .resume(requested, options.planFile);
-    GradingSettings settings = options.withPlan(plan, requested);
-    Path script = queued == null ? write(out, variables(settings.isolation())) : null;
-    List<String> unfinished =
-        new PendingGrades(settings).record(submissions.read(batch, batch.rows(), settings));
+    GradingSettings requested = options.readSettings(project(), assignment, machine());
+    Imported imported =
+        new ClassImport(assignment, options, submissions, List.of(), /* writesReports= */ true)
+            .run(project(), requested);
+    GradingSettings settings = imported.settings();
+    Path script =
+        queued == null ? write(results.path(), variables(assignment, settings.isolation())) : null;
     results.writeManifest();
     new ClassOutputs(results)
         .writeReports(settings.testList()); // the job that merges the results may be lost too
     if (script == null) {
-      String ids = asLines(queued == Selection.ALL ? batch.rows() : unfinished);
-      new GraderFiles(out).write(out.resolve(FOLDER).resolve("queued"), ids);
+      String ids = asLines(queued == Selection.ALL ? imported.batchIds() : imported.unfinished());
+      new GraderFiles(results.path()).write(results.path().resolve(FOLDER).resolve("queued"), ids);
       return GraderCommand.EXIT_OK;
     }
-    if (plan.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
+    if (settings.plan().audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
       System.err.println(
           "warning: points will not be audited for shared memory, because the plan sets \"audit\" to \"none\"");
     }
@@ -126,12 +122,12 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     return GraderCommand.EXIT_OK;
   }
 
-  private Map<String, Object> variables(Isolation isolation) {
+  private Map<String, Object> variables(Assignment assignment, Isolation isolation) {
     return Map.of(
         "KIT", project().root().toAbsolutePath(),
         "SUBMISSIONS", submissions.folder.toAbsolutePath(),
-        "PLAN", options.planFile.toAbsolutePath(),
-        "KEY", options.keyFile().toAbsolutePath(),
+        "PLAN", assignment.planFile().toAbsolutePath(),
+        "KEY", assignment.keyFile().toAbsolutePath(),
         "ISOLATION", isolation,
         "CPUS", cpus,
         "MEMORY", memory,

@@ -28,13 +28,16 @@ final class SubmissionsOption {
           "An LMS export, or a folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
-  /** Finds each student's row in the results; throws if there are no submissions. */
-  Batch assignRows(ProjectLayout project, ResultsFolder results) throws IOException {
+  /** Throws if a path cannot work. Call it before creating any file. */
+  void requireUsable(ResultsFolder results) {
     KitClasses.requireUsableOnClassPath(results.path());
-
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
     }
+  }
+
+  /** Finds each student's row in the results; throws if there are no submissions. */
+  Batch assignRows(ProjectLayout project, ResultsFolder results) throws IOException {
     Batch batch;
     try {
       batch = new Enrollment(results).roster().assign(project, folder);

@@ -63,7 +63,7 @@ final class Gradebook {
   /** Grades a folder or zip, and returns the notes about replaced grades and similar rows. */
   List<String> grade(Path source) throws IOException {
     Batch batch = new Enrollment(out).roster().assign(CURRENT, source);
-    EarlierGrading.forAll(out, batch, source)
+    EarlierGrading.forAll(out, batch)
         .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
     IdentityNotes notes = new IdentityNotes(out);
     List<String> printed = new ArrayList<>();

@@ -13,6 +13,7 @@ import labkit.GoldenFile;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.GradebookOptions;
+import labkit.grader.Assignment;
 import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SeedKey;
@@ -291,9 +292,13 @@ class GradebookMatchingTest {
     Plan plan = out.readPlan(GradedCourse.TESTS);
     SeedKey key = SeedKey.readOrCreate(keys.resolve("key"));
     String secret = "SEED=" + key.seed(plan.name(), test, 1);
+    out.writeMetadata(new ResultsFolder.Metadata("kit", key.hash()));
+    Assignment assignment = new Assignment(out.planFile(), keys.resolve("key"), out);
 
     for (int i = 0; i < 2; i++) {
-      new HiddenSeedReplays(ResultCalculator.forStoredRuns(out, GradedCourse.TESTS), key).reveal();
+      new HiddenSeedReplays(
+              assignment, ResultCalculator.forStoredRuns(out, GradedCourse.TESTS), key)
+          .reveal();
     }
     course.export("ID\nada");
 

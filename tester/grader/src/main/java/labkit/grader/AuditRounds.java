@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiFunction;
 import labkit.grader.WorkQueue.Job;
 import org.apache.commons.lang3.function.FailableConsumer;
 
@@ -21,11 +22,16 @@ public final class AuditRounds {
   private static final int AUDITS_PER_CORE = 2;
 
   private final Queue<SubmissionAudit> unfinished;
+  private final BiFunction<SubmissionAudit, Job, Job> guard;
   private final FailableConsumer<SubmissionAudit, IOException> onFinished;
 
+  /** {@code guard} wraps each of an audit's jobs, and may skip it. */
   public AuditRounds(
-      List<SubmissionAudit> audits, FailableConsumer<SubmissionAudit, IOException> onFinished) {
+      List<SubmissionAudit> audits,
+      BiFunction<SubmissionAudit, Job, Job> guard,
+      FailableConsumer<SubmissionAudit, IOException> onFinished) {
     unfinished = new ConcurrentLinkedQueue<>(audits);
+    this.guard = guard;
     this.onFinished = onFinished;
   }
 
@@ -35,13 +41,16 @@ public final class AuditRounds {
    * @param meanwhile jobs that use the time for which the first attempts leave cores idle
    */
   public void run(WorkQueue queue, int threads, List<Job> meanwhile) throws InterruptedException {
-    queue.run(unfinished.stream().<Job>map(audit -> audit::chooseTests).toList(), threads);
+    queue.run(
+        unfinished.stream().map(audit -> guard.apply(audit, audit::chooseTests)).toList(), threads);
     List<Job> firstTries = new ArrayList<>(meanwhile);
     for (SubmissionAudit audit : unfinished) {
-      audit.pendingTests().forEach(test -> firstTries.add(firstTry(audit, test)));
+      audit
+          .pendingTests()
+          .forEach(test -> firstTries.add(guard.apply(audit, firstTry(audit, test))));
     }
     queue.run(firstTries, AUDITS_PER_CORE * threads);
-    List<Job> retries = unfinished.stream().map(this::retry).toList();
+    List<Job> retries = unfinished.stream().map(audit -> guard.apply(audit, retry(audit))).toList();
     queue.run(retries, Math.max(1, threads / CORES_PER_RETRY));
   }
 

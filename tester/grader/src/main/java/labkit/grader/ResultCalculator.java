@@ -7,12 +7,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.AssignmentFile;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
+import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
@@ -22,7 +24,8 @@ import labkit.grader.grades.TestList;
  * outcome of compiling it), its journal of runs, its audit (reruns in separate processes, which
  * check that its servers share no memory), and any decision by the instructor.
  */
-public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) implements StoredGrades {
+public record ResultCalculator(Scorer scorer, SeedRounds rounds, ResultsFolder resultsFolder)
+    implements StoredGrades {
 
   /** For a folder's own plan. Throws unless its runs were made with this kit's tests. */
   public static ResultCalculator forStoredRuns(ResultsFolder folder, TestList testList)
@@ -32,6 +35,7 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) imple
     Plan plan = folder.readPlan(testList);
     return new ResultCalculator(
         new Scorer(plan, testList, stored.kitHash(), stored.keyHash(), stored.kitVersion()),
+        AssignmentFile.read(folder.path()).rounds(),
         folder);
   }
 
@@ -57,7 +61,14 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) imple
   private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
     RunJournal runs =
         intake.isRunnable() ? journal(intake.id(), intake.submissionHash()) : new RunJournal();
-    return scorer.score(intake, runs);
+    return scorerFor(intake.submissionHash()).score(intake, runs);
+  }
+
+  /** The scorer for the round of seeds that a submission gets. */
+  Scorer scorerFor(String submissionHash) {
+    String keyHash = SeedRounds.keyHashOf(scorer.keyHash(), rounds.roundOf(submissionHash));
+    return new Scorer(
+        scorer.plan(), scorer.testList(), scorer.kitHash(), keyHash, scorer.kitVersion());
   }
 
   /**
@@ -67,7 +78,7 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) imple
   public RunJournal journal(String id, String submissionHash) throws IOException {
     return RunJournal.read(
         resultsFolder.submissionFolder(id),
-        scorer.gradingIdentity(submissionHash),
+        scorerFor(submissionHash).gradingIdentity(submissionHash),
         scorer.plan().isolation());
   }
 

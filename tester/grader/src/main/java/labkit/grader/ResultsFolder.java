@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.files.FileTree;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.AssignmentFile;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.ExportFiles;
@@ -24,6 +26,7 @@ import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
@@ -71,10 +74,6 @@ public record ResultsFolder(Path path) {
     public TestVersion testVersion() {
       return new TestVersion(tests == null ? kitVersion : tests);
     }
-
-    public boolean hasSameKitAndKey(Metadata other) {
-      return kitHash.equals(other.kitHash) && keyHash.equals(other.keyHash);
-    }
   }
 
   /** Opens an existing results folder, and checks that this kit supports its files. */
@@ -98,6 +97,7 @@ public record ResultsFolder(Path path) {
     // they are rewritten, or reported when needed.
     tryReadMetadata();
     RosterFile.read(path);
+    AssignmentFile.read(path);
     for (Path folder : subfolders(path)) {
       JsonFile.tryRead(folder.resolve(IntakeFile.NAME), IntakeFile.class);
       JsonFile.tryRead(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
@@ -145,6 +145,33 @@ public record ResultsFolder(Path path) {
                 .formatted(row, other, version, path));
       }
     }
+  }
+
+  public ResultsLocks locks() {
+    return new ResultsLocks(path);
+  }
+
+  /** Whether anybody has been graded here, even if the folder's own files have been lost. */
+  public boolean hasRows() throws IOException {
+    return !ids().isEmpty();
+  }
+
+  /** The rows' readable results. */
+  public List<SubmissionResult> storedResults() throws IOException {
+    List<SubmissionResult> results = new ArrayList<>();
+    for (String id : ids()) {
+      SubmissionResult.tryRead(submissionFolder(id)).ifPresent(results::add);
+    }
+    return results;
+  }
+
+  /** Identifies the key that the rows were graded with; empty if there are none. */
+  Optional<String> keyHash() throws IOException {
+    Optional<String> recorded = tryReadMetadata().map(Metadata::keyHash);
+    if (recorded.isPresent()) {
+      return hasRows() ? recorded : Optional.empty();
+    }
+    return storedResults().stream().map(it -> SeedRounds.withoutRound(it.keyHash())).findFirst();
   }
 
   public boolean isInitialized() {
@@ -216,6 +243,10 @@ public record ResultsFolder(Path path) {
 
   /** Writes each submission's intake (the outcome of compiling it) as one line of the manifest. */
   public void writeManifest() throws IOException {
+    locks().run(() -> JsonFile.writeText(path.resolve(MANIFEST), manifest()));
+  }
+
+  private String manifest() throws IOException {
     StringBuilder lines = new StringBuilder();
     for (String id : ids()) {
       try {
@@ -225,7 +256,7 @@ public record ResultsFolder(Path path) {
         // Leave it out. Regrading the submission rewrites its intake file.
       }
     }
-    JsonFile.writeText(path.resolve(MANIFEST), lines.toString());
+    return lines.toString();
   }
 
   public void log(String line) throws IOException {

@@ -7,19 +7,26 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import labkit.TextFile;
+import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The secret key from which the seeds for grading are derived. Every submission gets the same
  * seeds, which cannot be predicted without the key. The processes that run submissions never see
  * the key.
+ *
+ * <p>The key's file also records the {@link SeedRounds} that have been revealed, so that a copy
+ * never brings them back into use.
  */
 @InvalidatesStoredRunsIfChanged
 public final class SeedKey {
@@ -36,32 +43,77 @@ public final class SeedKey {
   private static final long SEED_MASK = (1L << 48) - 1;
 
   /** Yields the seeds 1, 2, 3 and so on, which {@code make grade} uses in a handout. */
-  public static final SeedKey PUBLIC = new SeedKey(new byte[0]);
+  public static final SeedKey PUBLIC = new SeedKey(new byte[0], SeedRounds.NONE, 0);
+
+  /** Starts each further line of a key file, which lists one closed round's submissions. */
+  private static final String REVEALED = "revealed";
 
   private final byte[] key;
+  private final SeedRounds rounds;
+  private final int round;
 
-  private SeedKey(byte[] key) {
+  private SeedKey(byte[] key, SeedRounds rounds, int round) {
     this.key = key.clone();
+    this.rounds = rounds;
+    this.round = round;
   }
 
   public static SeedKey readOrCreate(Path file) throws IOException {
     if (Files.notExists(file)) {
       create(file);
     }
-    String text = TextFile.read(file).strip();
-    if (text.equals("public")) {
+    return read(file);
+  }
+
+  static SeedKey read(Path file) throws IOException {
+    List<String> lines =
+        TextFile.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    if (lines.equals(List.of("public"))) {
       return PUBLIC;
     }
-    try {
-      byte[] key = HexFormat.of().parseHex(text);
-      if (key.length == KEY_BYTES) {
-        hideFromGit(file);
-        return new SeedKey(key);
-      }
-    } catch (IllegalArgumentException _) {
-      // Reported below.
+    if (lines.isEmpty()
+        || !lines.getFirst().matches("\\p{XDigit}{%d}".formatted(2 * KEY_BYTES))
+        || !lines.stream().skip(1).allMatch(line -> line.startsWith(REVEALED))) {
+      throw new IOException(
+          file + " is not a valid key file: it must contain 64 hexadecimal digits");
     }
-    throw new IOException(file + " is not a valid key file: it must contain 64 hexadecimal digits");
+    hideFromGit(file);
+    List<List<String>> closed =
+        lines.stream()
+            .skip(1)
+            .map(line -> List.of(StringUtils.split(line.substring(REVEALED.length()))))
+            .toList();
+    return new SeedKey(HexFormat.of().parseHex(lines.getFirst()), new SeedRounds(closed), 0);
+  }
+
+  /** The rounds that have been revealed with this key. */
+  public SeedRounds rounds() {
+    return rounds;
+  }
+
+  /** Adds the rounds that this key's file lacks. It is only appended to, so it cannot be lost. */
+  public void recordRevealed(SeedRounds all, Path file) throws IOException {
+    for (List<String> round : all.closed().stream().skip(rounds.closed().size()).toList()) {
+      Files.writeString(
+          file,
+          "\n%s %s\n".formatted(REVEALED, String.join(" ", round)),
+          StandardOpenOption.APPEND,
+          StandardOpenOption.SYNC);
+    }
+  }
+
+  public boolean isPublic() {
+    return key.length == 0;
+  }
+
+  /** The same key, for a results folder that knows these rounds. */
+  public SeedKey withRounds(SeedRounds known) {
+    return new SeedKey(key, known, round);
+  }
+
+  /** The key that yields one submission's seeds. */
+  public SeedKey forSubmission(String submissionHash) {
+    return new SeedKey(key, rounds, rounds.roundOf(submissionHash));
   }
 
   /** Also for an existing key, which an earlier kit may have written, or someone may have moved. */
@@ -100,7 +152,7 @@ public final class SeedKey {
     }
   }
 
-  /** Identifies the key in results without revealing it. */
+  /** Identifies the key without revealing it. It is the same for all rounds. */
   public String hash() {
     return new ShortHash().add("key").add(key).toString();
   }
@@ -112,14 +164,14 @@ public final class SeedKey {
 
   /** Derives one of a test's seeds, which are numbered from 1. */
   public long seed(String planName, String test, int number) {
-    if (key.length == 0) {
+    if (isPublic()) {
       return number;
     }
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key, ALGORITHM));
-      byte[] digest =
-          mac.doFinal((planName + "/" + test + "/" + number).getBytes(StandardCharsets.UTF_8));
+      String input = planName + "/" + test + "/" + number + (round == 0 ? "" : "/" + round);
+      byte[] digest = mac.doFinal(input.getBytes(StandardCharsets.UTF_8));
       return FIRST_SEED + (ByteBuffer.wrap(digest).getLong() & SEED_MASK);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK supports " + ALGORITHM, e);

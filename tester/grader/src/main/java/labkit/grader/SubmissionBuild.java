@@ -26,15 +26,19 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
    * {@link ResultsFolder#INPUTS}.
    */
   boolean isUpToDate() throws IOException {
+    return isCompiled()
+        && SubmissionPreparation.isComplete(folder())
+        // Someone may have removed a source, as a refusal tells them to.
+        && sourceFiles().keySet().stream().allMatch(Files::exists);
+  }
+
+  boolean isCompiled() throws IOException {
     return IntakeFile.read(folder())
             .filter(IntakeFile::isRunnable)
             .filter(stored -> stored.submissionHash().equals(submission.hash()))
             .filter(stored -> stored.kitHash().equals(settings.kit().hash()))
             .isPresent()
-        && !settings.classPaths(submission.id()).isEmpty()
-        && SubmissionPreparation.isComplete(folder())
-        // Someone may have removed a source, as a refusal tells them to.
-        && sourceFiles().keySet().stream().allMatch(Files::exists);
+        && !settings.classPaths(submission.id()).isEmpty();
   }
 
   IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
@@ -44,15 +48,9 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
     for (Map.Entry<Path, byte[]> file : sourceFiles().entrySet()) {
       row.record(file.getKey(), file.getValue());
     }
-    IntakeFile intake =
-        new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
-            .prepare(
-                submission,
-                folder(),
-                settings.plan().allowedCode(submission.id()),
-                settings.labs());
-    intake.write(folder());
-    return intake;
+    return new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
+        .prepare(
+            submission, folder(), settings.plan().allowedCode(submission.id()), settings.labs());
   }
 
   // ---- The stored sources, which someone may edit

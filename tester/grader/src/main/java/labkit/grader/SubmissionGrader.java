@@ -33,6 +33,7 @@ public final class SubmissionGrader {
   private final Submission submission;
   private final Path folder;
   private final SubmissionBuild build;
+  private final RowAccess row;
   private final GradingIdentity inputHashes;
 
   private final SubmissionRuns runs;
@@ -45,13 +46,17 @@ public final class SubmissionGrader {
       Submission submission,
       Optional<RunOrder> order,
       IOConsumer<SubmissionRunner> onRunFinished,
-      int expectedThreads) {
-    this.settings = settings;
+      int expectedThreads)
+      throws IOException {
+    this.settings = settings.forSubmission(submission.hash());
     this.submission = submission;
-    runs = new SubmissionRuns(settings, submission.id(), order, onRunFinished, expectedThreads);
+    row = new RowAccess(settings, submission);
+    runs =
+        new SubmissionRuns(this.settings, submission.id(), order, onRunFinished, expectedThreads);
     build = new SubmissionBuild(settings, submission);
     folder = build.folder();
-    inputHashes = settings.scorer().gradingIdentity(submission.hash());
+    inputHashes =
+        settings.calculator().scorerFor(submission.hash()).gradingIdentity(submission.hash());
   }
 
   /** The journal in the submission's folder, which counts only runs of exactly the same files. */
@@ -87,6 +92,17 @@ public final class SubmissionGrader {
     runs.stop();
   }
 
+  public RowAccess row() {
+    return row;
+  }
+
+  /** Drops the remaining runs if their results could not be stored, to make way for new ones. */
+  public void stopUnlessCurrent() throws IOException {
+    if (!row.isCurrent()) {
+      postpone("another command has changed the upload or the plan");
+    }
+  }
+
   /** Its jobs may be claimed once {@link #prepare} has returned. */
   public SubmissionRuns runs() {
     return runs;
@@ -94,12 +110,16 @@ public final class SubmissionGrader {
 
   // ---- Before the runs
 
-  /** Compiles if necessary, queues the missing runs, and returns any problems in the journal. */
+  /**
+   * Compiles if necessary, queues the missing runs, and returns any problems in the journal. The
+   * caller must have claimed the {@link #row}.
+   */
   public synchronized List<String> prepare(Sandbox sandbox) throws IOException {
-    new StudentsFile(submission.students()).write(folder);
+    Files.createDirectories(folder);
+    row.runIfCurrent(() -> new StudentsFile(submission.students()).write(folder));
     new StoredCode(folder).store(settings.plan().adaptations());
     if (submission.isRefused()) {
-      build.compileAndVerify(sandbox);
+      compile(sandbox);
       runs.reorder();
       return List.of();
     }
@@ -107,14 +127,21 @@ public final class SubmissionGrader {
     if (runs.isDone() && build.isUpToDate()) {
       return runs.journal().problems();
     }
-    if (build.compileAndVerify(sandbox).isRunnable()) {
+    if (compile(sandbox).isRunnable()) {
       journalWriter = JournalWriter.create(folder);
       runs.allowSwitchingLabs();
-      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
+      // Its replays are now stale.
+      row.runIfCurrent(() -> Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)));
     } else {
       runs.stop();
     }
     return runs.journal().problems();
+  }
+
+  private IntakeFile compile(Sandbox sandbox) throws IOException {
+    IntakeFile intake = build.compileAndVerify(sandbox);
+    row.runIfCurrent(() -> intake.write(folder));
+    return intake;
   }
 
   // ---- After the runs
@@ -136,15 +163,23 @@ public final class SubmissionGrader {
       return writeResult();
     }
     excuseForExceeding(limit).ifPresent(this::postpone);
-    return whyPostponed == null ? write(runs.scoreSoFar(intake(), settings.plan())) : writeResult();
+    return whyPostponed == null ? write(scoreSoFar()) : writeResult();
+  }
+
+  private SubmissionResult scoreSoFar() throws IOException {
+    return settings.calculator().scorerFor(submission.hash()).scoreSoFar(intake(), runs.journal());
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {
+    closeJournal();
+    settings.calculator().write(result);
+    return result;
+  }
+
+  public void closeJournal() throws IOException {
     if (journalWriter != null) {
       journalWriter.close();
     }
-    settings.calculator().write(result);
-    return result;
   }
 
   private IntakeFile intake() throws IOException {
@@ -155,6 +190,9 @@ public final class SubmissionGrader {
   /** Call this once all runs are done. */
   public SubmissionAudit newAudit() throws IOException {
     return new SubmissionAudit(
-        settings, intake(), settings.calculator().audits(intake()), file -> file.write(folder));
+        settings,
+        intake(),
+        settings.calculator().audits(intake()),
+        file -> row.runIfCurrent(() -> file.write(folder)));
   }
 }

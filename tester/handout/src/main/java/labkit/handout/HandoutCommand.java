@@ -16,6 +16,7 @@ import labkit.UsageException;
 import labkit.command.ShellWord;
 import labkit.files.FileTree;
 import labkit.files.HomeFolder;
+import labkit.grader.Assignments;
 import labkit.packaging.Archive;
 import labkit.solution.AllowList;
 import labkit.solution.PrivateTests;
@@ -25,8 +26,8 @@ import labkit.solution.SolutionRejectedException;
  * {@code make handout}: writes what students receive, as a folder and as a zip. It replaces an
  * earlier handout only if nobody has changed it.
  *
- * <p>Arguments: the output folder, the labs to include (such as {@code "3 4"}), and then the
- * course's grading plan, the handout's name and its introduction, each of which may be blank or
+ * <p>Arguments: the output folder, and then the labs to include (such as {@code "3 4"}), the
+ * assignment or its plan, the handout's name and its introduction, each of which may be blank or
  * left out. Packages that the labs need from other labs are included precompiled, and so is the
  * Raft implementation in the folder that the variable {@code RAFT} names, if it is set.
  */
@@ -40,13 +41,19 @@ public final class HandoutCommand {
     ProjectLayout project = ProjectLayout.CURRENT;
     Path out = Path.of(HomeFolder.expand(arguments[0]));
     try {
-      Optional<Path> plan = optional(arguments, 2).map(HomeFolder::expand).map(Path::of);
+      CoursePlans plans =
+          CoursePlans.find(
+              project,
+              new Assignments(Path.of("")),
+              optional(arguments, 2),
+              optional(arguments, 1));
       String name = optional(arguments, 3).orElse(ProjectLayout.HANDOUT_NAME);
       Optional<CourseIntro> intro =
           optional(arguments, 4).map(HomeFolder::expand).map(Path::of).map(CourseIntro::read);
-      run(project, selectLabs(project, arguments[1]), plan, intro, new HandoutFolder(out, name));
+      List<Lab> labs = selectLabs(project, plans.parts());
+      run(project, labs, plans, intro, new HandoutFolder(out, name));
     } catch (UsageException | SolutionRejectedException e) {
-      exitWithError(String.valueOf(e.getMessage()));
+      exitWithError(String.valueOf(e.getMessage()).replace("--plan", "PLAN"));
     } catch (IOException e) {
       exitWithError("Cannot write the handout to %s: %s".formatted(out, describe(e)));
     }
@@ -57,8 +64,8 @@ public final class HandoutCommand {
   }
 
   // Here a part is a lab number, such as 3. A Lab is one test target, such as raft1.
-  private static List<Lab> selectLabs(ProjectLayout project, String names) throws IOException {
-    List<String> parts = Stream.of(names.split("\\s+")).filter(p -> !p.isEmpty()).toList();
+  private static List<Lab> selectLabs(ProjectLayout project, List<String> parts)
+      throws IOException {
     List<Lab> all = Lab.all(project);
     String choicesHint =
         all.stream()
@@ -70,16 +77,14 @@ public final class HandoutCommand {
         throw new UsageException("PARTS: unknown lab " + part + "; " + choicesHint);
       }
     }
-    if (parts.isEmpty()) {
-      throw new UsageException("PARTS: no labs selected; " + choicesHint);
-    }
+
     return all.stream().filter(lab -> parts.contains(lab.part())).toList();
   }
 
   private static void run(
       ProjectLayout project,
       List<Lab> chosen,
-      Optional<Path> plan,
+      CoursePlans plans,
       Optional<CourseIntro> intro,
       HandoutFolder destination)
       throws IOException, SolutionRejectedException {
@@ -100,7 +105,7 @@ public final class HandoutCommand {
           "the handout would have no tests; add %s to build/lab-tests"
               .formatted(chosen.getFirst().testClass().replace('.', '/') + ".java"));
     }
-    Optional<HandoutGrading> grading = prepareGrading(project, labs, plan);
+    Optional<HandoutGrading> grading = prepareGrading(project, labs, plans);
 
     // Build it elsewhere first, so that a failure leaves the previous handout intact.
     HandoutFolder staging =
@@ -108,17 +113,18 @@ public final class HandoutCommand {
             Files.createTempDirectory(project.target(), "staging-"), destination.name());
     try {
       new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
-      staging.seal();
+      staging.seal(plans.parts());
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
     } finally {
       FileTree.delete(staging.out());
     }
-    List<String> withheld =
-        grading.map(it -> it.coursePlan().adaptations().withheldTests()).orElse(List.of());
+    List<String> withheld = List.copyOf(plans.withheld());
     leaks.copiesIn(destination.folder(), withheld).forEach(HandoutWriter::printNote);
     DeadLinks.find(destination.folder()).forEach(System.err::println);
-    if (plan.isEmpty() && grading.isPresent()) {
+    if (plans.chosen().isPresent()) {
+      System.out.println("The handout follows " + plans.chosen().get() + ".");
+    } else if (grading.isPresent()) {
       System.out.println(
           "Students' make grade uses the plan that `%s` writes; PLAN=FILE gives them yours."
               .formatted(grading.get().planCommand()));
@@ -128,11 +134,11 @@ public final class HandoutCommand {
 
   /** A lab that cannot be graded yet, for example for lack of a solution, still gets a handout. */
   private static Optional<HandoutGrading> prepareGrading(
-      ProjectLayout project, List<Lab> labs, Optional<Path> plan) throws IOException {
+      ProjectLayout project, List<Lab> labs, CoursePlans plans) throws IOException {
     try {
-      return Optional.of(new HandoutGrading(project, labs, plan));
+      return Optional.of(new HandoutGrading(project, labs, plans.chosen(), plans.withheld()));
     } catch (UsageException | IOException e) {
-      if (plan.isPresent()) {
+      if (plans.chosen().isPresent() || !plans.withheld().isEmpty()) {
         throw new UsageException(String.valueOf(e.getMessage()));
       }
       HandoutWriter.printNote("make grade will not work in this handout: " + e.getMessage());

@@ -6,15 +6,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.files.AtomicFile;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
 import labkit.files.TargetFolder;
+import labkit.grader.grades.ShortHash;
 import labkit.packaging.Archive;
+import org.apache.commons.lang3.StringUtils;
 
 /** Where a handout goes: a folder and its zip, side by side in {@code out}. */
 record HandoutFolder(Path out, String name) {
@@ -42,9 +48,13 @@ record HandoutFolder(Path out, String name) {
   Optional<Path> findWork() throws IOException {
     boolean hasOriginalZip = Archive.isOriginal(zip());
     // A folder that was unpacked from the zip has no checksums, so the zip vouches for its files.
-    Map<String, byte[]> zipped = hasOriginalZip ? Archive.read(zip(), _ -> true) : Map.of();
+    Map<String, byte[]> zipped = new HashMap<>();
+    if (hasOriginalZip) {
+      Archive.read(zip(), _ -> true)
+          .forEach((entry, bytes) -> zipped.put(StringUtils.substringAfter(entry, "/"), bytes));
+    }
     for (Path file : TargetFolder.workInHandout(folder())) {
-      byte[] original = zipped.get(Archive.entryName(out, file));
+      byte[] original = zipped.get(Archive.entryName(folder(), file));
       if (original == null
           || !Files.isRegularFile(file, NOFOLLOW_LINKS)
           || !Arrays.equals(original, Files.readAllBytes(file))) {
@@ -54,9 +64,22 @@ record HandoutFolder(Path out, String name) {
     return Optional.of(zip()).filter(zip -> !hasOriginalZip && Files.exists(zip, NOFOLLOW_LINKS));
   }
 
-  /** Zips the finished folder, and records that the kit wrote both. */
-  void seal() throws IOException {
-    Archive.write(zip(), out, folder());
+  /**
+   * Zips the finished folder, and records that the kit wrote both. Unless the course has chosen a
+   * name, the zip unpacks into a folder that is named for its labs and contents, so that no other
+   * handout can be unpacked over a student's work.
+   */
+  void seal(List<String> labs) throws IOException {
+    Map<String, byte[]> files = Archive.entriesOf(folder(), folder());
+    ShortHash hash = new ShortHash();
+    files.forEach((path, bytes) -> hash.add(path).add(bytes));
+    String root =
+        name.equals(ProjectLayout.HANDOUT_NAME)
+            ? "%s-%s-%.6s".formatted(name, String.join("-", labs), hash)
+            : name;
+    Map<String, byte[]> entries = new TreeMap<>();
+    files.forEach((path, bytes) -> entries.put(root + "/" + path, bytes));
+    Archive.write(zip(), entries);
     GeneratedFolder generated = GeneratedFolder.open(folder());
     generated.recordAll();
     generated.record(zip());

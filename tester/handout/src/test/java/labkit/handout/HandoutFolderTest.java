@@ -8,8 +8,10 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
+import labkit.packaging.Archive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +24,7 @@ class HandoutFolderTest {
   private HandoutFolder build() throws IOException {
     HandoutFolder staging = new HandoutFolder(root.resolve("staging"), "lab4");
     write(staging, "src/Rsm.java", "skeleton");
-    staging.seal();
+    staging.seal(List.of("4"));
     HandoutFolder handout = new HandoutFolder(root.resolve("out"), "lab4");
     assertThat(handout.findWork()).isEmpty();
     handout.replaceWith(staging);
@@ -74,5 +76,19 @@ class HandoutFolderTest {
     assertThat(handout.findWork()).contains(handout.zip());
     Path work = write(handout, "src/Rsm.java", "mine");
     assertThat(handout.findWork()).contains(work);
+  }
+
+  @Test
+  void byDefaultNoZipUnpacksOverAnother() throws IOException {
+    assertThat(List.of(unpack("3", "skeleton"), unpack("4", "skeleton"), unpack("4", "fixed")))
+        .doesNotHaveDuplicates()
+        .allMatch(entry -> entry.matches("raft-labs-[34]-\\w+/src/Rsm.java"));
+  }
+
+  private String unpack(String lab, String source) throws IOException {
+    HandoutFolder handout = new HandoutFolder(root.resolve(lab + source), "raft-labs");
+    write(handout, "src/Rsm.java", source);
+    handout.seal(List.of(lab));
+    return String.join(" ", Archive.read(handout.zip(), _ -> true).keySet());
   }
 }

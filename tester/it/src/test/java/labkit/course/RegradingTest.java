@@ -93,7 +93,7 @@ class RegradingTest {
   }
 
   private void gradeAll(Metadata metadata, String... ids) throws IOException {
-    EarlierGrading.forAll(out, batch(ids), folder)
+    EarlierGrading.forAll(out, batch(ids))
         .resume(requested, Path.of("my.json"), metadata, testList);
   }
 
@@ -120,52 +120,11 @@ class RegradingTest {
   }
 
   @Test
-  void setsAsideDroppedStudentsAndRestoresThem() throws Exception {
-    gradeAll(METADATA, "s01");
-    assertThat(out.ids()).containsExactly("s01");
-    assertThat(choosePlan(new Metadata("new", "key"), "s01").plan()).isEqualTo(requested);
-
-    gradeAll(METADATA, "s01", "s02");
-    assertThat(out.ids()).containsExactly("s01", "s02");
-    assertThat(IntakeFile.read(out.submissionFolder("s02"))).isPresent();
-  }
-
-  @Test
-  void gradingOneStudentBringsBackTheirResults() throws Exception {
-    gradeAll(METADATA, "s01");
-    choosePlan(METADATA, "s02");
-    assertThat(out.ids()).containsExactly("s01", "s02");
-
-    gradeAll(METADATA, "s01");
-    assertThat(out.ids()).containsExactly("s01");
-  }
-
-  /** Earlier kits could leave a student's results in both places. */
-  @Test
-  void keepsBothCopiesOfAStudentWhoIsSetAsideTwice() throws Exception {
-    gradeAll(METADATA, "s01");
-    new IntakeFile("s02", "late", "files", "kit", Status.GRADED, List.of(), null)
-        .write(out.submissionFolder("s02"));
-
-    gradeAll(METADATA, "s01");
-
-    assertThat(out.ids()).containsExactly("s01");
-    assertThat(IntakeFile.read(folder.resolve(".left/s02")).map(IntakeFile::source))
-        .hasValue("late");
-    assertThat(IntakeFile.read(folder.resolve(".left/s02~1")).map(IntakeFile::source))
-        .hasValue("s02");
-  }
-
-  @Test
   void aRefusedBatchChangesNothing() throws Exception {
-    gradeAll(METADATA, "s01");
-    new IntakeFile("s03", "s03", "files", "kit", Status.GRADED, List.of(), null)
-        .write(out.submissionFolder("s03"));
-
-    assertThatThrownBy(() -> gradeAll(new Metadata("new", "key"), "s02"))
+    assertThatThrownBy(() -> gradeAll(new Metadata("new", "key"), "s03"))
         .isInstanceOf(UsageException.class);
-
-    assertThat(out.ids()).containsExactly("s01", "s03");
+    assertThat(out.readMetadata()).isEqualTo(METADATA);
+    assertThat(out.readPlan(testList)).isEqualTo(stored);
   }
 
   @Test
@@ -189,56 +148,18 @@ class RegradingTest {
   }
 
   @Test
-  void announcesALateBatchOnlyIfItIsAccepted() throws Exception {
-    Output refused =
-        GradeCommand.captureOutput(() -> {
-          assertThatThrownBy(() -> gradeAll(new Metadata("new", "key"), "s03"))
-              .isInstanceOf(UsageException.class);
-          return 0;
-        });
-    Output accepted =
-        GradeCommand.captureOutput(() -> {
-          gradeAll(METADATA, "s03");
-          return 0;
-        });
-
-    assertThat(refused.err()).isEmpty();
-    assertThat(accepted.err()).contains("earlier grades stay in the tables: s01, s02");
-  }
-
-  @Test
-  void anotherKeyOrKitNeedsAnotherFolder() {
-    assertThatThrownBy(() -> choosePlan(new Metadata("kit", "new"), "s01"))
-        .isInstanceOf(UsageException.class)
-        .message()
-        .satisfies(message -> assertWording("a different key", message));
+  void anotherKitNeedsTheWholeClass() {
     assertThatThrownBy(() -> choosePlan(new Metadata("new", "key"), "s03"))
         .message()
         .satisfies(message -> assertWording("a different kit", message));
   }
 
   @Test
-  void theNextAssignmentIsNeverGradedByTheStoredPlan() throws Exception {
-    Plan next = DefaultPlan.of(testList, List.of("4", "5A"), 10);
-    for (Plan plan : List.of(next, renamed(next, stored.name()), renamed(stored, "resit"))) {
-      requested = plan;
-      assertThatThrownBy(() -> gradeAll(METADATA, "s03")).isInstanceOf(UsageException.class);
-      assertThatThrownBy(() -> choosePlan(METADATA, "s01"))
-          .message()
-          .satisfies(message -> assertWording("another assignment", message));
-      assertThat(out.readPlan(testList)).isEqualTo(stored);
-    }
-  }
-
-  private static Plan renamed(Plan plan, String name) {
-    return new Plan(
-        name,
-        plan.raftSetting(),
-        plan.isolation(),
-        plan.audit(),
-        plan.limits(),
-        plan.stops(),
-        plan.parts());
+  void aPlanWithFewerPartsNeedsTheWholeClass() {
+    requested = requested.keepingTests(test -> test.endsWith("4A"));
+    assertThatThrownBy(() -> choosePlan(METADATA, "s01"))
+        .message()
+        .satisfies(message -> assertWording("fewer parts", message));
   }
 
   private void assertWording(String key, String text) {

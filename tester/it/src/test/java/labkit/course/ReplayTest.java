@@ -8,7 +8,7 @@ import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The command that {@code replay} prints works as printed, and repeats the graded run. */
+/** {@code replay} repeats the graded run, and so does the command that it prints. */
 @Tag("long")
 class ReplayTest extends GradingTestBase {
 
@@ -38,10 +38,11 @@ class ReplayTest extends GradingTestBase {
     assertThat(graded).contains("gave up");
     assertThat(Files.exists(out.resolve("ada/src/raft"))).isFalse();
 
-    String key = folder.resolve("plan.json.key").toString();
-    String command = grade("replay", out.toString(), "ada", TEST, "1", "--key", key).out().strip();
+    assertThat(grade("replay", out.toString(), "ada", TEST, "1").out())
+        .contains("gave up", TEST + " failed with SEED=");
+    String command = grade("replay", out.toString(), "ada", TEST, "1", "--command").out().strip();
 
     assertThat(ShellCommand.run(command).text())
-        .contains(graded.lines().findFirst().orElseThrow(), "replay: make SIM=1");
+        .contains(graded.lines().findFirst().orElseThrow(), "replay: make ");
   }
 }

@@ -15,7 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import labkit.MoreOf;
@@ -43,9 +47,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
 /**
- * Whatever the order of results, crashes and interruptions, a submission gets the same result as on
- * a healthy machine, or it is incomplete. A seed fixes which runs meet which faults, but not how
- * the grader's threads interleave.
+ * Whatever the order of results, crashes, interruptions and overlapping graders, a submission gets
+ * the same result as on a healthy machine, or it is incomplete. A seed fixes which runs meet which
+ * faults, but not how the grader's threads interleave.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,6 +69,8 @@ class SameGradeOrIncompleteTest {
 
   private static final List<String> IDS = List.of("crashes", "flaky", "right");
   private static final Duration TIME_LIMIT = Duration.ofHours(1);
+  private static final String FIX = "raft/Fix.java";
+  private static final int OVERLAPPING_GRADERS = 3;
   private static final int SEEDS = 12;
   private static final int FAULTY_ATTEMPTS = 3;
 
@@ -73,6 +79,12 @@ class SameGradeOrIncompleteTest {
   private Plan plan;
   private List<Submission> submissions;
   private Path healthy;
+
+  /** The class after {@code flaky} has fixed its bug, and its results on a healthy machine. */
+  private List<Submission> resubmitted;
+
+  private Path healthyResubmitted;
+  private volatile List<Submission> lastImported;
 
   @BeforeAll
   void gradeOnAHealthyMachine(@TempDir Path temporary) throws Exception {
@@ -89,6 +101,14 @@ class SameGradeOrIncompleteTest {
     assertThat(expected("right").points()).hasValue(10);
     assertThat(expected("flaky").points().orElseThrow()).isStrictlyBetween(0.0, 10.0);
     assertThat(expected("crashes").points().orElseThrow()).isStrictlyBetween(0.0, 10.0);
+
+    Files.writeString(folder.resolve("class/flaky").resolve(FIX), "package raft; class Fix {}");
+    resubmitted = SampleUploads.readAll(folder.resolve("class"));
+    healthyResubmitted = folder.resolve("resubmitted");
+    GradingSettings settings =
+        samples.create(plan, Files.createDirectories(healthyResubmitted), healthyMachine());
+    GradeCommand.captureOutput(() -> importAndGrade(settings, resubmitted, 1));
+    assertThat(SubmissionResult.read(healthyResubmitted.resolve("flaky")).points()).hasValue(10);
   }
 
   @Test
@@ -100,6 +120,63 @@ class SameGradeOrIncompleteTest {
   @MoreOf("faultsNeverChangeAGrade")
   void faultsNeverChangeAGradeOnThisWeeksSeeds() throws Exception {
     check(1000L * (Week.current().number() + 1), 3 * SEEDS);
+  }
+
+  /** Each grader has its own faults, and either version of one student's upload. */
+  @Test
+  void overlappingGradersNeverChangeAGrade() throws Exception {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      Path out = Files.createDirectories(folder.resolve("overlap-" + seed));
+      List<Callable<Integer>> graders = new ArrayList<>();
+      for (int i = 0; i < OVERLAPPING_GRADERS; i++) {
+        ScriptedMachine machine =
+            random.nextBoolean() ? healthyMachine() : new FaultyScript(random.nextLong()).install();
+        GradingSettings settings = samples.create(plan, out, machine);
+        List<Submission> batch = random.nextBoolean() ? submissions : resubmitted;
+        int threads = random.nextInt(1, 4);
+        long delayNanos = random.nextInt(150_000_000);
+        graders.add(() -> {
+          LockSupport.parkNanos(delayNanos);
+          return importAndGrade(settings, batch, threads);
+        });
+      }
+      lastImported = submissions;
+      String errors = GradeCommand.captureOutput(() -> runAtOnce(graders)).err();
+
+      assertThat(errors.lines().filter(line -> line.contains("rerun the same command")))
+          .allMatch(line -> line.startsWith("the grader is interrupted;"));
+      List<SubmissionResult> right =
+          storedResults(lastImported.equals(submissions) ? healthy : healthyResubmitted);
+      assertThat(storedResults(out))
+          .as("seed %d", seed)
+          .hasSize(IDS.size())
+          .allMatch(result -> result.status() == Status.INCOMPLETE || right.contains(result));
+      GradingSettings resumed = samples.create(plan, out, healthyMachine());
+      GradeCommand.captureOutput(() -> importAndGrade(resumed, lastImported, 2));
+      assertThat(storedResults(out)).as("seed %d", seed).isEqualTo(right);
+    }
+  }
+
+  private static int runAtOnce(List<Callable<Integer>> graders) throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Future<Integer> grader : threads.invokeAll(graders)) {
+        grader.get();
+      }
+    }
+    return 0;
+  }
+
+  private int importAndGrade(GradingSettings settings, List<Submission> batch, int threads)
+      throws Exception {
+    settings
+        .resultsFolder()
+        .locks()
+        .run(() -> {
+          new PendingGrades(settings).record(batch);
+          lastImported = batch;
+        });
+    return Grading.run(settings, batch, threads, Optional.empty()).orElseThrow().exitStatus();
   }
 
   @Test
@@ -168,11 +245,17 @@ class SameGradeOrIncompleteTest {
     boolean isLab4 = run.task().test().endsWith("4A");
     boolean isOwnRaft = run.classes().endsWith("own");
     return switch (run.submission()) {
+      case String _ when isFixed(run) -> Reply.PASS;
       case "flaky" ->
           seed % 3 == 0 || (isLab4 && isOwnRaft) ? Reply.failure("no leader") : Reply.PASS;
       case "crashes" -> isLab4 && seed % 2 == 0 ? Reply.CRASH : Reply.PASS;
       default -> Reply.PASS;
     };
+  }
+
+  /** Goes by the sources that are in the row now, as a real worker goes by the classes there. */
+  private static boolean isFixed(Run run) {
+    return Files.exists(run.classes().resolve("../../src").resolve(FIX).normalize());
   }
 
   private static ScriptedMachine healthyMachine() {

@@ -440,7 +440,8 @@ final class SelfGrading {
       long total = passedAudits() + audit.pendingTests().size();
       status.summarize(
           () -> "audit, in real time: %d of %d tests passed".formatted(passedAudits(), total));
-      new AuditRounds(List.of(audit), _ -> {}).run(auditQueue, threads, raceChecks);
+      new AuditRounds(List.of(audit), (_, job) -> job, _ -> {})
+          .run(auditQueue, threads, raceChecks);
       whyNotAudited = audit.whyPostponed();
     }
   }

@@ -1,0 +1,111 @@
+package labkit.course;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import labkit.ProjectLayout;
+import labkit.UsageException;
+import labkit.course.intake.Roster.Batch;
+import labkit.events.Plurals;
+import labkit.grader.Assignment;
+import labkit.grader.GradingSettings;
+import labkit.grader.ResultsFolder;
+import labkit.grader.grades.Plan;
+import labkit.grader.submissions.Submission;
+
+/**
+ * Brings a batch of uploads into a results folder, as one step that no other command can interleave
+ * with. Afterward each of its rows has the batch's upload, and a truthful result.
+ *
+ * @param only the IDs that the user has chosen; empty for the whole batch
+ * @param writesReports false for a job that leaves the tables and pages to a later command
+ */
+record ClassImport(
+    Assignment assignment,
+    RunOptions options,
+    SubmissionsOption source,
+    List<String> only,
+    boolean writesReports) {
+  private static final int MAX_LISTED_IDS = 10;
+
+  /**
+   * @param settings with the plan and the seeds that apply in the folder
+   * @param batchIds everyone in the batch, whether chosen or not
+   * @param unfinished the chosen IDs that have work left
+   */
+  record Imported(
+      GradingSettings settings,
+      List<String> batchIds,
+      List<Submission> submissions,
+      List<String> unfinished) {}
+
+  Imported run(ProjectLayout project, GradingSettings requested) throws IOException {
+    MakeVariables.assignments().hideFromGit(assignment.results().path());
+    return assignment.results().locks().call(() -> runWithLock(project, requested));
+  }
+
+  private Imported runWithLock(ProjectLayout project, GradingSettings requested)
+      throws IOException {
+    ResultsFolder results = assignment.results();
+    // Another command may have begun to use the folder since the settings were read.
+    EarlierGrading.requireSameAssignment(assignment, requested.plan(), requested.testList());
+    assignment.openKey();
+    Batch batch = source.assignRows(project, results);
+    List<String> ids = selectedIds(batch.rows());
+    // Only the selected submissions' journals, because a batch system runs many graders at once.
+    for (String id : ids) {
+      results.requireSupportedRuns(id);
+    }
+    if (writesReports) {
+      new EditGuard(results).checkReportsAnd(ids);
+    } else {
+      new EditGuard(results).checkRows(ids);
+    }
+
+    EarlierGrading earlier =
+        only.isEmpty()
+            ? EarlierGrading.forAll(results, batch)
+            : EarlierGrading.forSome(results, batch, ids);
+    Plan plan = earlier.resume(requested, assignment.planFile());
+    GradingSettings settings = options.withPlanAndKey(plan, assignment.attach(), requested);
+    List<Submission> chosen = source.read(batch, ids, settings);
+    List<String> unfinished = new PendingGrades(settings).record(chosen);
+    if (earlier.isWholeClass()) {
+      new PendingGrades(settings).update(earlier.otherIds());
+    }
+    if (only.isEmpty() && !earlier.otherIds().isEmpty()) {
+      noteAbsent(earlier.otherIds());
+    }
+    return new Imported(settings, batch.rows(), chosen, unfinished);
+  }
+
+  private void noteAbsent(List<String> ids) {
+    int more = ids.size() - MAX_LISTED_IDS;
+    System.err.printf(
+        "%s has nothing from %s%s, whose earlier uploads still count; to drop a student, delete their folder in %s%n",
+        source.folder,
+        String.join(", ", ids.subList(0, Math.min(ids.size(), MAX_LISTED_IDS))),
+        more > 0 ? " and " + Plurals.of(more, "other", "others") : "",
+        assignment.results().path());
+  }
+
+  private List<String> selectedIds(List<String> allIds) {
+    if (only.isEmpty()) {
+      return allIds;
+    }
+    List<String> chosen =
+        only.stream().flatMap(argument -> splitIds(argument, allIds)).distinct().toList();
+    for (String id : chosen) {
+      if (!allIds.contains(id)) {
+        throw new UsageException("submission %s not found in %s".formatted(id, source.folder));
+      }
+    }
+    return chosen;
+  }
+
+  /** Splits at commas, unless the whole argument is an id that contains a comma. */
+  private static Stream<String> splitIds(String argument, List<String> allIds) {
+    return allIds.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
+  }
+}

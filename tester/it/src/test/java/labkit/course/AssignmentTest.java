@@ -1,0 +1,232 @@
+package labkit.course;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static labkit.course.ScriptedUploads.BUGGY;
+import static labkit.course.ScriptedUploads.CORRECT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import labkit.course.GradeCommand.Output;
+import labkit.files.FileTree;
+import labkit.grader.ScriptedMachine;
+import labkit.grader.grades.SubmissionResult;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A results folder belongs to one assignment and key, and no command loses a grade in it. */
+@Tag("long")
+@ResourceLock(Resources.SYSTEM_ERR)
+@ResourceLock(Resources.SYSTEM_OUT)
+class AssignmentTest extends GradingTestBase {
+  private ScriptedMachine scripted = ScriptedUploads.newMachine();
+
+  @BeforeEach
+  void gradeTheClass() throws Exception {
+    machine = scripted;
+    ScriptedUploads.write(submissions, "ada", CORRECT, 0);
+    ScriptedUploads.write(submissions, "bob", BUGGY, 0);
+    assertThat(run().status()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"small>large", "TestBasic4A>TestBasic4B"})
+  void theNextAssignmentIsRefusedEvenIfItHasTheSameStudents(String edit) throws Exception {
+    Map<Path, String> before = gradeFiles();
+    writePlan(PLAN.replace(edit.split(">")[0], edit.split(">")[1]));
+
+    Output output = run();
+
+    assertThat(output.status()).isEqualTo(2);
+    assertThat(output.err()).hasLineCount(1).contains("for a new assignment");
+    assertThat(gradeFiles()).isEqualTo(before);
+  }
+
+  @Test
+  void theRowsStillNameTheAssignmentAndKeyIfTheFoldersOwnFilesAreLost() throws Exception {
+    Files.delete(out.resolve("plan.json"));
+    Files.delete(out.resolve("grading.json"));
+    writePlan(PLAN.replace("small", "large"));
+    assertThat(run().err()).contains("has the grades for small");
+
+    writePlan(PLAN);
+    Files.delete(key());
+    assertThat(run().err()).contains("is missing");
+  }
+
+  @Test
+  void aPartCanBeDroppedOrAddedOnPurpose() throws Exception {
+    writePlan(PLAN.replace("\"points\": 6", "\"points\": 0"));
+    assertThat(run().status()).isZero();
+    assertThat(result("ada").points()).hasValue(4);
+
+    Files.writeString(out.resolve("plan.json"), Files.readString(Path.of(writePlan(PLAN))));
+    assertThat(run().status()).isZero();
+    assertThat(result("ada").points()).hasValue(10);
+  }
+
+  @Test
+  void noCommandReplacesALostKey() throws Exception {
+    Map<Path, String> before = gradeFiles();
+    Files.delete(key());
+    String plan = "--plan=" + folder.resolve("plan.json");
+
+    for (Output output :
+        List.of(
+            run(),
+            grade("slurm", plan, "--out=" + out, "--submissions=" + submissions),
+            grade("calibrate", plan),
+            grade("reveal", out.toString()))) {
+      assertThat(output.status()).as(output.err()).isEqualTo(2);
+      assertThat(output.err()).hasLineCount(1).contains("plan.json.key is missing");
+    }
+    assertThat(key()).doesNotExist();
+    assertThat(gradeFiles()).isEqualTo(before);
+  }
+
+  @Test
+  void anotherKeyIsRefused() throws Exception {
+    Files.writeString(key(), "ab".repeat(32));
+
+    assertThat(run().combined()).contains("a different key").endsWith("status 2");
+  }
+
+  @Test
+  void theResultsFolderAloneIdentifiesThePlanAndKey() throws Exception {
+    Path late = ScriptedUploads.write(folder.resolve("late"), "bob", CORRECT, 1);
+
+    Output output = grade("run", "--submissions=" + late, "--out=" + out, "--public-seeds=0");
+
+    assertThat(output.status()).as(output.err()).isZero();
+    assertThat(result("bob").points()).hasValue(10);
+  }
+
+  @Test
+  void aForgottenResultsFolderDoesNotSplitTheClass() throws Exception {
+    Output output =
+        grade("run", "--submissions=" + submissions, "--plan=" + folder.resolve("plan.json"));
+
+    assertThat(output.combined()).contains("was last graded into " + out).endsWith("status 2");
+  }
+
+  @Test
+  void aStudentWhoIsMissingFromABatchKeepsTheirRowUnderANewPlan() throws Exception {
+    FileTree.delete(submissions.resolve("ada"));
+    writePlan(PLAN.replace("\"points\": 6", "\"points\": 16"));
+
+    assertThat(run().err()).contains("has nothing from ada");
+
+    assertThat(out.resolve("grades.csv")).content().contains("ada,GRADED,20.0,20.0");
+  }
+
+  @Test
+  void aResubmissionKeepsTheGradeAndTheSourcesThatItReplaces() throws Exception {
+    gradeLate("ada", BUGGY, 1);
+
+    assertThat(result("ada").points()).hasValue(0);
+    assertThat(SubmissionResult.read(out.resolve("ada/replaced/1")).points()).hasValue(10);
+    assertThat(out.resolve("ada/replaced/1/src/raft/Raft.java")).content().contains(CORRECT);
+  }
+
+  @Test
+  void onlyUploadsAfterARevealGetNewSeeds() throws Exception {
+    Set<Long> known = new HashSet<>(secretSeeds());
+    SubmissionResult ada = result("ada");
+
+    for (int day = 1; day <= 2; day++) {
+      assertThat(grade("reveal", out.toString(), "--key=" + key()).status()).isZero();
+      gradeLate("bob", BUGGY, day);
+      assertThat(secretSeeds()).isNotEmpty().doesNotContainAnyElementsOf(known);
+      known.addAll(secretSeeds());
+    }
+
+    SubmissionResult bob = result("bob");
+    forgetRuns();
+    assertThat(run().status()).isZero();
+    assertThat(merge().status()).isZero();
+    assertThat(secretSeeds()).isEmpty();
+    assertThat(List.of(result("ada"), result("bob"))).containsExactly(ada, bob);
+  }
+
+  @Test
+  void aRevealedKeyGivesNextYearsClassNewSeedsAndThisYearsTheSame() throws Exception {
+    Set<Long> known = secretSeeds();
+    grade("reveal", out.toString(), "--key=" + key());
+
+    forgetRuns();
+    run(folder.resolve("again"));
+    assertThat(secretSeeds()).isEqualTo(known);
+
+    forgetRuns();
+    submissions = ScriptedUploads.write(folder.resolve("next"), "cy", BUGGY, 365);
+    run(folder.resolve("next-year"));
+    assertThat(secretSeeds()).isNotEmpty().doesNotContainAnyElementsOf(known);
+  }
+
+  @Test
+  void anOlderCopyOfTheKeyDoesNotBringRevealedSeedsBack() throws Exception {
+    Set<Long> known = secretSeeds();
+    String backup = Files.readString(key());
+    grade("reveal", out.toString(), "--key=" + key());
+    Files.writeString(key(), backup);
+
+    gradeLate("bob", BUGGY, 1);
+
+    assertThat(secretSeeds()).isNotEmpty().doesNotContainAnyElementsOf(known);
+  }
+
+  @Test
+  void aReasonMayNameAFile() throws Exception {
+    grade("decide", out.toString(), "bob", "3", "see", "@" + key());
+
+    assertThat(out.resolve("bob/feedback/index.html"))
+        .content()
+        .contains("see @")
+        .doesNotContain(Files.readString(key()).strip());
+  }
+
+  private Path key() {
+    return folder.resolve("plan.json.key");
+  }
+
+  private void gradeLate(String id, String quality, int day) throws Exception {
+    forgetRuns();
+    Path late = ScriptedUploads.write(folder.resolve("late-" + day), id, quality, day);
+    String[] arguments = arguments(out, 0);
+    arguments[1] = "--submissions=" + late;
+    Output output = grade(arguments);
+    assertThat(output.status()).as(output.combined()).isZero();
+  }
+
+  private void forgetRuns() {
+    scripted = ScriptedUploads.newMachine();
+    machine = scripted;
+  }
+
+  private Set<Long> secretSeeds() {
+    return scripted.runs().stream()
+        .map(run -> run.task().seed())
+        .filter(seed -> seed > Integer.MAX_VALUE)
+        .collect(Collectors.toSet());
+  }
+
+  private Map<Path, String> gradeFiles() throws IOException {
+    Map<Path, String> files = new TreeMap<>();
+    for (Path file : FileTree.files(out)) {
+      files.put(file, Files.readString(file, ISO_8859_1));
+    }
+    return files;
+  }
+}
