@@ -113,10 +113,10 @@ class TwoAssignmentsTest {
     }
 
     String revealedSeed(String id) throws IOException {
-      String page = Files.readString(results("lab3").resolve(id).resolve("feedback/index.html"));
-      List<String> seeds = List.of(StringUtils.substringsBetween(page, " SEED=", " "));
-      assertThat(seeds.getFirst()).hasSizeGreaterThan(10);
-      return seeds.getFirst();
+      String replays = Files.readString(results("lab3").resolve(id).resolve("replays.json"));
+      String seed = StringUtils.substringBetween(replays, " SEED=", " ");
+      assertThat(seed).hasSizeGreaterThan(10);
+      return seed;
     }
 
     String key(String name) throws IOException {

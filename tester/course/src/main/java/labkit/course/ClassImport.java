@@ -1,5 +1,7 @@
 package labkit.course;
 
+import labkit.files.FileTree;
+
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -33,16 +35,23 @@ record ClassImport(
    * @param settings with the plan and the seeds that apply in the folder
    * @param batchIds everyone in the batch, whether chosen or not
    * @param unfinished the chosen IDs that have work left
+   * @param outdated the IDs outside the batch that have work left
    */
   record Imported(
       GradingSettings settings,
       List<String> batchIds,
       List<Submission> submissions,
-      List<String> unfinished) {}
+      List<String> unfinished,
+      List<String> outdated) {}
 
   Imported run(ProjectLayout project, GradingSettings requested) throws IOException {
-    MakeVariables.assignments().hideFromGit(assignment.results().path());
-    return assignment.results().locks().call(() -> runWithLock(project, requested));
+    ResultsFolder results = assignment.results();
+    if (!FileTree.entries(results.path()).isEmpty() && !results.locks().haveBeenUsed()) {
+      // Refuse someone's own folder before locking adds anything to it.
+      new EditGuard(results).requireUsable(source.assignRows(project, results).rows());
+    }
+    MakeVariables.assignments().hideFromGit(results.path());
+    return results.locks().call(() -> runWithLock(project, requested));
   }
 
   private Imported runWithLock(ProjectLayout project, GradingSettings requested)
@@ -71,23 +80,20 @@ record ClassImport(
     GradingSettings settings = options.withPlanAndKey(plan, assignment.attach(), requested);
     List<Submission> chosen = source.read(batch, ids, settings);
     List<String> unfinished = new PendingGrades(settings).record(chosen);
-    if (earlier.isWholeClass()) {
-      new PendingGrades(settings).update(earlier.otherIds());
-    }
+    List<String> outdated =
+        earlier.isWholeClass() ? new PendingGrades(settings).update(earlier.otherIds()) : List.of();
     if (only.isEmpty() && !earlier.otherIds().isEmpty()) {
-      noteAbsent(earlier.otherIds());
+      System.err.printf(
+          "%s has nothing from %s, whose earlier uploads still count; to drop a student, delete their folder in %s%n",
+          source.folder, abbreviate(earlier.otherIds()), results.path());
     }
-    return new Imported(settings, batch.rows(), chosen, unfinished);
+    return new Imported(settings, batch.rows(), chosen, unfinished, outdated);
   }
 
-  private void noteAbsent(List<String> ids) {
+  static String abbreviate(List<String> ids) {
     int more = ids.size() - MAX_LISTED_IDS;
-    System.err.printf(
-        "%s has nothing from %s%s, whose earlier uploads still count; to drop a student, delete their folder in %s%n",
-        source.folder,
-        String.join(", ", ids.subList(0, Math.min(ids.size(), MAX_LISTED_IDS))),
-        more > 0 ? " and " + Plurals.of(more, "other", "others") : "",
-        assignment.results().path());
+    return String.join(", ", ids.subList(0, Math.min(ids.size(), MAX_LISTED_IDS)))
+        + (more > 0 ? " and " + Plurals.of(more, "other", "others") : "");
   }
 
   private List<String> selectedIds(List<String> allIds) {

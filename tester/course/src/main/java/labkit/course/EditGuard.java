@@ -52,9 +52,7 @@ record EditGuard(ResultsFolder results) {
 
   /** For a command that rewrites only these submissions' folders. */
   void checkRows(Collection<String> ids) throws IOException {
-    if (!results.isInitialized() && results.ids().isEmpty()) {
-      requireUnused(ids);
-    }
+    requireUsable(ids);
     adoptEarlierFiles();
     for (String id : ids) {
       Path row = results.submissionFolder(id);
@@ -68,7 +66,10 @@ record EditGuard(ResultsFolder results) {
   /**
    * A folder that has never held results may hold other files, but not under the grader's names.
    */
-  private void requireUnused(Collection<String> ids) throws IOException {
+  void requireUsable(Collection<String> ids) throws IOException {
+    if (results.isInitialized() || results.hasRows()) {
+      return;
+    }
     for (String name :
         Stream.concat(Stream.of(ResultsFolder.MANIFEST, RosterFile.NAME), ids.stream()).toList()) {
       Path path = results.path().resolve(name);

@@ -50,27 +50,37 @@ record PendingGrades(GradingSettings settings) {
       if (note.isPresent()) {
         results.announce(note.get() + copy.map(it -> "; it is kept in " + it).orElse(""));
       }
-      calculator.adoptPlan(List.of(submission.id()));
-      SubmissionResult result = calculator.compute(currentIntake(submission));
-      calculator.write(result);
-      if (result.status() == Status.INCOMPLETE) {
+      if (rescore(currentIntake(submission), calculator) == Status.INCOMPLETE) {
         unfinished.add(submission.id());
       }
     }
     return unfinished;
   }
 
-  /** Rescores rows that are not being graded, since the plan or the kit may have changed. */
-  void update(List<String> ids) throws IOException {
+  /**
+   * Rescores rows that are not being graded, since the plan or the kit may have changed. Returns
+   * the IDs that need more runs.
+   */
+  List<String> update(List<String> ids) throws IOException {
     ResultCalculator calculator = settings.calculator();
+    List<String> unfinished = new ArrayList<>();
     for (String id : ids) {
       Optional<IntakeFile> intake = IntakeFile.read(settings.resultsFolder().submissionFolder(id));
-      if (intake.isPresent()) {
+      if (intake.isPresent() && intake.get().isRunnable()) {
         keepReplacedGrade(id, intake.get().submissionHash());
-        calculator.adoptPlan(List.of(id));
-        calculator.write(calculator.compute(intake.get()));
+      }
+      if (intake.isEmpty() || rescore(intake.get(), calculator) == Status.INCOMPLETE) {
+        unfinished.add(id);
       }
     }
+    return unfinished;
+  }
+
+  private static Status rescore(IntakeFile intake, ResultCalculator calculator) throws IOException {
+    calculator.adoptPlan(List.of(intake.id()));
+    SubmissionResult result = calculator.compute(intake);
+    calculator.write(result);
+    return result.status();
   }
 
   /** A row that is in use may be half written. Compiling checks it again. */

@@ -128,6 +128,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
+    summary.get().expect(imported.outdated().size());
     int status = summary.get().exitStatus();
     if (!summary.get().isAborted() && publicSeedCount > 0) {
       PublicSeedSearch.run(
@@ -140,6 +141,11 @@ final class RunCommand extends GraderCommand.Subcommand {
         .unknownIdNotes(settings.plan(), imported.batchIds())
         .forEach(System.err::println);
     new ClassOutputs(results).printAuditWarnings(settings.testList());
+    if (!imported.outdated().isEmpty()) {
+      System.err.println(
+          "these students are not in this batch, and still need runs, so grade their batch again: "
+              + ClassImport.abbreviate(imported.outdated()));
+    }
     System.out.println(summary.get().totalsLine());
     System.out.println(
         "report: " + results.path().resolve(ClassReport.NAME).toAbsolutePath().normalize());

@@ -99,6 +99,9 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     ResultsFolder results = assignment.results();
     submissions.requireUsable(results);
     results.requireSupportedFormats(/* includingJournals= */ true);
+    for (String script : SCRIPTS) {
+      new GraderFiles(results.path()).requireUnedited(results.path().resolve(FOLDER).resolve(script));
+    }
     GradingSettings requested = options.readSettings(project(), assignment, machine());
     Imported imported =
         new ClassImport(assignment, options, submissions, List.of(), /* writesReports= */ true)

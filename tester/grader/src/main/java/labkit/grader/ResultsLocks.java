@@ -51,6 +51,10 @@ public record ResultsLocks(Path results) {
         () -> tryAcquire(FOLDER_LOCK), "waiting for another command to finish updating " + results);
   }
 
+  public boolean haveBeenUsed() {
+    return Files.exists(results.resolve(FOLDER));
+  }
+
   /** Empty if another command is working on this row. */
   public Optional<Closeable> tryLockRow(String id) throws IOException {
     return tryAcquire(id).map(lock -> lock);
@@ -58,7 +62,7 @@ public record ResultsLocks(Path results) {
 
   private Optional<ProcessLock> tryAcquire(String name) throws IOException {
     Path folder = results.resolve(FOLDER);
-    if (Files.notExists(folder)) {
+    if (!haveBeenUsed()) {
       // A folder that is in use may also hold the instructor's own work.
       if (FileTree.entries(results).isEmpty()) {
         GitIgnore.addContents(results);

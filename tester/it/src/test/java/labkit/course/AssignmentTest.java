@@ -132,11 +132,21 @@ class AssignmentTest extends GradingTestBase {
   }
 
   @Test
+  void aMissingStudentWhoNeedsMoreRunsIsReported() throws Exception {
+    FileTree.delete(submissions.resolve("ada"));
+    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 4"));
+
+    assertThat(run().combined()).contains("grade their batch again: ada").endsWith("status 3");
+  }
+
+  @Test
   void aResubmissionKeepsTheGradeAndTheSourcesThatItReplaces() throws Exception {
+    String before = Files.readString(out.resolve("ada/result.json"));
+
     gradeLate("ada", BUGGY, 1);
 
     assertThat(result("ada").points()).hasValue(0);
-    assertThat(SubmissionResult.read(out.resolve("ada/replaced/1")).points()).hasValue(10);
+    assertThat(out.resolve("ada/replaced/1/result.json")).hasContent(before);
     assertThat(out.resolve("ada/replaced/1/src/raft/Raft.java")).content().contains(CORRECT);
   }
 
