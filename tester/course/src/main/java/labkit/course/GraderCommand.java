@@ -19,6 +19,7 @@ import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.TestList;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.MachineException;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -144,8 +145,7 @@ public final class GraderCommand {
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setAbbreviatedOptionsAllowed(true)
             .setUsageHelpWidth(100)
-            .setParameterExceptionHandler((e, _) -> handleUsageError(e))
-            .setExecutionExceptionHandler((e, _, _) -> handleException(e));
+            .setParameterExceptionHandler((e, _) -> handleUsageError(e));
     // A reason such as "-5 for shared state" is not an option.
     Objects.requireNonNull(line.getSubcommands().get("decide"))
         .setUnmatchedOptionsArePositionalParams(true);
@@ -160,7 +160,16 @@ public final class GraderCommand {
       line.usage(System.err);
       return EXIT_USAGE;
     }
-    return line.execute(arguments);
+    return execute(line, arguments);
+  }
+
+  /** Java and picocli would exit with 1 after a crash, which here means that grading finished. */
+  static int execute(CommandLine line, String... arguments) {
+    try {
+      return line.setExecutionExceptionHandler((e, _, _) -> handleException(e)).execute(arguments);
+    } catch (Error e) {
+      return handleException(e);
+    }
   }
 
   private static int handleUsageError(ParameterException e) {
@@ -191,7 +200,7 @@ public final class GraderCommand {
     return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
   }
 
-  private static int handleException(Exception e) throws Exception {
+  private static int handleException(Throwable e) {
     return switch (e) {
       case UsageException _,
           MachineException _,
@@ -204,7 +213,14 @@ public final class GraderCommand {
         System.err.println("cannot read or write a file: " + e.getMessage());
         yield EXIT_INCOMPLETE;
       }
-      default -> throw e;
+      case OutOfMemoryError _ -> {
+        System.err.println("the grader ran out of memory before it could finish");
+        yield EXIT_INCOMPLETE;
+      }
+      default -> {
+        System.err.print("the grader crashed: " + ExceptionUtils.getStackTrace(e));
+        yield EXIT_INCOMPLETE;
+      }
     };
   }
 
