@@ -75,7 +75,7 @@ public record Adaptations(
   public static Adaptations read(Path plan) {
     try {
       return Files.isRegularFile(plan)
-          ? TextFile.tryDecode(Files.readAllBytes(plan)).map(Adaptations::parse).orElse(NONE)
+          ? TextFile.tryDecode(TextFile.readBytes(plan)).map(Adaptations::parse).orElse(NONE)
           : NONE;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

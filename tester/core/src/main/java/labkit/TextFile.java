@@ -16,6 +16,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
@@ -35,6 +36,9 @@ public final class TextFile {
   /** What to tell the user about a file that cannot be decoded. */
   public static final String PROBLEM = "the file is not UTF-8 text; save it as UTF-8";
 
+  /** Far more than any plan, key, gradebook, introduction or source file. */
+  private static final int MAX_MEGABYTES = 16;
+
   private TextFile() {}
 
   /** A file cannot be decoded. The message names it, and says what to do. */
@@ -44,9 +48,32 @@ public final class TextFile {
     }
   }
 
-  /** A file's text. Throws {@link EncodingException} if it is not valid. */
+  /** A file's text. Throws a {@link UsageException} if it is too large or is not valid. */
   public static String read(Path file) throws IOException {
-    return decode(file, Files.readAllBytes(file));
+    return decode(file, readBytes(file));
+  }
+
+  /** Like {@link #read}, but does not decode the file. */
+  public static byte[] readBytes(Path file) throws IOException {
+    Optional<String> problem = whyUnreadable(file, MAX_MEGABYTES);
+    if (problem.isPresent()) {
+      throw new UsageException(file + ": " + problem.get());
+    }
+    return Files.readAllBytes(file);
+  }
+
+  /**
+   * Why a file must not be opened; empty if it may be. Reading a device may never end, and opening
+   * a named pipe blocks.
+   */
+  public static Optional<String> whyUnreadable(Path file, int maxMegabytes) throws IOException {
+    BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+    if (!attributes.isRegularFile()) {
+      return Optional.of("this is not a regular file");
+    }
+    return attributes.size() > (long) maxMegabytes << 20
+        ? Optional.of("the file is larger than %d MB".formatted(maxMegabytes))
+        : Optional.empty();
   }
 
   /** Like {@link #read}, for contents that are in memory. The name is for the message. */

@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +49,26 @@ class TextFileTest {
   @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
   void refusesUtf16WithoutAMarkAlthoughItsBytesAreValidUtf8(Charset charset) {
     assertThat(TextFile.tryDecode("ascii".getBytes(charset))).isEmpty();
+  }
+
+  @Test
+  void refusesAFileThatIsTooLarge(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("plan.json");
+    try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+      sparse.setLength((16 << 20) + 1);
+    }
+
+    assertThatThrownBy(() -> TextFile.read(file))
+        .isInstanceOf(UsageException.class)
+        .hasMessage(file + ": the file is larger than 16 MB");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void refusesADevice() {
+    assertThatThrownBy(() -> TextFile.read(Path.of("/dev/null")))
+        .isInstanceOf(UsageException.class)
+        .hasMessage("/dev/null: this is not a regular file");
   }
 
   @Test

@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryFile {
 
+  private static final int MAX_MEGABYTES = 1_024;
+
   private static final Gson GSON =
       new GsonBuilder().setStrictness(Strictness.STRICT).disableHtmlEscaping().create();
 
@@ -192,6 +194,10 @@ public final class HistoryFile {
   }
 
   private static List<Line> readLines(Path file) throws IOException {
+    Optional<String> problem = TextFile.whyUnreadable(file, MAX_MEGABYTES);
+    if (problem.isPresent()) {
+      throw new IOException(problem.get());
+    }
     List<Line> lines = new ArrayList<>();
     try (InputStream bytes = Files.newInputStream(file);
         BufferedReader in = new BufferedReader(TextFile.open(bytes))) {

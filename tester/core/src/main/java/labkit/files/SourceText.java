@@ -2,7 +2,6 @@ package labkit.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.TextFile;
 
@@ -23,7 +22,7 @@ public record SourceText(String text, boolean isValid) {
 
   public static SourceText of(Path file) {
     try {
-      return of(Files.readAllBytes(file));
+      return of(TextFile.readBytes(file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -26,7 +26,7 @@ record CourseIntro(String markdown) {
       throw new UsageException("INTRO: %s is not a readable file".formatted(file));
     }
     String text =
-        TextFile.tryDecode(Failable.get(() -> Files.readAllBytes(file)))
+        TextFile.tryDecode(Failable.get(() -> TextFile.readBytes(file)))
             .orElseThrow(() -> notText(file))
             .replaceAll("\r\n?", "\n")
             .strip();

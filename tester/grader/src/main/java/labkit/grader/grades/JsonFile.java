@@ -44,7 +44,7 @@ public final class JsonFile {
   private static final Gson ONE_LINE_GSON = new GsonBuilder().serializeNulls().create();
 
   /** A larger file counts as corrupt, because the grader never writes one. */
-  private static final long MAX_BYTES = 64L << 20;
+  private static final int MAX_MEGABYTES = 64;
 
   private JsonFile() {}
 
@@ -194,10 +194,11 @@ public final class JsonFile {
   private static String readText(Path file) throws BrokenFileException {
     String problem;
     try {
-      if (Files.size(file) <= MAX_BYTES) {
-        return TextFile.read(file);
+      Optional<String> unreadable = TextFile.whyUnreadable(file, MAX_MEGABYTES);
+      if (unreadable.isEmpty()) {
+        return TextFile.decode(file, Files.readAllBytes(file));
       }
-      problem = "the file is larger than %s bytes".formatted(MAX_BYTES);
+      problem = unreadable.get();
     } catch (NoSuchFileException _) {
       problem = "file not found";
     } catch (TextFile.EncodingException _) {
