@@ -7,16 +7,26 @@ import java.util.regex.Pattern;
 /** Prepares numbers, and untrusted text from a submission, for a terminal, page or table. */
 public final class PlainText {
 
-  // ASCII control characters; formatting, unassigned and private-use characters; unpaired
-  // surrogates; and Unicode line separators.
+  // Control and formatting characters, unpaired surrogates, unassigned characters and Unicode line
+  // separators. Joiners stay, because Persian, Indic and Mongolian names are spelled with them, and
+  // so do the private-use characters of some Chinese and Japanese names.
   private static final Pattern UNPRINTABLE =
-      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Cn}\\p{Co}\\x{2028}\\x{2029}&&[^\\n\\t]]");
+      Pattern.compile(
+          "[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Cn}\\x{2028}\\x{2029}&&[^\\n\\t\\x{200C}\\x{200D}\\x{180E}]]");
+
+  // Invisible hints about direction and line breaks, which get pasted in along with a name.
+  private static final Pattern LAYOUT_HINT =
+      Pattern.compile(
+          "[\\xAD\\x{61C}\\x{200B}\\x{200E}\\x{200F}\\x{202A}-\\x{202C}\\x{2060}\\x{2066}-\\x{2069}\\x{FEFF}]");
 
   private PlainText() {}
 
   /** Replaces unprintable characters (newlines and tabs stay). Longer text is cut and gets "…". */
   public static String sanitize(String text, int maxLength) {
-    String printable = UNPRINTABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
+    String printable =
+        UNPRINTABLE
+            .matcher(text.replace("\r\n", "\n"))
+            .replaceAll(found -> LAYOUT_HINT.matcher(found.group()).matches() ? "" : "\uFFFD");
     if (printable.length() <= maxLength) {
       return printable;
     }
