@@ -14,6 +14,9 @@ final class GradingProgress implements AutoCloseable {
   private static final long TERMINAL_INTERVAL_MS = 500;
   private static final long LOG_INTERVAL_MS = 30_000;
 
+  /** A rough CPU time, most of which goes into starting a JVM for each server and clerk. */
+  private static final int SECONDS_PER_AUDITED_TEST = 6;
+
   // Set by build/grade. System.console() is no substitute, because it exists only if both input and
   // output are terminals.
   private final boolean isTerminal = "1".equals(System.getenv("GRADE_TERMINAL"));
@@ -28,6 +31,7 @@ final class GradingProgress implements AutoCloseable {
   private final ProgressLine screen = new ProgressLine(System.err, isTerminal, Duration.ZERO);
   private int runs;
   private int finishedCount;
+  private double laterSeconds;
 
   /**
    * Starts printing "3 of 40 LABEL". {@code maxRunsPerSubmission} is only for estimating the time
@@ -40,7 +44,13 @@ final class GradingProgress implements AutoCloseable {
     printer = Thread.ofVirtual().name("progress").start(this::printPeriodically);
   }
 
+  /** Adds the audits that will follow this phase to the time left. */
+  synchronized void expectAudits(int testsPerSubmission, int threads) {
+    laterSeconds = (double) total * testsPerSubmission * SECONDS_PER_AUDITED_TEST / threads;
+  }
+
   synchronized void startPhase(String newLabel, int count) {
+    laterSeconds = 0;
     label = newLabel;
     total = count;
     startNanos = System.nanoTime();
@@ -70,8 +80,7 @@ final class GradingProgress implements AutoCloseable {
     }
   }
 
-  /** The caller must hold this object's lock. */
-  private String line() {
+  synchronized String line() {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     String speed =
         runs == 0
@@ -88,7 +97,7 @@ final class GradingProgress implements AutoCloseable {
         fractionDone == 0
             ? ""
             : ", about %d min left"
-                .formatted((long) (seconds / fractionDone * (1 - fractionDone) / 60) + 1);
+                .formatted((long) ((seconds / fractionDone - seconds + laterSeconds) / 60) + 1);
     return "%d of %d %s%s%s".formatted(finishedCount, total, label, speed, timeLeft);
   }
 

@@ -13,12 +13,14 @@ import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.submissions.StarterCode;
 import labkit.grader.submissions.Submission;
 import picocli.CommandLine.Option;
 
 /** The {@code --submissions} option, shared by the commands that grade all students' work. */
 final class SubmissionsOption {
+
+  /** Importing this many takes long enough to be worth a line, even in a log. */
+  private static final int LARGE_CLASS = 50;
 
   @Option(
       names = "--submissions",
@@ -56,12 +58,19 @@ final class SubmissionsOption {
     KitClasses kit = settings.kit();
     ResultsFolder results = settings.resultsFolder();
     BatchReader reader = new BatchReader(folder, results.path(), settings.plan(), settings.labs());
-    List<Submission> all = reader.read(kit.project(), new Enrollment(results).roster(), batch, ids);
+    if (ids.size() >= LARGE_CLASS) {
+      System.err.printf("reading %d submissions from %s%n", ids.size(), folder);
+    }
+    List<Submission> all;
+    try (GradingProgress progress = new GradingProgress("submissions read", ids.size(), 0)) {
+      reader.onRowRead(progress::countFinished);
+      all = reader.read(kit.project(), new Enrollment(results).roster(), batch, ids);
+    }
     for (String message : reader.messages()) {
       results.announce(message);
     }
     for (Submission submission : all) {
-      if (StarterCode.isUntouched(submission.files())) {
+      if (submission.notes().contains(Submission.STARTER_CODE_NOTE)) {
         results.announce(submission.id() + ": " + Submission.STARTER_CODE_NOTE);
       }
     }
