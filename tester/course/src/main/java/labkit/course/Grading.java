@@ -15,6 +15,7 @@ import labkit.grader.SubmissionGrader;
 import labkit.grader.TimeLimit;
 import labkit.grader.WorkQueue;
 import labkit.grader.WorkQueue.Job;
+import labkit.grader.grades.Audits;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,8 @@ final class Grading {
       throws IOException, InterruptedException {
     try (GradingProgress progress =
         new GradingProgress("submissions", submissions.size(), settings.maxRunsPerSubmission())) {
+      progress.expectAudits(
+          Audits.expectedTests(settings.plan(), settings.testList()).size(), threads);
       Grading grading = new Grading(settings, threads, limit, progress);
       limit.ifPresent(grading::enforce);
       DuplicateSubmissions duplicates =
