@@ -24,6 +24,7 @@ import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -154,11 +155,12 @@ final class CheckCommand extends GraderCommand.Subcommand {
       }
       return all;
     }
+    Spool spool = new Spool();
     for (Path source : sources) {
       all.put(
           source.toString(),
           Files.exists(source)
-              ? SubmissionReader.readOne(source, labs)
+              ? SubmissionReader.readOne(source, labs).spooledTo(spool)
               : Submission.refused("", "", source, "file not found"));
     }
     return all;

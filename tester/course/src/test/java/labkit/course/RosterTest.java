@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import labkit.ProjectLayout;
 import labkit.course.intake.Roster;
+import labkit.files.FileTree;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile.Student;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Students keep their rows from one batch to the next. */
 @ResourceLock(Resources.SYSTEM_ERR)
@@ -150,6 +152,56 @@ class RosterTest {
     Files.delete(history);
     gradebook.grade(original);
     assertThat(gradebook.points()).containsOnly(entry("ada", 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"late", "submissions.zip"})
+  void reusingAPathKeepsTheFilesThatItHeldBefore(String path) throws IOException {
+    byte[] project =
+        TestArchives.zip(
+            Map.of(
+                "raft/Raft.java", Gradebook.solutionWorth(1),
+                "raft/Log.java", TestArchives.bytes("package raft; class Log {}")));
+    gradebook.grade(touch(TestArchives.put(folder, path, Map.of("ada_101_9001_a.zip", project))));
+    FileTree.delete(folder.resolve(path));
+    byte[] correction = TestArchives.bytes("package raft; class Raft { Log log; } // 9");
+    FileTree.delete(folder.resolve("out/ada_101/src"));
+
+    gradebook.grade(
+        touch(TestArchives.put(folder, path, Map.of("ada_101_9002_Raft.java", correction))));
+
+    assertThat(gradebook.points()).containsOnly(entry("ada_101", 9));
+    assertThat(folder.resolve("out/ada_101/src/raft/Log.java")).exists();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ada_101_9001_lab3.zip, ada_101_9002_lab3-1.zip, 9",
+    "ada.zip, ada.zip, " + Gradebook.IN_REVIEW,
+  })
+  void anOldExportAtTheSamePathNeverUndoesAResubmission(String first, String second, int points)
+      throws IOException {
+    gradebook.grade(export("submissions.zip", Map.of(first, 1)));
+    gradebook.grade(export("submissions.zip", Map.of(second, 9)));
+    assertThat(gradebook.points().values()).containsExactly(9);
+
+    Path old = export("submissions.zip", Map.of(first, 1));
+    for (int repeat = 0; repeat < 2; repeat++) {
+      gradebook.grade(old);
+      assertThat(gradebook.points().values()).containsExactly(points);
+    }
+  }
+
+  @Test
+  void deletingARowsResultsDoesNotUndoAResubmission() throws IOException {
+    Path original = export("class", Map.of("ada.zip", 1));
+    gradebook.grade(original);
+    gradebook.grade(export("late", Map.of("ada.zip", 9)));
+    FileTree.delete(folder.resolve("out/ada"));
+
+    gradebook.grade(original);
+
+    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
   }
 
   @Test

@@ -26,7 +26,9 @@ import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
+import labkit.grader.submissions.UploadContents;
 import labkit.grader.submissions.UploadHistory;
 import labkit.grader.submissions.UploadHistory.Arrival;
 
@@ -41,12 +43,17 @@ public final class BatchReader {
   private final Plan plan;
   private final Set<String> packages;
   private final List<String> messages = new ArrayList<>();
+  private Runnable onRowRead = () -> {};
 
   public BatchReader(Path source, Path resultsFolder, Plan plan, Collection<Lab> labs) {
     this.source = source;
     this.resultsFolder = resultsFolder;
     this.plan = plan;
     packages = Lab.packagesOf(labs);
+  }
+
+  public void onRowRead(Runnable action) {
+    onRowRead = action;
   }
 
   /** Returns the submissions of these rows, and records their uploads in the results folder. */
@@ -58,13 +65,15 @@ public final class BatchReader {
     try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
       Map<String, Submitter> byId = new HashMap<>();
       Batches.submittersIn(export).forEach(submitter -> byId.put(submitter.id(), submitter));
+      Spool spool = new Spool();
       List<Submission> all = new ArrayList<>();
       for (String row : rows) {
         Submitter submitter = byId.get(Objects.requireNonNull(batch.owners().get(row)).id());
         if (submitter == null) {
           throw new UsageException(source + " changed while it was being read; rerun the command");
         }
-        Submission submission = readRow(row, submitter).withId(row);
+        Submission submission = readRow(row, submitter).withId(row).spooledTo(spool);
+        onRowRead.run();
         all.add(
             doubtAboutWaiver(row, submitter, unmatchedWaivers)
                 .map(submission::forReview)
@@ -118,21 +127,25 @@ public final class BatchReader {
 
   private Submission readRow(String row, Submitter submitter) throws IOException {
     Path file = historyFile(resultsFolder, row);
-    String assignment = plan.name() + " " + new TreeSet<>(packages);
+
     List<Arrival> earlier;
     try {
-      // An instructor who deletes a row's results means to start over.
-      boolean hasHistory = Files.exists(file) && Files.exists(resultsFolder.resolve(row));
-      earlier = hasHistory ? UploadHistory.read(file, assignment) : List.of();
+      earlier = Files.exists(file) ? JsonFile.read(file, UploadHistory.class).uploads() : List.of();
     } catch (BrokenFileException e) {
       messages.add("%s: %s; delete it, and grade each batch again".formatted(row, e.getMessage()));
       return SubmissionReader.read(submitter, packages)
           .forReview("the record of this student's earlier uploads cannot be read");
     }
     String batch = batchName(source);
-    List<Arrival> uploads = UploadHistory.add(earlier, batch, submitter.readUploads(packages));
+    List<UploadContents> current = submitter.readUploads(packages);
+    List<Arrival> uploads = UploadHistory.add(earlier, batch, current);
     SubmissionReader reader = new SubmissionReader(submitter, uploads, packages);
-    new UploadHistory(assignment, reader.fates(), uploads).write(file);
+    // The instructor settles a review by removing or correcting the uploads that it names.
+    if (reader.needsReview() && new SubmissionReader(submitter, earlier, packages).needsReview()) {
+      uploads = UploadHistory.replace(earlier, batch, current);
+      reader = new SubmissionReader(submitter, uploads, packages);
+    }
+    new UploadHistory(reader.fates(), uploads).write(file);
     Submission submission = reader.submission();
     submission.notes().stream()
         .filter(note -> note.startsWith(AboutFile.EARLIER_UPLOAD_PREFIX))

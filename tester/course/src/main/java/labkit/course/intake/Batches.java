@@ -23,6 +23,7 @@ import labkit.course.uploads.Submitter;
 import labkit.course.uploads.Upload;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.Lms;
+import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
 
 /** Divides a batch, such as an LMS's export, among the students who submitted to it. */
@@ -39,9 +40,12 @@ public final class Batches {
       throws IOException {
     Set<String> packages = Lab.packagesOf(labs);
     try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
-      return submittersIn(export).stream()
-          .map(submitter -> SubmissionReader.read(submitter, packages))
-          .toList();
+      Spool spool = new Spool();
+      List<Submission> all = new ArrayList<>();
+      for (Submitter submitter : submittersIn(export)) {
+        all.add(SubmissionReader.read(submitter, packages).spooledTo(spool));
+      }
+      return all;
     }
   }
 

@@ -137,13 +137,13 @@ record SubmissionsFolder(
       return entry.format() == ArchiveFormat.ZIP && !entry.isInsideZip()
           ? Optional.of(inZip(entry.origin(), labPackages))
           : Optional.empty();
-    } catch (IOException _) {
+    } catch (IOException | ArchiveReader.TooManyEntriesException _) {
       return Optional.empty(); // reported when the submission is read
     }
   }
 
   private static SubmissionsFolder inZip(Path source, Set<String> labPackages) throws IOException {
-    ZipFile zip = ZipFile.builder().setPath(source).get();
+    ZipFile zip = ArchiveReader.openExport(source);
     SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
     for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
       String path = ArchiveReader.name(entry);
@@ -237,9 +237,9 @@ record SubmissionsFolder(
   }
 
   private Optional<SubmissionContent> read(SubmissionEntry entry) {
-    SubmissionContent content = new SubmissionContent(labPackages);
-    try {
+    try (SubmissionContent content = new SubmissionContent(labPackages)) {
       entry.reader().readInto(content, entry.name());
+      content.dropUnusableSources("");
       return Optional.of(content.openNestedArchives());
     } catch (IOException | RuntimeException _) {
       return Optional.empty(); // reported when the submission is read

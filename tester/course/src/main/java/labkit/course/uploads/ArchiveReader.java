@@ -3,11 +3,16 @@ package labkit.course.uploads;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;
+import labkit.UsageException;
 import labkit.course.uploads.SubmissionContent.Kind;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
@@ -17,16 +22,23 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IOSupplier;
-import org.apache.commons.io.input.BoundedInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
-/** Reads zip and tar files, including nested ones, without ever unpacking them to disk. */
+/** Reads zip and tar files, including nested ones, without extracting their files to disk. */
 public final class ArchiveReader {
 
-  private static final long MAX_BYTES = 64L << 20;
+  /** Far more than the names and attributes of one entry, which the library holds in memory. */
+  private static final int MAX_TAR_HEADER_BYTES = 1 << 20;
+
+  // The records at the end of a zip: their signatures, and the longest that they can be.
+  private static final int ZIP_END = 0x06054b50;
+  private static final int ZIP64_END = 0x06064b50;
+  private static final int MAX_ZIP_END_BYTES = 66_000;
+
   private static final String GZIP_MAGIC = "1f8b";
   private static final String BZIP2_MAGIC = "425a";
 
@@ -46,12 +58,12 @@ public final class ArchiveReader {
       throws SubmissionRejectedException {
     boolean isZip = ArchiveFormat.ofName(name) == ArchiveFormat.ZIP;
     try (SeekableByteChannel channel = bytes.get()) {
-      if (channel.size() > MAX_BYTES) {
-        throw new SubmissionRejectedException(
-            "is larger than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
-      }
+
       isZip = ArchiveFormat.of(name, () -> fromStart(channel)) == ArchiveFormat.ZIP;
       if (isZip) {
+        if (hasTooManyEntries(channel)) {
+          throw UnpackingBudget.tooManyEntries();
+        }
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
           for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
             addZipEntry(content, prefix + name(entry), entry.getTime(), zip, entry);
@@ -82,12 +94,46 @@ public final class ArchiveReader {
   static void readNested(String name, ZipFile zip, ZipArchiveEntry entry, SubmissionContent content)
       throws IOException {
     try (InputStream in = open(zip, entry)) {
-      read(
-          name,
-          () -> new SeekableInMemoryByteChannel(in.readNBytes((int) MAX_BYTES + 1)),
-          content,
-          "");
+      read(name, () -> content.budget().copy(in), content, "");
     }
+  }
+
+  /** Opens the zip of a whole class. */
+  public static ZipFile openExport(Path file) throws IOException {
+    try (SeekableByteChannel channel = Files.newByteChannel(file)) {
+      if (hasTooManyEntries(channel)) {
+        throw new TooManyEntriesException(file);
+      }
+    }
+    return ZipFile.builder().setPath(file).get();
+  }
+
+  /** The message names the zip, and says what to do. */
+  public static final class TooManyEntriesException extends UsageException {
+    TooManyEntriesException(Path zip) {
+      super(
+          "%s has more than %,d entries; unpack it, and use the folder instead"
+              .formatted(zip, UnpackingBudget.MAX_ENTRIES));
+    }
+  }
+
+  /** Reads the totals at the end of a zip, because opening it would load every entry first. */
+  private static boolean hasTooManyEntries(SeekableByteChannel zip) throws IOException {
+    int size = (int) Math.min(zip.size(), MAX_ZIP_END_BYTES);
+    ByteBuffer tail = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+    IOUtils.readFully(zip.position(zip.size() - size), tail);
+    int end = size - 22;
+    while (end >= 0 && tail.getInt(end) != ZIP_END) {
+      end--;
+    }
+    int end64 = end - 76;
+    if (end64 >= 0 && tail.getInt(end64) == ZIP64_END) {
+      return tail.getLong(end64 + 32) > UnpackingBudget.MAX_ENTRIES
+          || tail.getLong(end64 + 40) > UnpackingBudget.MAX_HELD_BYTES;
+    }
+    // Without Zip64, the count overflows at 65,536, which leaves only the size of the list.
+    return end >= 0
+        && Integer.toUnsignedLong(tail.getInt(end + 12)) > UnpackingBudget.MAX_HELD_BYTES / 4;
   }
 
   static void addZipEntry(
@@ -131,13 +177,14 @@ public final class ArchiveReader {
   private static void readTar(SeekableByteChannel channel, SubmissionContent content, String prefix)
       throws IOException {
     try (InputStream packed = new BufferedInputStream(fromStart(channel));
-        InputStream unpacked = withSizeLimit(decompress(packed));
+        MeteredStream unpacked = new MeteredStream(decompress(packed), content.budget());
         TarArchiveInputStream tar = new TarArchiveInputStream(unpacked)) {
       TarArchiveEntry entry = tar.getNextEntry();
       if (entry == null) {
         throw new SubmissionRejectedException("is empty or is not an archive");
       }
       for (; entry != null; entry = tar.getNextEntry()) {
+        unpacked.allow(entry.getSize());
         long time = entry.getLastModifiedTime().toMillis();
         content.add(prefix + entry.getName(), kind(entry), time, currentEntry(tar));
       }
@@ -181,14 +228,33 @@ public final class ArchiveReader {
     return isOther ? Kind.OTHER : Kind.FILE;
   }
 
-  /** Stops decompression bombs. The limit also counts the entries that are skipped. */
-  private static InputStream withSizeLimit(InputStream bytes) throws IOException {
-    return BoundedInputStream.builder()
-        .setInputStream(bytes)
-        .setMaxCount(SubmissionContent.MAX_BYTES + 1)
-        .setOnMaxCount((_, _) -> {
-          throw SubmissionContent.tooLarge();
-        })
-        .get();
+  /** Charges a tar's bytes to the budget, including those of the entries that are skipped. */
+  private static final class MeteredStream extends ProxyInputStream {
+    private final UnpackingBudget budget;
+    private long allowedBytes = MAX_TAR_HEADER_BYTES;
+
+    MeteredStream(InputStream tar, UnpackingBudget budget) {
+      super(tar);
+      this.budget = budget;
+    }
+
+    /** Allows reading an entry's contents and the header of the next. */
+    void allow(long contentBytes) {
+      allowedBytes = contentBytes + MAX_TAR_HEADER_BYTES;
+    }
+
+    @Override
+    protected void afterRead(int count) throws IOException {
+      budget.countUnpacked(Math.max(0, count));
+      allowedBytes -= count;
+      if (allowedBytes < 0) {
+        throw new IOException("an entry's header is too long");
+      }
+    }
+
+    @Override
+    public long skip(long count) throws IOException {
+      return IOUtils.skip(this, count);
+    }
   }
 }

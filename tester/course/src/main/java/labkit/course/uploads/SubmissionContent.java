@@ -2,15 +2,19 @@ package labkit.course.uploads;
 
 import static labkit.grader.submissions.FileNames.quoted;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,7 +30,8 @@ import labkit.grader.submissions.Fate;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Ledger;
 import labkit.grader.submissions.SourceFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import labkit.grader.submissions.SourceRoots;
+import labkit.grader.submissions.UploadContents.Source;
 import org.apache.commons.io.function.IOSupplier;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
@@ -35,13 +40,8 @@ import org.apache.commons.lang3.Strings;
  * The Java sources found in a folder or archive, held in memory. Those in nested archives have
  * paths such as {@code lab4.zip/raft/Raft.java}.
  */
-public final class SubmissionContent {
+public final class SubmissionContent implements Closeable {
 
-  /** The limit on unpacked size. Even a whole project is far smaller. */
-  static final long MAX_BYTES = 64L << 20;
-
-  private static final int MAX_SOURCES = 5_000;
-  private static final int MAX_ENTRIES = 200_000;
   private static final int MAX_ARCHIVE_DEPTH = 3;
 
   /** Some editors append .txt to a source file's name, and Windows hides the extension. */
@@ -54,14 +54,17 @@ public final class SubmissionContent {
 
   private final Set<String> labPackages;
   private final SortedMap<String, SourceFile> sources = new TreeMap<>();
-  private final SortedMap<String, byte[]> unopenedArchives = new TreeMap<>();
+  private final SortedMap<String, SeekableByteChannel> unopenedArchives = new TreeMap<>();
   private final Set<String> openedArchives = new TreeSet<>();
   private final Set<String> brokenArchives = new TreeSet<>();
   private final Map<String, String> archiveProblems = new TreeMap<>();
   private final SortedSet<String> misnamedSources = new TreeSet<>();
-  private long sourceBytes;
-  private long archiveBytes;
-  private int entryCount;
+  private final SortedSet<String> droppedSources = new TreeSet<>();
+  private final UnpackingBudget budget = new UnpackingBudget();
+
+  /** Why each of these sources cannot be used, until {@link #dropUnusableSources} is called. */
+  private final SortedMap<String, String> unusableSources = new TreeMap<>();
+
   private int archiveDepth;
   private long latestChangeMicros;
 
@@ -110,10 +113,7 @@ public final class SubmissionContent {
   /** Adds an entry of a folder or archive, which is read only if it is a source or an archive. */
   void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
-    if (++entryCount > MAX_ENTRIES) {
-      throw new SubmissionRejectedException(
-          "has more than %d entries; submit only the source files".formatted(MAX_ENTRIES));
-    }
+    budget.countEntry(path);
     boolean isSource = path.endsWith(".java");
     boolean isOwnJar = path.endsWith(".jar") && !path.contains("/"); // others are libraries
     ArchiveFormat format =
@@ -126,7 +126,13 @@ public final class SubmissionContent {
     if (kind == Kind.FILE && isMisnamedSource(path) && !format.isSupported()) {
       misnamedSources.add(path);
     }
-    if (kind == Kind.FOLDER || !(isSource || format.isSupported() || isLabPackage(path))) {
+    boolean replacesPackage = kind != Kind.FILE && isLabPackage(path);
+    if (kind == Kind.FOLDER || !(isSource || format.isSupported() || replacesPackage)) {
+      return;
+    }
+    Optional<String> invalid = SubmissionNames.whyInvalid(path);
+    if (invalid.isPresent()) {
+      addUnusable(StringUtils.left(path, SubmissionNames.MAX_PATH_LENGTH), format, invalid.get());
       return;
     }
     String normalized = SubmissionNames.normalizePath(path);
@@ -138,13 +144,52 @@ public final class SubmissionContent {
           kind == Kind.LINK
               ? "contains a link, %s; submit the file itself"
               : "contains a special file, %s; submit only regular files";
-      throw new SubmissionRejectedException(why.formatted(quoted(path)));
-    }
-    if (isSource) {
-      addSource(normalized, modifiedMillis, opener);
-    } else if (format.isSupported()) {
+      addUnusable(normalized, format, why.formatted(quoted(path)));
+    } else if (!isSource) {
       addArchive(normalized, opener);
+    } else if (sources.containsKey(normalized)) {
+      addUnusable(normalized, format, "contains " + quoted(normalized) + " twice");
+    } else {
+      addSource(normalized, modifiedMillis, opener);
     }
+  }
+
+  private void addUnusable(String path, ArchiveFormat format, String why)
+      throws SubmissionRejectedException {
+    if (format.isSupported()) {
+      archiveProblems.put(path, "was ignored, because it is not a regular file with a valid name");
+    } else {
+      budget.countSource(0);
+      unusableSources.putIfAbsent(path, why);
+    }
+  }
+
+  /**
+   * Rejects the folder or archive that was just added under this prefix if a link, a duplicate or
+   * an invalid name is where the solution belongs. Anywhere else, such an entry is ignored.
+   */
+  public void dropUnusableSources(String prefix) throws SubmissionRejectedException {
+    if (unusableSources.isEmpty()) {
+      return;
+    }
+    Map<String, SourceFile> files = new TreeMap<>(sources.tailMap(prefix));
+    files.keySet().removeIf(path -> !path.startsWith(prefix));
+    if (files.isEmpty() && unopenedArchives.isEmpty()) {
+      throw new SubmissionRejectedException(unusableSources.firstEntry().getValue());
+    }
+    Map<String, String> reasons = new HashMap<>();
+    unusableSources.forEach(
+        (path, why) -> reasons.put(path.endsWith(".java") ? path : path + "/Any.java", why));
+    reasons.keySet().forEach(path -> files.putIfAbsent(path, new SourceFile(new byte[0], 0)));
+    for (Source source : new SourceRoots(prefix, files, labPackages).sources()) {
+      String why = reasons.get(source.location());
+      if (why != null && labPackages.contains(StringUtils.substringBefore(source.path(), '/'))) {
+        throw new SubmissionRejectedException(why);
+      }
+    }
+    sources.keySet().removeAll(unusableSources.keySet());
+    droppedSources.addAll(unusableSources.keySet());
+    unusableSources.clear();
   }
 
   static boolean isMisnamedSource(String path) {
@@ -160,40 +205,29 @@ public final class SubmissionContent {
 
   private void addSource(String path, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
-    if (sources.size() >= MAX_SOURCES) {
-      throw new SubmissionRejectedException(
-          "has more than %d Java files; submit only the labs' packages".formatted(MAX_SOURCES));
+    try (InputStream in = opener.get()) {
+      byte[] bytes = in.readNBytes(ChosenFiles.MAX_FILE_BYTES + 1);
+      budget.countSource(bytes.length);
+      sources.put(path, new SourceFile(bytes, Math.max(0, modifiedMillis)));
     }
-    if (sources.containsKey(path)) {
-      throw new SubmissionRejectedException("contains " + quoted(path) + " twice");
-    }
-    byte[] read = read(opener, ChosenFiles.MAX_FILE_BYTES + 1);
-    sourceBytes += read.length;
-    if (sourceBytes > MAX_BYTES) {
-      throw tooLarge();
-    }
-    sources.put(path, new SourceFile(read, Math.max(0, modifiedMillis)));
   }
 
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
-    byte[] read = read(opener, (int) (MAX_BYTES - archiveBytes) + 1);
-    if (archiveBytes + read.length > MAX_BYTES) {
-      archiveProblems.put(path, "is too large");
-    } else {
-      archiveBytes += read.length;
-      unopenedArchives.put(path, read);
-    }
-  }
-
-  private static byte[] read(IOSupplier<InputStream> opener, int max) throws IOException {
     try (InputStream in = opener.get()) {
-      return in.readNBytes(max);
+      unopenedArchives.put(path, budget.copy(in));
+    } catch (SubmissionRejectedException e) {
+      archiveProblems.put(path, String.valueOf(e.getMessage()));
     }
   }
 
-  static SubmissionRejectedException tooLarge() {
-    return new SubmissionRejectedException(
-        "unpacks to more than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
+  UnpackingBudget budget() {
+    return budget;
+  }
+
+  /** Frees the nested archives. The results stay available. */
+  @Override
+  public void close() throws IOException {
+    budget.close();
   }
 
   // ---- Nested archives
@@ -209,7 +243,7 @@ public final class SubmissionContent {
   /** Opens one more level of archives. */
   void openArchives(Predicate<String> byPath) {
     archiveDepth++;
-    Map<String, byte[]> found = new TreeMap<>(unopenedArchives);
+    Map<String, SeekableByteChannel> found = new TreeMap<>(unopenedArchives);
     found.keySet().removeIf(byPath.negate());
     unopenedArchives.keySet().removeAll(found.keySet());
     found.forEach(this::open);
@@ -222,13 +256,15 @@ public final class SubmissionContent {
   }
 
   /** An unreadable archive does not get the submission rejected, as another one may be fine. */
-  private void open(String path, byte[] packed) {
+  private void open(String path, SeekableByteChannel packed) {
     String prefix = path + "/";
     try {
-      ArchiveReader.read(path, () -> new SeekableInMemoryByteChannel(packed), this, prefix);
+      ArchiveReader.read(path, () -> packed, this, prefix);
+      dropUnusableSources(prefix);
       openedArchives.add(prefix);
     } catch (SubmissionRejectedException e) {
       FileNames.filesUnder(path, sources).clear();
+      unusableSources.clear();
       brokenArchives.add(path);
       archiveProblems.put(path, String.valueOf(e.getMessage()));
     }
@@ -298,6 +334,10 @@ public final class SubmissionContent {
         problems,
         "ignored these files, because their names do not end in .java",
         misnamedSources.stream());
+    addProblem(
+        problems,
+        "ignored these entries, because they are links, special files, duplicates or have invalid names",
+        droppedSources.stream());
     archiveProblems.forEach((path, why) -> problems.add(quoted(path) + " " + why));
     Predicate<String> isBesidePackages = isBesidePackages();
     addProblem(

@@ -2,6 +2,7 @@ package labkit.course.uploads;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.files.Sha256;
@@ -20,7 +21,7 @@ public final class SubmissionNames {
 
   private static final Pattern UNSAFE_CHARACTERS = Pattern.compile("[^A-Za-z0-9_]+");
   private static final Pattern WINDOWS_DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
-  private static final int MAX_PATH_LENGTH = 1_000;
+  static final int MAX_PATH_LENGTH = 1_000;
   private static final int MAX_NAME_PART_LENGTH = 40;
   private static final int HASH_LENGTH = 8;
 
@@ -70,29 +71,30 @@ public final class SubmissionNames {
     return new Sha256().add(name).hex().substring(0, HASH_LENGTH);
   }
 
-  /** Normalizes a path in an archive, and throws if it is invalid or escapes the archive. */
-  static String normalizePath(String path) throws SubmissionRejectedException {
+  /** Empty unless a path in an archive is malformed or escapes the archive. */
+  static Optional<String> whyInvalid(String path) {
     if (path.isBlank() || path.codePoints().anyMatch(Character::isISOControl)) {
-      throw new SubmissionRejectedException(
-          "contains an invalid file name: " + FileNames.quoted(path));
+      return Optional.of("contains an invalid file name: " + FileNames.quoted(path));
     }
     if (path.length() > MAX_PATH_LENGTH) {
-      throw new SubmissionRejectedException(
+      return Optional.of(
           "contains a path of more than %d characters: %s"
               .formatted(MAX_PATH_LENGTH, FileNames.quoted(path)));
     }
     if (path.startsWith("/") || path.indexOf('\\') >= 0 || WINDOWS_DRIVE.matcher(path).matches()) {
-      throw new SubmissionRejectedException(
+      return Optional.of(
           "contains an absolute path or a path with a backslash: "
               + FileNames.quoted(path)
               + "; create the archive with relative paths that use /");
     }
+    return List.of(path.split("/")).contains("..")
+        ? Optional.of("contains a path that leads outside the archive: " + FileNames.quoted(path))
+        : Optional.empty();
+  }
+
+  static String normalizePath(String path) {
     List<String> parts = new ArrayList<>(List.of(path.split("/")));
     parts.removeIf(part -> part.isEmpty() || part.equals("."));
-    if (parts.contains("..")) {
-      throw new SubmissionRejectedException(
-          "contains a path that leads outside the archive: " + FileNames.quoted(path));
-    }
     return String.join("/", parts);
   }
 

@@ -20,7 +20,8 @@ import labkit.grader.submissions.UploadHistory.Arrival;
 
 /**
  * Turns all of a student's uploads into one submission. It is refused if it breaks a rule, and it
- * needs review if it is unclear whose files these are or which versions count.
+ * needs review if it is unclear whose files these are or which versions count, or if the grader
+ * could not read them.
  */
 public final class SubmissionReader {
 
@@ -72,14 +73,18 @@ public final class SubmissionReader {
         submitter.id(),
         submitter.name().name(),
         origin(),
-        files,
+        Submission.inMemory(files),
         refusals,
-        // On a hosted autograder, the student sees a refusal at once and can submit again.
-        !doubts.isEmpty() && !submitter.isHosted(),
+        needsReview(),
         notes,
         submitter.students(),
         uploadHash.hex(),
         /* supplied= */ new TreeMap<>());
+  }
+
+  /** On a hosted autograder, the student sees a refusal at once and can submit again. */
+  public boolean needsReview() {
+    return !doubts.isEmpty() && !submitter.isHosted();
   }
 
   public Map<String, Fate> fates() {
@@ -116,6 +121,10 @@ public final class SubmissionReader {
                 .toList();
     if (!authors.isEmpty()) {
       return authors;
+    }
+    if (chosen.selection().selected().isEmpty()
+        && uploads.stream().anyMatch(it -> it.contents().isUnknown())) {
+      return chosen.refusals();
     }
     // A hosted autograder sees one attempt, and its notes reach the student at once.
     return chosen.conflict().or(() -> unused.doubt().filter(_ -> !submitter.isHosted())).stream()

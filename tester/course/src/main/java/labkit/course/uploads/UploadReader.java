@@ -43,14 +43,14 @@ final class UploadReader {
 
   static UploadContents read(Upload upload, Set<String> labPackages) {
     UploadReader reader = new UploadReader(upload, labPackages);
-    try {
+    try (SubmissionContent _ = reader.content) {
       reader.load();
       reader.placeFiles();
       return reader.result("");
     } catch (SubmissionRejectedException e) {
       return reader.result(String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {
-      return reader.result("cannot be read: " + FileNames.quoted(String.valueOf(e)));
+      return reader.result(UploadContents.UNREADABLE + FileNames.quoted(String.valueOf(e)));
     }
   }
 
@@ -70,6 +70,7 @@ final class UploadReader {
     } else {
       throw new SubmissionRejectedException(UploadContents.OTHER_FILE);
     }
+    content.dropUnusableSources("");
     // A folder collects whatever the student handed in, unless it is a project.
     if (entry.isFolder() && content.sourceRoots().stream().noneMatch(SourceRoots::isMavenRoot)) {
       content.openArchives(_ -> true);
@@ -92,8 +93,8 @@ final class UploadReader {
       sources.addAll(roots.sources());
     });
     if (sources.stream().mapToLong(source -> source.bytes().length).sum() > MAX_KEPT_BYTES) {
-      throw new SubmissionRejectedException(
-          "has more than %d MB of source files".formatted(MAX_KEPT_BYTES >> 20));
+      throw SubmissionRejectedException.tooLarge(
+          "it has more than %d MB of Java files".formatted(MAX_KEPT_BYTES >> 20));
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * Reads what students have uploaded to a learning management system (LMS). Archives are read in
- * memory and within size limits.
+ * Reads what students have uploaded to a learning management system (LMS). Archives are read within
+ * the limits of an {@code UnpackingBudget}.
  *
  * <p>Start with {@link labkit.course.uploads.SubmissionReader}. {@code LmsFileName} tells whose
  * upload a file is, and {@code UploadReader} reads each upload of a {@code Submitter}. {@code

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -157,6 +158,18 @@ class SubmissionReaderTest {
   }
 
   @Test
+  void aClassKeepsNoSourcesInMemory() throws IOException {
+    put("ada", files(RAFT));
+    Submission ada = SampleUploads.readAll(folder).getFirst();
+
+    WeakReference<byte[]> source = new WeakReference<>(ada.files().get(RAFT));
+    System.gc();
+
+    assertThat(source.get()).isNull();
+    assertThat(ada.files()).containsEntry(RAFT, TestArchives.RAFT);
+  }
+
+  @Test
   void writesItsFilesToAFolder() throws IOException {
     Submission ada = SubmissionReader.readOne(put("ada.zip", files("x/" + RAFT)), Lab.all(CURRENT));
     Submission.write(ada.files(), folder.resolve("out"));
@@ -254,7 +267,7 @@ class SubmissionReaderTest {
   void refusesTooManyOrTooLargeFiles() throws IOException {
     assertRefusal(numbered(201, 10)).contains(" 200 ");
     assertRefusal(numbered(9, 512 << 10)).contains(" 4 MB");
-    assertRefusal(numbered(10_000, 1)).contains(" 5000 Java files");
+    assertRefusal(numbered(20_001, 1)).contains(" 20,000 Java files");
     assertThat(selectedFiles(numbered(200, 20 << 10))).hasSize(200);
   }
 
@@ -269,7 +282,7 @@ class SubmissionReaderTest {
   @Test
   void refusesOverlongPaths() throws IOException {
     assertRefusal(files(RAFT, "raft/" + "x".repeat(300) + ".java")).contains(" 200 bytes");
-    assertRefusal(files(RAFT, "a/".repeat(20_000) + "X.java")).contains(" 1000 ");
+    assertRefusal(files(RAFT, "raft/" + "a/".repeat(20_000) + "X.java")).contains(" 1000 ");
   }
 
   /** Each package mentions the next one, which a naive search would handle in quadratic time. */
@@ -285,13 +298,13 @@ class SubmissionReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a.zip, 512 KB", "a.tgz, 64 MB"})
+  @ValueSource(strings = {"a.zip", "a.tgz"})
   @Tag("long")
-  void refusesADecompressionBomb(String name, String why) throws IOException {
+  void refusesADecompressionBomb(String name) throws IOException {
     Path file = put(name, Map.of(RAFT, new byte[100 << 20]));
     assertThat(Files.size(file)).isLessThan(1 << 20);
     long before = System.nanoTime();
-    assertRefusal(file).contains(why);
+    assertRefusal(file).contains("512 KB");
     assertThat(System.nanoTime() - before).isLessThan(10_000_000_000L);
   }
 

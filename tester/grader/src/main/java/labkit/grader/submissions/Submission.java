@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import labkit.files.FileTree;
 import labkit.files.Sha256;
 import labkit.grader.grades.IntakeFile;
@@ -23,7 +24,7 @@ import labkit.grader.grades.SubmissionResult.Status;
  * @param id unique within the course, and made only of letters, digits and {@code . _ - + @ ,}
  * @param name the student's name as submitted, in any alphabet
  * @param origin the folder or archive that it came from, which may hold other submissions too
- * @param files contents by relative path, such as {@code raft/Raft.java}
+ * @param contents loads each file, by its relative path, such as {@code raft/Raft.java}
  * @param refusals the reasons why the submission cannot be graded; empty if it can
  * @param needsReview whether those reasons are for the instructor to settle, rather than broken
  *     rules
@@ -37,7 +38,7 @@ public record Submission(
     String id,
     String name,
     Path origin,
-    SortedMap<String, byte[]> files,
+    SortedMap<String, Supplier<byte[]>> contents,
     List<String> refusals,
     boolean needsReview,
     List<String> notes,
@@ -52,7 +53,7 @@ public record Submission(
 
   public Submission {
     students = List.copyOf(students);
-    files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+    contents = Collections.unmodifiableSortedMap(new TreeMap<>(contents));
     refusals = List.copyOf(refusals);
     notes = List.copyOf(notes);
     supplied = Collections.unmodifiableSortedMap(new TreeMap<>(supplied));
@@ -69,13 +70,19 @@ public record Submission(
         id,
         name,
         origin,
-        files,
+        inMemory(files),
         refusals,
         /* needsReview= */ false,
         notes,
         List.of(),
         "",
         new TreeMap<>());
+  }
+
+  public static SortedMap<String, Supplier<byte[]>> inMemory(Map<String, byte[]> files) {
+    SortedMap<String, Supplier<byte[]>> contents = new TreeMap<>();
+    files.forEach((path, bytes) -> contents.put(path, () -> bytes));
+    return contents;
   }
 
   /** A submission without files, which cannot be graded. */
@@ -85,7 +92,16 @@ public record Submission(
 
   public Submission withId(String otherId) {
     return new Submission(
-        otherId, name, origin, files, refusals, needsReview, notes, students, uploadHash, supplied);
+        otherId,
+        name,
+        origin,
+        contents,
+        refusals,
+        needsReview,
+        notes,
+        students,
+        uploadHash,
+        supplied);
   }
 
   public Submission forReview(String why) {
@@ -95,7 +111,7 @@ public record Submission(
         id,
         name,
         origin,
-        files,
+        contents,
         reasons,
         /* needsReview= */ true,
         notes,
@@ -108,14 +124,15 @@ public record Submission(
     List<String> all = new ArrayList<>(notes);
     all.add(note);
     return new Submission(
-        id, name, origin, files, refusals, needsReview, all, students, uploadHash, supplied);
+        id, name, origin, contents, refusals, needsReview, all, students, uploadHash, supplied);
   }
 
   /** A copy in which the reference solution's packages with these names replace the student's. */
   public Submission withSupplied(Submission reference, Collection<String> packages) {
     SortedMap<String, byte[]> all = new TreeMap<>(supplied);
-    packages.forEach(packageName -> all.putAll(FileNames.filesUnder(packageName, reference.files)));
-    SortedMap<String, byte[]> own = new TreeMap<>(files);
+    packages.forEach(
+        packageName -> all.putAll(FileNames.filesUnder(packageName, reference.files())));
+    SortedMap<String, Supplier<byte[]>> own = new TreeMap<>(contents);
     packages.forEach(packageName -> FileNames.filesUnder(packageName, own).clear());
     return new Submission(
         id, name, origin, own, refusals, needsReview, notes, students, uploadHash, all);
@@ -128,9 +145,26 @@ public record Submission(
 
   // ---- Files
 
+  /** A copy that keeps the student's files in the spool rather than in memory. */
+  public Submission spooledTo(Spool spool) throws IOException {
+    SortedMap<String, Supplier<byte[]>> stored = new TreeMap<>();
+    for (Map.Entry<String, byte[]> file : files().entrySet()) {
+      stored.put(file.getKey(), spool.add(file.getValue()));
+    }
+    return new Submission(
+        id, name, origin, stored, refusals, needsReview, notes, students, uploadHash, supplied);
+  }
+
+  /** Loads the student's files. Do not keep the result for a whole class. */
+  public SortedMap<String, byte[]> files() {
+    SortedMap<String, byte[]> files = new TreeMap<>();
+    contents.forEach((path, content) -> files.put(path, content.get()));
+    return files;
+  }
+
   /** The student's files and the supplied ones. */
   public SortedMap<String, byte[]> filesToCompile() {
-    SortedMap<String, byte[]> all = new TreeMap<>(files);
+    SortedMap<String, byte[]> all = files();
     all.putAll(supplied);
     return all;
   }
@@ -155,7 +189,7 @@ public record Submission(
    */
   public boolean agreesWith(Path submissionFolder) throws IOException {
     boolean hasCommonFile = false;
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+    for (Map.Entry<String, byte[]> file : files().entrySet()) {
       Path stored = FileNames.resolve(submissionFolder.resolve("src"), file.getKey());
       if (Files.isRegularFile(stored)) {
         if (!Arrays.equals(Files.readAllBytes(stored), file.getValue())) {
@@ -168,7 +202,7 @@ public record Submission(
   }
 
   public boolean hasPackage(String packageName) {
-    return !FileNames.filesUnder(packageName, files).isEmpty();
+    return !FileNames.filesUnder(packageName, contents).isEmpty();
   }
 
   public boolean isSupplied(String packageName) {
@@ -178,7 +212,7 @@ public record Submission(
   /** The files' contents, by the paths that they would have in this folder. */
   public Map<Path, byte[]> filesAt(Path folder) {
     Map<Path, byte[]> placed = new TreeMap<>();
-    files.forEach((name, contents) -> placed.put(FileNames.resolve(folder, name), contents));
+    files().forEach((path, bytes) -> placed.put(FileNames.resolve(folder, path), bytes));
     return placed;
   }
 

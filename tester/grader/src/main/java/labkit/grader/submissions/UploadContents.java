@@ -34,6 +34,12 @@ public record UploadContents(
   public static final String OTHER_FILE =
       "is not a folder or a .zip, .tar, .tar.gz or .tgz archive";
 
+  /** Starts the refusal of an upload, or of an archive in it, that exceeds the grader's limits. */
+  public static final String TOO_LARGE = "is too large to read: ";
+
+  /** Starts the refusal of an upload that the file system did not let the grader read. */
+  public static final String UNREADABLE = "cannot be read: ";
+
   /**
    * The evidence for when the upload was made. All but the last part come from its name in an
    * export.
@@ -93,6 +99,13 @@ public record UploadContents(
     return refusal.equals(TEXT_ENTRY);
   }
 
+  /** Whether it may hold a valid solution that the grader was unable to get at. */
+  public boolean isUnknown() {
+    return refusal.startsWith(TOO_LARGE)
+        || refusal.startsWith(UNREADABLE)
+        || problems.stream().anyMatch(problem -> problem.contains(TOO_LARGE));
+  }
+
   /** The name matters for an archive that an earlier kit did not recognize. */
   public boolean mayBeRefusedCode() {
     return refusal.equals(OTHER_FILE)
@@ -103,6 +116,11 @@ public record UploadContents(
   UploadContents receivedAt(long micros) {
     Timing changed = new Timing(timing.lms, timing.attempt, timing.attachment, timing.late, micros);
     return new UploadContents(name, origin, changed, hash, sources, skipped, refusal, problems);
+  }
+
+  /** Whether no source is lost if the other upload takes this one's place. */
+  boolean isCoveredBy(UploadContents other) {
+    return isSameAs(other) || (name.equals(other.name) && other.sources.containsAll(sources));
   }
 
   /** Whether this is the same upload in another export, which may disagree on its being late. */

@@ -7,20 +7,27 @@ import java.util.List;
 import java.util.Map;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.submissions.UploadContents.Timing;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One student's uploads from every batch so far. Grading always considers all of them, so the
  * result does not depend on how they were split into batches.
  *
- * @param assignment identifies the assignment, because a results folder may be reused for the next
+ * @param assignment null unless an earlier kit wrote the file; not used
  * @param files what became of each Java file, for the instructor to look up
  */
-public record UploadHistory(String assignment, Map<String, Fate> files, List<Arrival> uploads) {
+public record UploadHistory(
+    @Nullable String assignment, Map<String, Fate> files, List<Arrival> uploads) {
+
+  public UploadHistory(Map<String, Fate> files, List<Arrival> uploads) {
+    this(/* assignment= */ null, files, uploads);
+  }
 
   /**
    * An upload, and how it reached the grader.
    *
-   * @param batch the absolute path of the folder or zip
+   * @param batch the absolute path of the folder or zip, with a version number if that no longer
+   *     holds the upload
    * @param round higher for an upload that the grader first saw in a later grading run
    */
   public record Arrival(String batch, int round, UploadContents contents) {
@@ -47,19 +54,27 @@ public record UploadHistory(String assignment, Map<String, Fate> files, List<Arr
     }
   }
 
-  /** The stored uploads, or none if they are for another assignment. */
-  public static List<Arrival> read(Path file, String assignment) throws IOException {
-    UploadHistory stored = JsonFile.read(file, UploadHistory.class);
-    return stored.assignment.equals(assignment) ? stored.uploads : List.of();
-  }
-
   /**
-   * Adds a batch. If it was graded before, its present contents replace the stored ones, so that
-   * the instructor can withdraw an upload by removing it.
+   * Adds a batch. A path may be reused for another export, so the uploads that it no longer holds
+   * are kept as a batch of their own.
    */
   public static List<Arrival> add(
       List<Arrival> earlier, String batch, List<UploadContents> uploads) {
-    int nextRound = 1 + earlier.stream().mapToInt(Arrival::round).max().orElse(0);
+    String formerBatch = "%s (version %d)".formatted(batch, lastRound(earlier));
+    List<Arrival> kept =
+        earlier.stream()
+            .map(old ->
+                old.batch.equals(batch) && uploads.stream().noneMatch(old.contents::isCoveredBy)
+                    ? new Arrival(formerBatch, old.round, old.contents)
+                    : old)
+            .toList();
+    return replace(kept, batch, uploads);
+  }
+
+  /** Adds a batch, and forgets the uploads that its path no longer holds. */
+  public static List<Arrival> replace(
+      List<Arrival> earlier, String batch, List<UploadContents> uploads) {
+    int nextRound = 1 + lastRound(earlier);
     List<Arrival> all = new ArrayList<>(earlier);
     all.removeIf(
         old -> old.batch.equals(batch) || uploads.stream().anyMatch(old.contents::isSameAs));
@@ -72,6 +87,10 @@ public record UploadHistory(String assignment, Map<String, Fate> files, List<Arr
               .orElse(new Arrival(batch, nextRound, upload)));
     }
     return all;
+  }
+
+  private static int lastRound(List<Arrival> uploads) {
+    return uploads.stream().mapToInt(Arrival::round).max().orElse(0);
   }
 
   /**
