@@ -53,7 +53,7 @@ class GradebookColumnsTest {
     String header = "Username,Lab 20 [Total Pts: 5 Score] |7," + heading;
     for (String column : List.of(heading, "lab 2")) {
       assertThat(export(header + "\nada,,", column, null).isComplete()).isTrue();
-      assertThat(course.graded).hasContent(header + "\nada,," + grade);
+      assertThat(course.graded).hasContent("Username," + heading + "\nada," + grade);
     }
   }
 
@@ -81,19 +81,32 @@ class GradebookColumnsTest {
       strings = {
         "Username,Lab 2\nPoints Possible,50\nada,?",
         "Username,Lab 2,Max Points\nada,?,50",
+        "Username,Max Points,Lab 2\nada,50,?",
+        "Username,Max Points,Lab 1,Max Points,Lab 2,Max Points,Lab 3\nada,10,7,50,?,20,",
+        "Username,Lab 1,Max Points,Lab 2,Max Points\nada,7,10,?,50",
+        "Username,Lab 1,Lab 2 Max Points,Lab 2\nada,7,50,?",
         "Username,Lab 2,Lab 2 - Max Points\nada,?,50.0",
         "Username,Lab 2 Scheme Symbol,Lab 2 Points Grade <Numeric MaxPoints:50>\nada,,?"
       })
   void findsThePointsElsewhereInTheFile(String roster) throws IOException {
     assertThat(export(roster.replace("?", ""), "Lab 2", null).isComplete()).isTrue();
-    assertThat(course.graded).hasContent(roster.replace("?", "40"));
+    assertThat(course.graded).content().endsWith("\nada,40\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"ID,Section,Max Points,Grade\nada,1,50,", "ID,Max Points,Comment\nada,50,"})
+  void theOnlyMaximumAppliesToTheGrade(String roster) throws IOException {
+    export(roster, null, null);
+
+    assertThat(course.graded).hasContent("ID,Grade\nada,40");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "Username,Lab 2\nada,150",
-        "Username,Max Points,Lab 2\nada,50,",
+        "Username,Lab 1,Max Points,Lab 2\nada,7,50,",
         "Username,Lab 2 score\nada,"
       })
   void saysWhenTheColumnOrItsScaleMayBeWrong(String roster) throws IOException {
@@ -126,20 +139,19 @@ class GradebookColumnsTest {
       throws IOException {
     String start = "Username," + BLACKBOARD + "\nada,";
     GradebookFindings findings = export(start + cell, null, null);
-    assertThat(course.graded).hasContent(start + after);
+    assertThat(course.graded).hasContent(skipped == 0 ? start + after : "Username," + BLACKBOARD);
     assertThat(findings.lines(Kind.CHANGED)).hasSize(changed);
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(skipped);
   }
 
   @Test
-  void leavesTheRestOfABrightspaceExportAsItIs() throws IOException {
+  void keepsBrightspacesMarkers() throws IOException {
     String export =
         """
         OrgDefinedId,Username,Lab 2 Points Grade <Numeric MaxPoints:50>,End-of-Line Indicator\r
         #,#ada,?,#\r
-        #,#bob,,#\r
         """;
-    export(export.replace("?", ""), null, null);
+    export(export.replace("?", "") + "#,#bob,,#\r\n", null, null);
     assertThat(Files.readString(course.graded)).isEqualTo(export.replace("?", "40"));
   }
 

@@ -94,6 +94,7 @@ class GradebookDeliveryTest {
     Map<String, String> grades = new TreeMap<>();
     Map<String, String> pages = new TreeMap<>();
     List<String> absent = new ArrayList<>();
+    List<String> undeliverable = new ArrayList<>();
     Map<String, Integer> unclaimed = new TreeMap<>(submitted);
     for (Work work : enrolled) {
       Integer points = submitted.get(work.upload);
@@ -102,7 +103,11 @@ class GradebookDeliveryTest {
         absent.add(work.id);
       } else {
         grades.put(work.id, String.valueOf(2 * points));
-        pages.put(work.recipient, points.toString());
+        if (assignment == Assignment.MOODLE_GROUPS && hasOutsidersNumber(work, enrolled)) {
+          undeliverable.add(work.id);
+        } else {
+          pages.put(work.recipient, points.toString());
+        }
       }
     }
     assertThat(importGrades(assignment, course))
@@ -115,7 +120,14 @@ class GradebookDeliveryTest {
     assertThat(findings.lines(Kind.NO_STUDENT))
         .map(line -> stored.getOrDefault(StringUtils.substringBefore(line, ":"), -1))
         .containsExactlyInAnyOrderElementsOf(unclaimed.values());
-    assertThat(findings.isComplete()).isEqualTo(absent.isEmpty() && unclaimed.isEmpty());
+    assertThat(findings.lines(Kind.MANUAL_FEEDBACK)).hasSameSizeAs(undeliverable);
+    assertThat(findings.isComplete())
+        .isEqualTo(absent.isEmpty() && unclaimed.isEmpty() && undeliverable.isEmpty());
+  }
+
+  private static boolean hasOutsidersNumber(Work work, List<Work> enrolled) {
+    return enrolled.stream()
+        .anyMatch(it -> it.id.endsWith(" " + work.recipient) && !it.upload.equals(work.upload));
   }
 
   /** Grades the class, then a latecomer and a resubmission. Returns the points that count. */

@@ -47,12 +47,12 @@ class GradebookFilesTest {
   void keepsTheFormatOfARosterFromExcel(Charset encoding) throws IOException {
     GradedCourse course = course();
     String roster =
-        "\uFEFFFall, 2026;;;\r\n;;;\r\nName;Student ID;Lab 3;Lab 4\r\n\"Zoë; \"\"Z\"\"\";ada;1,50;A?\r\n\r\nB;42;=1+1;B?\r\n";
-    course.export(
-        roster.replaceAll(".\\?", "").getBytes(encoding),
-        new GradebookOptions("lab 4", null, "10"));
+        "\uFEFFFall, 2026;;;\r\n;;;\r\nName;Student ID;Lab 3;Lab 4\r\n\"Zoë; \"\"Z\"\"\";ada;1,50;\r\n\r\nB;42;=1+1;\r\n";
+    course.export(roster.getBytes(encoding), new GradebookOptions("lab 4", null, "10"));
     assertThat(course.graded)
-        .hasBinaryContent(roster.replace("A?", "7,5").replace("B?", "10").getBytes(encoding));
+        .hasBinaryContent(
+            "\uFEFFName;Student ID;Lab 4\r\n\"Zoë; \"\"Z\"\"\";ada;7,5\r\nB;42;10\r\n"
+                .getBytes(encoding));
   }
 
   @ParameterizedTest
@@ -74,9 +74,7 @@ class GradebookFilesTest {
             + CANVAS.replace(',', ';')
             + "Points Possible;;;;12,5\n;;;;\nZoë;1;ada;A;;\n";
     course.export(saved.getBytes(UTF_8), DEFAULTS);
-    assertThat(course.graded)
-        .content(UTF_8)
-        .isEqualTo(CANVAS + "Points Possible,,,,\"12,5\"\nZoë,1,ada,A,9.38\n");
+    assertThat(course.graded).content(UTF_8).isEqualTo(CANVAS + "Zoë,1,ada,A,9.38\n");
   }
 
   @Test
@@ -91,7 +89,7 @@ class GradebookFilesTest {
     GradedCourse course = course();
     course.export(
         "Kerberos\nada\nAda\n".getBytes(UTF_8), new GradebookOptions(null, "kerberos", null));
-    assertThat(course.graded).hasContent("Kerberos,Grade\nada,75\nAda,\n");
+    assertThat(course.graded).hasContent("Kerberos,Grade\nada,75\n");
   }
 
   @Test
@@ -116,7 +114,6 @@ class GradebookFilesTest {
             "ID" + "\n".repeat(100_001),
             points + "\"1,000\"\nA,1,ada,A,",
             points + "10\nA,1,ada,A,\nB,1,bob,A,",
-            points + "10\nA,1,ada,A,\nB,2",
             CANVAS.strip() + ",Lab 5 (8)\nA,1,ada,A,,",
             "ID,Student,SIS Login ID\n1,A,ada",
             "Identifier,Grade,Scale\nParticipant 1,,Pass",

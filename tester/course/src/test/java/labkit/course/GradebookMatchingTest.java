@@ -87,8 +87,7 @@ class GradebookMatchingTest {
                 G,12345,,,1,,
                 """);
     assertThat(LmsImporters.grades(course.graded, "Student", "Lab 4 (7)"))
-        .containsAllEntriesOf(Map.of("A", "10.00", "B", "10.2", "C", "EX", "E", "11", "F", "4"))
-        .doesNotContainKeys("D", "G");
+        .isEqualTo(Map.of("A", "10.00", "B", "10.2", "E", "11"));
     assertThat(LmsImporters.pages(course.manualFeedback)).containsOnlyKeys("105_row8.html");
     GoldenFile.assertMatches(
         "gradebook-findings", findings.text().replace(course.input.getParent() + "/", ""));
@@ -169,7 +168,7 @@ class GradebookMatchingTest {
   void matchesOnlyUnambiguousGroupsInAnyLanguage() throws IOException {
     course.grade(
         Map.of(
-            "Rot_12" + MOODLE,
+            "Rot_22" + MOODLE,
             75,
             "Blau_11" + MOODLE,
             2,
@@ -190,7 +189,7 @@ class GradebookMatchingTest {
         .isEqualTo(Map.of("Teilnehmer/in11", "7.5"));
     assertThat(LmsImporters.pages(course.feedback).keySet())
         .map(LmsImporters::moodleRecipient)
-        .containsExactly("12");
+        .containsExactly("22");
   }
 
   @Test

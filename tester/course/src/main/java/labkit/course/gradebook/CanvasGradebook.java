@@ -3,8 +3,11 @@ package labkit.course.gradebook;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import labkit.course.gradebook.PersonName.Fit;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.intake.LmsUpload;
+import labkit.course.uploads.NameHints;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +21,12 @@ final class CanvasGradebook extends Layout {
 
   private static final String POINTS_POSSIBLE = "Points Possible";
 
+  /** The import needs these, in the order of the export, to tell where the assignments start. */
+  private static final Pattern STUDENT_COLUMN =
+      Pattern.compile("(?i)ID|SIS (?:User|Login) ID|Integration ID|Root Account|Section");
+
   private final int userColumn;
+  private final List<LmsUpload> uploads;
   private final IdIndex users;
 
   CanvasGradebook(
@@ -53,6 +61,7 @@ final class CanvasGradebook extends Layout {
     super(sheet, students, names, authors, GradeColumn.outOf(maximum, sheet, column, options));
     this.userColumn = userColumn;
     this.users = users;
+    uploads = submissions.stream().flatMap(it -> it.upload().stream()).toList();
   }
 
   static boolean recognizes(Sheet sheet) {
@@ -97,15 +106,41 @@ final class CanvasGradebook extends Layout {
   }
 
   @Override
+  List<Integer> requiredColumns() {
+    return sheet.columns(STUDENT_COLUMN.asMatchPredicate());
+  }
+
+  @Override
   Match match(String submissionId, LmsUpload upload) {
     Match byNumber = users.match(List.of(upload.number()));
     return switch (upload.source()) {
-      case CANVAS -> names.confirmCanvasUser(byNumber, upload.number(), upload.name());
+      case CANVAS ->
+          isEarlierGroupUpload(upload)
+              ? Match.none("its group uploaded a newer file under another member's ID")
+              : names.confirmCanvasUser(byNumber, upload.number(), upload.name());
       case UNKNOWN -> names.confirm(byNumber, upload.number(), upload.name());
       case ANONYMOUS_CANVAS ->
           Match.none("it is anonymous; download the submissions again once Canvas shows names");
       case MOODLE, BRIGHTSPACE -> Match.none("it was not downloaded from Canvas");
     };
+  }
+
+  /**
+   * Canvas downloads a group's work under any one member's ID, and gives that member's grade to all
+   * of them. Of two downloads, the older one's grade could therefore replace the newer one's.
+   */
+  private boolean isEarlierGroupUpload(LmsUpload upload) {
+    long file = NumberUtils.toLong(upload.fileNumber());
+    return uploads.stream()
+        .filter(other -> other.name().equals(upload.name()))
+        .filter(other -> NumberUtils.toLong(other.fileNumber()) > file)
+        .anyMatch(other -> isFromGroup(upload) && isFromGroup(other));
+  }
+
+  private boolean isFromGroup(LmsUpload upload) {
+    return NameHints.isGroup(upload.name())
+        || users.find(upload.number()).stream()
+            .anyMatch(student -> names.fit(student, upload.name()) == Fit.NONE);
   }
 
   /**

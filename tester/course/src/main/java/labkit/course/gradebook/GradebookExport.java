@@ -29,7 +29,7 @@ import labkit.grader.grades.TestList;
 import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.lang3.StringUtils;
 
-/** Writes a copy of the instructor's gradebook with the grades filled in, and zips the feedback. */
+/** Writes the grades in a form that the instructor's gradebook imports, and zips the feedback. */
 public final class GradebookExport {
 
   /** Identical submissions share runs, so a class path in a failure may name another student. */
@@ -48,7 +48,7 @@ public final class GradebookExport {
   private final FeedbackZip manualFeedback = new FeedbackZip();
   private final Map<String, Set<String>> idsByDoubt = new LinkedHashMap<>();
   private final double highestEarlierGrade;
-  private int gradeCount;
+  private final List<Row> graded = new ArrayList<>();
 
   private GradebookExport(Layout layout, IOFunction<SubmissionResult, String> feedbackPages) {
     this.layout = layout;
@@ -162,7 +162,7 @@ public final class GradebookExport {
     Optional<BigDecimal> existing = GradeColumn.parse(before);
     boolean isSame = existing.isPresent() && existing.get().compareTo(grade) == 0;
     if (isSame && before.equals(cell)) {
-      gradeCount++;
+      graded.add(student);
     } else if (!isBlank && existing.isEmpty()) { // such as EX, for an excused student
       leaveOut(
           student,
@@ -173,7 +173,7 @@ public final class GradebookExport {
           student, "earned %s, but the LMS does not allow this grade to change".formatted(after));
     } else {
       student.set(column.index(), after);
-      gradeCount++;
+      graded.add(student);
       if (!isBlank && !isSame) {
         findings.add(Kind.CHANGED, "%s: %s -> %s".formatted(describe(student), before, after));
       }
@@ -226,13 +226,13 @@ public final class GradebookExport {
   private void save(OutputFiles files) throws IOException {
     GradeColumn column = layout.gradeColumn;
     Map<Output, byte[]> contents = new EnumMap<>(Output.class);
-    contents.put(Output.GRADES, layout.toCsv());
+    contents.put(Output.GRADES, layout.toCsv(graded));
     findings.addSummary(
         "Read %s. Filled in %s for %d of %s, %s."
             .formatted(
                 layout.description(),
                 Sheet.quote(layout.sheet.heading(column.index())),
-                gradeCount,
+                graded.size(),
                 Plurals.of(layout.students.size(), "student", "students"),
                 column
                     .maxPoints()

@@ -3,6 +3,8 @@ package labkit.course.gradebook;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.intake.LmsUpload;
 import org.apache.commons.lang3.StringUtils;
@@ -69,7 +71,21 @@ abstract sealed class Layout permits CanvasGradebook, MoodleWorksheet, PlainRost
     return "%s_row%d.html".formatted(id, student.number());
   }
 
-  byte[] toCsv() throws IOException {
-    return sheet.toImportFormat();
+  /** The columns that identify a student, and any others that the LMS's import requires. */
+  abstract List<Integer> requiredColumns();
+
+  /**
+   * The file to import. An LMS takes every cell for an update, so any other column or row would
+   * undo the changes made since the sheet was downloaded.
+   */
+  final byte[] toCsv(List<Row> graded) throws IOException {
+    Set<Integer> columns = new TreeSet<>(requiredColumns());
+    columns.addAll(names.columns());
+    columns.add(gradeColumn.index());
+    return encode(graded, columns);
+  }
+
+  byte[] encode(List<Row> rows, Set<Integer> columns) throws IOException {
+    return sheet.toImportFormat(rows, columns);
   }
 }

@@ -8,11 +8,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.intake.LmsUpload;
 import labkit.course.intake.LmsUpload.Source;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Strings;
 
 /**
  * The grading worksheet of a Moodle assignment. The rules come from Moodle's {@code mod/assign}:
@@ -33,7 +35,18 @@ final class MoodleWorksheet extends Layout {
   /** The identifier, status, grade, maximum, lock and modification time are always there. */
   private static final int MIN_COLUMNS = 6;
 
+  /** What the worksheet shows as the time of a submission or a grade that does not exist. */
+  private static final String NEVER = "-";
+
+  /** A date with a time, in any language. */
+  private static final Pattern TIME =
+      Pattern.compile("(?U)-|(?=.{8,70}$)(?=.*\\d{4})(?=.*\\d ?[:.h時时시] ?\\d).*");
+
   private final int identifierColumn;
+
+  /** When each submission was last modified, and then when each grade was. */
+  private final List<Integer> timeColumns;
+
   private final IdIndex participants;
   private final MoodleLocks locks;
   private final Optional<Integer> groupColumn;
@@ -63,6 +76,14 @@ final class MoodleWorksheet extends Layout {
     this.identifierColumn = identifierColumn;
     this.participants = participants;
     this.locks = locks;
+    timeColumns =
+        isEnglish
+            ? sheet.columns(heading -> Strings.CI.startsWith(heading, "Last modified"))
+            : IntStream.range(gradeColumn.index() + 1, sheet.width())
+                .filter(
+                    it -> students.stream().allMatch(row -> TIME.matcher(row.get(it)).matches()))
+                .boxed()
+                .toList();
     groupColumn =
         isEnglish
             ? sheet.column("Group")
@@ -145,6 +166,12 @@ final class MoodleWorksheet extends Layout {
     return student.get(identifierColumn);
   }
 
+  /** Moodle skips a row whose grade has been modified since the time that the row gives. */
+  @Override
+  List<Integer> requiredColumns() {
+    return Stream.concat(Stream.of(identifierColumn), timeColumns.stream()).toList();
+  }
+
   @Override
   boolean isLocked(Row student) {
     return locks.isLocked(student);
@@ -176,7 +203,7 @@ final class MoodleWorksheet extends Layout {
     List<Row> members = name.isEmpty() ? null : membersByGroup.get(name);
     if (members != null) {
       return members.stream().map(this::group).distinct().count() == 1
-          ? Match.of(members)
+          ? matchSubmitters(members)
           : Match.none("several groups have the file name " + Sheet.quote(name));
     }
     List<Row> member =
@@ -188,13 +215,38 @@ final class MoodleWorksheet extends Layout {
         : Match.of(member);
   }
 
+  /** Groups can share a name, but only the members of one group share a submission time. */
+  private Match matchSubmitters(List<Row> namesakes) {
+    Optional<Integer> column =
+        sheet
+            .column("Last modified (submission)")
+            .or(() -> timeColumns.size() > 1 ? timeColumns.stream().findFirst() : Optional.empty());
+    if (column.isEmpty()) {
+      return Match.of(namesakes);
+    }
+    Map<String, List<Row>> byTime =
+        namesakes.stream()
+            .filter(row -> !row.get(column.get()).equals(NEVER))
+            .collect(Collectors.groupingBy(row -> row.get(column.get())));
+    return switch (byTime.size()) {
+      case 0 ->
+          Match.of(namesakes)
+              .withDoubt("the worksheet shows no submission for this group; download it again");
+      case 1 -> Match.of(byTime.values().iterator().next());
+      default -> Match.none("several groups are named " + Sheet.quote(group(namesakes.getFirst())));
+    };
+  }
+
   /** Older versions download a group's files once per member, as GROUP-NAME_PARTICIPANT. */
   private boolean isMembersCopy(String fileName, Row student) {
     return Stream.of(names.of(student), withoutNumber(id(student)))
         .anyMatch(name -> fileName.equals(asFileName(group(student) + "-" + name)));
   }
 
-  /** In a group assignment, only a number that Moodle itself used for the group is safe. */
+  /**
+   * In a group assignment, only a number that Moodle itself used for the group is safe. Some
+   * versions take it for a participant's, so it must not be that of anyone outside the group.
+   */
   @Override
   Optional<String> feedbackName(Row student, StoredSubmission submission) {
     if (groupColumn.isEmpty()) {
@@ -207,6 +259,9 @@ final class MoodleWorksheet extends Layout {
         .filter(upload ->
             asFileName(upload.name()).equals(asFileName(group(student)))
                 || isMembersCopy(asFileName(upload.name()), student))
+        .filter(upload ->
+            participants.find(upload.number()).stream()
+                .allMatch(row -> group(row).equals(group(student))))
         .map(upload -> feedbackName(upload.name(), upload.number()));
   }
 

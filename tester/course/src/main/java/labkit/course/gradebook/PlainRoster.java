@@ -1,9 +1,12 @@
 package labkit.course.gradebook;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import labkit.course.gradebook.PersonName.Fit;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.intake.LmsUpload;
@@ -140,7 +143,19 @@ final class PlainRoster extends Layout {
   }
 
   @Override
-  byte[] toCsv() throws IOException {
-    return sheet.toOriginalFormat();
+  List<Integer> requiredColumns() {
+    List<Integer> columns = new ArrayList<>(idColumns);
+    columns.addAll(sheet.columns(IdIndex::isIdHeading));
+    columns.addAll(sheet.columns(RosterColumns.END_OF_LINE::equalsIgnoreCase));
+    // An LMS's export starts with the names and the username, in the instructor's language.
+    sheet.columns(heading -> ColumnHeading.parse(heading).isFromLms()).stream()
+        .findFirst()
+        .ifPresent(first -> IntStream.range(0, Math.min(first, 3)).forEach(columns::add));
+    return columns;
+  }
+
+  @Override
+  byte[] encode(List<Row> rows, Set<Integer> columns) throws IOException {
+    return sheet.toOriginalFormat(rows, columns);
   }
 }

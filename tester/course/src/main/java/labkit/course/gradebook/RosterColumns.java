@@ -27,7 +27,7 @@ final class RosterColumns {
       Pattern.compile("(?i)" + MAXIMUM).asMatchPredicate();
 
   /** Brightspace's last column, after which no other may follow. */
-  private static final String END_OF_LINE = "End-of-Line Indicator";
+  static final String END_OF_LINE = "End-of-Line Indicator";
 
   private final Sheet sheet;
   private final GradebookOptions options;
@@ -125,20 +125,47 @@ final class RosterColumns {
     return new GradeColumn(column, points, decimalSeparator(), doubts);
   }
 
-  /** From a row of maximums, the next column or the heading. Empty if the file says nothing. */
+  /** From a column or row of maximums, or the heading. Empty if the file says nothing. */
   private String statedMaximum(int column) {
-    Pattern ownMaximum =
-        Pattern.compile(
-            "(?iu)(?:%s[ -]+)?%s".formatted(Pattern.quote(sheet.heading(column)), MAXIMUM));
-    boolean isInNextColumn = ownMaximum.matcher(sheet.heading(column + 1)).matches();
+    Optional<Integer> maximums = maximumColumn(column);
     String inCells =
         sheet.body().stream()
-            .filter(row -> isInNextColumn || isMaximumRow(sheet, row))
-            .map(row -> row.get(isInNextColumn ? column + 1 : column))
+            .filter(row -> maximums.isPresent() || isMaximumRow(sheet, row))
+            .map(row -> row.get(maximums.orElse(column)))
             .filter(cell -> !cell.isEmpty())
             .distinct()
             .collect(Collectors.joining(" and "));
     return inCells.isEmpty() ? heading(column).scale() : inCells;
+  }
+
+  /**
+   * A sheet with several assignments puts each maximum either before its grades or after them. The
+   * first maximum shows which, since it can belong to the column on its left only if that may hold
+   * grades.
+   */
+  private Optional<Integer> maximumColumn(int column) {
+    String heading = sheet.heading(column);
+    Pattern own = Pattern.compile("(?iu)%s[ -]+%s".formatted(Pattern.quote(heading), MAXIMUM));
+    List<Integer> named = sheet.columns(own.asMatchPredicate());
+    List<Integer> unnamed = sheet.columns(IS_MAXIMUM);
+    if (!named.isEmpty() || unnamed.isEmpty()) {
+      return named.stream().findFirst();
+    }
+    if (unnamed.size() == 1 && heading.matches("(?i)grade|score|points|marks?")) {
+      return Optional.of(unnamed.getFirst());
+    }
+    int left = unnamed.getFirst() - 1;
+    boolean followsGrades = left == column || (left >= 0 && mayHoldGrades(left));
+    return Optional.of(followsGrades ? column + 1 : column - 1).filter(unnamed::contains);
+  }
+
+  private boolean mayHoldGrades(int column) {
+    String heading = sheet.heading(column);
+    List<String> cells = sheet.body().stream().map(row -> row.get(column)).toList();
+    return !IdIndex.isIdHeading(heading)
+        && !heading.equalsIgnoreCase(options.idColumn())
+        && (cells.stream().allMatch(String::isEmpty)
+            || cells.stream().anyMatch(cell -> GradeColumn.parse(cell).isPresent()));
   }
 
   /** Follows the sheet's own numbers. Excel uses semicolons where the comma is for decimals. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,6 @@ import org.apache.commons.lang3.StringUtils;
 /** A CSV file as an LMS or a spreadsheet saved it. Its cells can be changed in memory. */
 final class Sheet {
 
-  private static final int MAX_MEGABYTES = 10;
   private static final int MAX_ROWS = 100_000;
   private static final int MAX_CELLS = 3_000_000;
   private static final int MAX_ROWS_ABOVE_HEADER = 50;
@@ -61,7 +61,11 @@ final class Sheet {
 
     /** The cell's {@link Sheet#normalize normalized} text; empty if the row is too short. */
     String get(int column) {
-      return column < cells.size() ? normalize(cells.get(column)) : "";
+      return normalize(raw(column));
+    }
+
+    private String raw(int column) {
+      return column < cells.size() ? cells.get(column) : "";
     }
 
     void set(int column, String text) {
@@ -111,13 +115,10 @@ final class Sheet {
   // ---- Reading
 
   private byte[] readBytes() throws IOException {
-    if (!Files.isRegularFile(file)) {
-      throw error(Files.exists(file) ? "this is not a file" : "file not found");
+    if (Files.notExists(file)) {
+      throw error("file not found");
     }
-    if (Files.size(file) > MAX_MEGABYTES << 20) {
-      throw error("the file is larger than %d MB; export fewer columns".formatted(MAX_MEGABYTES));
-    }
-    return Files.readAllBytes(file);
+    return TextFile.readBytes(file);
   }
 
   private static CSVFormat.Builder format(char delimiter) {
@@ -214,40 +215,30 @@ final class Sheet {
   int addColumn(String heading) {
     int column = width();
     header.set(column, heading);
-    body().forEach(row -> row.set(column, ""));
+
     return column;
   }
 
   // ---- Writing
 
-  /** Every row, with the original's encoding and delimiter. */
-  byte[] toOriginalFormat() throws IOException {
-    String text = print(rows.stream().map(row -> row.cells).toList(), delimiter);
-    return text.getBytes(markedCharset.orElse(UTF_8));
+  /** These rows and columns below the header, with the original's encoding and delimiter. */
+  byte[] toOriginalFormat(List<Row> chosen, Collection<Integer> columns) throws IOException {
+    return print(chosen, columns, delimiter).getBytes(markedCharset.orElse(UTF_8));
   }
 
-  /** What Canvas and Moodle import: UTF-8, commas, the header first, and rows of equal length. */
-  byte[] toImportFormat() throws IOException {
-    List<Row> table = Stream.concat(Stream.of(header), body().stream()).toList();
-    int width = table.stream().mapToInt(Row::width).max().orElseThrow();
-    for (Row row : table) {
-      // Padding a truncated row would tell the LMS to erase the grades or comments that it lost.
-      if (row.cells.size() < width) {
-        throw error(
-            "row %d has fewer cells than the header; download the file again"
-                .formatted(row.number));
-      }
-    }
-    return print(table.stream().map(row -> row.cells.subList(0, width)).toList(), ',')
-        .getBytes(UTF_8);
+  /** The same in the format that Canvas and Moodle import: UTF-8 with commas. */
+  byte[] toImportFormat(List<Row> chosen, Collection<Integer> columns) throws IOException {
+    return print(chosen, columns, ',').getBytes(UTF_8);
   }
 
-  private String print(List<List<String>> table, char separator) throws IOException {
+  private String print(List<Row> chosen, Collection<Integer> columns, char separator)
+      throws IOException {
     StringBuilder text = new StringBuilder(markedCharset.isPresent() ? BYTE_ORDER_MARK : "");
     // Cells get quotes only where CSV needs them. By default, Brightspace's # would get them too.
     CSVFormat quoted = format(separator).setQuoteMode(QuoteMode.ALL).get();
     CSVFormat bare = format(separator).setQuote(null).get();
-    for (List<String> cells : table) {
+    for (Row row : Stream.concat(Stream.of(header), chosen.stream()).toList()) {
+      List<String> cells = columns.stream().map(row::raw).toList();
       for (int i = 0; i < cells.size(); i++) {
         boolean needsQuotes = StringUtils.containsAny(cells.get(i), separator, '"', '\r', '\n');
         (needsQuotes ? quoted : bare).print(cells.get(i), text, /* newRecord= */ i == 0);
