@@ -17,8 +17,10 @@ import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
+import labkit.grader.grades.UnreachablePoints;
 import org.apache.commons.io.function.IOFunction;
 
 /**
@@ -69,8 +71,16 @@ public final class ClassReport {
             replays,
             AuditGaps.find(all, testList),
             waiverNotes,
+            planProblems(all, testList),
             Copies.find(all, testList));
     new GraderFiles(resultsFolder).write(resultsFolder.resolve(NAME), render("report.ftlh", view));
+  }
+
+  /** None for a plan that this kit cannot score, such as one for another version's tests. */
+  private static List<String> planProblems(ClassResults all, TestList testList) throws IOException {
+    return PlanFile.tryRead(all.resultsFolder().resolve(PlanFile.NAME), testList)
+        .map(plan -> new UnreachablePoints(plan, testList).problems())
+        .orElse(List.of());
   }
 
   /** Renders the feedback pages that {@link #write} would store. */

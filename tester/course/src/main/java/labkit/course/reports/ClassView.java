@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import labkit.course.reports.FailureCause.Occurrence;
 import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -38,6 +40,7 @@ public final class ClassView {
   private final ReplayCommands replays;
   private final List<AuditGaps.Gap> auditGaps;
   private final List<String> waiverNotes;
+  private final List<String> planProblems;
   private final Map<String, SubmissionLink> linksById;
 
   ClassView(
@@ -46,7 +49,9 @@ public final class ClassView {
       ReplayCommands replays,
       List<AuditGaps.Gap> auditGaps,
       List<String> waiverNotes,
+      List<String> planProblems,
       List<Copies> copies) {
+    this.planProblems = planProblems;
     this.waiverNotes = waiverNotes;
     this.auditGaps = auditGaps;
     this.all = all;
@@ -119,6 +124,13 @@ public final class ClassView {
         .toList();
   }
 
+  /** Why a correct solution may be unable to earn some of the plan's points. */
+  public List<String> planProblems() {
+    return planProblems.stream()
+        .map(problem -> PlainText.sanitizeLine(problem, MAX_MESSAGE_LENGTH))
+        .toList();
+  }
+
   /** The submissions with points that were not audited, keyed by a sentence that says why. */
   public Map<String, List<SubmissionLink>> unaudited() {
     Map<String, List<SubmissionLink>> links = new LinkedHashMap<>();
@@ -156,6 +168,7 @@ public final class ClassView {
    *
    * @param violation the first invariant violation; empty if none was detected
    * @param replay the command that reproduces one of the failures
+   * @param replaysAnotherRun whether that is not the failure that is described
    */
   public record Bug(
       String violation,
@@ -164,6 +177,7 @@ public final class ClassView {
       List<String> tests,
       int runs,
       String replay,
+      boolean replaysAnotherRun,
       List<SubmissionLink> submissions) {}
 
   /** The students' bugs, starting with those that affect the most submissions. */
@@ -179,14 +193,15 @@ public final class ClassView {
 
   private Bug bug(FailureCause cause) {
     Occurrence example = cause.exampleForInstructor();
-    FailureGroup failure = example.failure();
+    Report report = Objects.requireNonNullElse(example.replayedReport(), example.report());
     return new Bug(
-        FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH),
-        FeedbackText.describeKind(failure.kind()),
-        PlainText.sanitizeLine(failure.reason(), MAX_MESSAGE_LENGTH),
+        FeedbackText.firstViolation(report.firstWrong(), MAX_MESSAGE_LENGTH),
+        FeedbackText.describeKind(example.failure().kind()),
+        PlainText.sanitizeLine(report.reason(), MAX_MESSAGE_LENGTH),
         cause.tests(),
         cause.failedRunCount(),
         replays.forInstructor(example),
+        example.replayedReport() == null,
         cause.submissions().stream().map(this::link).toList());
   }
 
@@ -349,9 +364,10 @@ public final class ClassView {
   // ---- Cost
 
   /**
-   * The CPU time that grading took. The minutes are per submission.
+   * The CPU time of the simulated runs, which is all that the results record. The minutes are per
+   * submission that was run; identical submissions share their runs, and count once.
    *
-   * @param slowest null if there are no results
+   * @param slowest null if nothing was run
    */
   public record Cost(
       int runs,
@@ -361,7 +377,11 @@ public final class ClassView {
       double slowestMinutes) {}
 
   public Cost cost() {
-    List<SubmissionResult> results = all.results();
+    Map<String, SubmissionResult> byHash = new LinkedHashMap<>();
+    all.results().stream()
+        .filter(result -> result.cost().runs() > 0)
+        .forEach(result -> byHash.putIfAbsent(result.submissionHash(), result));
+    Collection<SubmissionResult> results = byHash.values();
     if (results.isEmpty()) {
       return new Cost(0, 0, 0, null, 0);
     }

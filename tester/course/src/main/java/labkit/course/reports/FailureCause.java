@@ -17,6 +17,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import org.apache.commons.lang3.EnumUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Failures that share a cause, in one submission or across a class. */
 record FailureCause(List<Occurrence> occurrences) {
@@ -27,6 +28,8 @@ record FailureCause(List<Occurrence> occurrences) {
    * One way in which one submission failed one test.
    *
    * @param replayCommand empty if only a secret grading seed is known to cause the failure
+   * @param report describes the run of a public seed if possible, and otherwise the graded run
+   * @param replayedReport describes the run of the first command; null if that is not known
    * @param suspects the lines that the command suspects; empty if none are known
    */
   record Occurrence(
@@ -35,7 +38,14 @@ record FailureCause(List<Occurrence> occurrences) {
       FailureGroup failure,
       String replayCommand,
       String suspects,
-      Report report) {}
+      Report report,
+      @Nullable Report replayedReport) {
+
+    /** Whether the first command replays a run other than the one that the report describes. */
+    boolean replaysAnotherRun() {
+      return !report.equals(replayedReport);
+    }
+  }
 
   /**
    * Groups failures by their first invariant violation ({@link FailureGroup#firstWrong}), or by

@@ -151,6 +151,9 @@ final class FeedbackText {
         }
         report.noteLines().forEach(it -> lines.add("  " + PlainText.sanitizeLine(it, maxLength)));
         replayLine(test, failure, replays).ifPresent(lines::add);
+        if (!replays.replayedReport(test.name(), failure).equals(Optional.of(report))) {
+          lines.add("  That command replays a different run that fails in the same way.");
+        }
       }
       if (test.failures().size() > MAX_FAILURES_PER_TEST) {
         lines.add(
@@ -189,8 +192,8 @@ final class FeedbackText {
   }
 
   /** The first invariant violation, with a label unless it is certain; empty if there is none. */
-  static String firstViolation(FailureGroup failure, int maxLength) {
-    StoredViolation violation = StoredViolation.decode(failure.firstWrong());
+  static String firstViolation(String firstWrong, int maxLength) {
+    StoredViolation violation = StoredViolation.decode(firstWrong);
     return PlainText.sanitizeLine(
         violation.certainty() == Certainty.SURE ? violation.headline() : violation.title(),
         maxLength);
@@ -200,7 +203,7 @@ final class FeedbackText {
   static String cause(FailureGroup failure, int maxLength) {
     return failure.firstWrong().isBlank()
         ? PlainText.sanitizeLine(failure.reason(), maxLength)
-        : firstViolation(failure, maxLength);
+        : firstViolation(failure.firstWrong(), maxLength);
   }
 
   static String describeKind(String kind) {

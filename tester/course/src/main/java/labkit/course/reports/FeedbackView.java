@@ -153,6 +153,7 @@ public record FeedbackView(
    * @param runs how many runs failed because of the bug
    * @param replay the command that reproduces the failure; empty if it is known only for a secret
    *     seed
+   * @param replaysAnotherRun whether that command's run is not the one that is described
    */
   public record Bug(
       String part,
@@ -164,7 +165,8 @@ public record FeedbackView(
       String notes,
       List<String> tests,
       int runs,
-      String replay) {
+      String replay,
+      boolean replaysAnotherRun) {
 
     /** Stored results keep only a violation's headline, and not its kind. */
     public boolean mayBeBadLuck() {
@@ -230,7 +232,8 @@ public record FeedbackView(
         PlainText.sanitize(String.join("\n", report.noteLines()), MAX_MESSAGE_LENGTH),
         cause.tests(),
         cause.failedRunCount(),
-        example.replayCommand());
+        example.replayCommand(),
+        example.replaysAnotherRun());
   }
 
   /**

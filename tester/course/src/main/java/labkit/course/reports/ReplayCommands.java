@@ -79,7 +79,13 @@ final class ReplayCommands {
         String suspects = FeedbackText.suspects(test, failure, replays);
         failures.add(
             new Occurrence(
-                result, test, failure, commands, suspects, replays.reportOn(test.name(), failure)));
+                result,
+                test,
+                failure,
+                commands,
+                suspects,
+                replays.reportOn(test.name(), failure),
+                replays.replayedReport(test.name(), failure).orElse(null)));
       }
     }
     return failures.stream();

@@ -18,7 +18,7 @@
 <@page.seenIn bug/>
 <#if bug.replay?has_content>
 <p class="label">Reproduce it on your machine:</p>
-<pre class="command">${bug.replay}</pre>
+<@page.replay bug/>
 <#elseif view.areWithheld(bug.tests)>
 <p>Your handout does not include ${(bug.tests?size == 1)?then("this test", "these tests")}, so you cannot replay this failure.</p>
 <#elseif bug.mayBeBadLuck()>

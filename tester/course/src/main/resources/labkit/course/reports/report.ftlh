@@ -17,6 +17,15 @@
 <#macro links all><#list all as each><@link each/><#sep>, </#list></#macro>
 <#macro bar part whole><span class="bar"><i style="width:${(100 * part / whole)?round}%"></i></span></#macro>
 
+<#-- Links to submissions, folded unless there are only a few. The body is their label. -->
+<#macro foldedLinks all>
+<#if all?size lte 5>
+<p><#nested><@links all/></p>
+<#else>
+<details><summary><#nested>${all?size} submissions</summary><p><@links all/></p></details>
+</#if>
+</#macro>
+
 <#-- Shows the first few items and folds the rest. The body renders a slice and gets its offset. -->
 <#macro firstFew items visible noun>
 <#nested items[0..*visible], 0>
@@ -47,6 +56,13 @@
 <section id="attention">
 <h2>Needs your attention</h2>
 <div class="card">
+<#list view.planProblems()>
+<div class="concern" id="plan">
+<h3><span class="badge failed">Points that may be out of reach</span></h3>
+<#items as problem><p><bdi>${problem?cap_first}.</bdi></p>
+</#items>
+</div>
+</#list>
 <#list view.triage() as group>
 <#assign concern = concerns[group.concern.name()]>
 <div class="concern">
@@ -61,7 +77,7 @@
 </@firstFew>
 </div>
 <#else>
-<#if !view.unaudited()?has_content && !view.waiverNotes()?has_content>
+<#if !view.unaudited()?has_content && !view.waiverNotes()?has_content && !view.planProblems()?has_content>
 <p><#if summary.submissions == 0>There are no submissions.<#elseif view.copies()?has_content>Every submission was graded, but see <a href="#copies">identical code</a>.<#else>Nothing: every submission was graded and earned at least half of the points<#if view.decisions()?has_content>, apart from your decisions</#if>.</#if></p>
 </#if>
 </#list>
@@ -78,11 +94,7 @@
 <p class="faint">These points count. Check the notes about static fields in submissions.csv.</p>
 <#items as description, submissions>
 <p><bdi>${description?cap_first}.</bdi></p>
-<#if submissions?size lte 5>
-<p><@links submissions/></p>
-<#else>
-<details><summary>${submissions?size} submissions</summary><p><@links submissions/></p></details>
-</#if>
+<@foldedLinks submissions/>
 </#items>
 </div>
 </#list>
@@ -102,12 +114,8 @@
 <h3>${offset + bug?counter}. <bdi>${bug.violation?has_content?then(bug.violation, bug.reason)}</bdi></h3>
 <p class="faint"><#if bug.violation?has_content>Resulting failure: <bdi>${bug.reason}</bdi><#else>${bug.kind?cap_first}; no earlier violation was detected.</#if></p>
 <@page.seenIn bug/>
-<pre class="command">${bug.replay}</pre>
-<#if bug.submissions?size lte 5>
-<p><@links bug.submissions/></p>
-<#else>
-<details><summary>${bug.submissions?size} submissions</summary><p><@links bug.submissions/></p></details>
-</#if>
+<@page.replay bug/>
+<@foldedLinks bug.submissions/>
 </div>
 </article>
 </#list>
@@ -122,11 +130,7 @@
 <h2>Not implemented yet</h2>
 <div class="card" id="unimplemented">
 <#items as parts, submissions>
-<#if submissions?size lte 5>
-<p><b>${parts}</b>: <@links submissions/></p>
-<#else>
-<details><summary><b>${parts}</b>: ${submissions?size} submissions</summary><p><@links submissions/></p></details>
-</#if>
+<@foldedLinks submissions><b>${parts}</b>: </@foldedLinks>
 </#items>
 </div>
 </#list>
@@ -138,9 +142,9 @@
 <h2>Identical code</h2>
 <div class="card">
 <p class="faint">These packages are the same apart from comments and layout, which is expected within a group. No grade was changed.</p>
-<@firstFew view.copies() 8 "case"; slice>
+<@firstFew view.copies() 5 "case"; slice>
 <#list slice as each>
-<p><b>${each.packages?join(", ")}</b>, same as <#if each.kitSolution?has_content>the kit's solution in <code>${each.kitSolution}</code><#else>each other</#if>: <@links each.links/></p>
+<@foldedLinks each.links><b>${each.packages?join(", ")}</b>, same as <#if each.kitSolution?has_content>the kit's solution in <code>${each.kitSolution}</code><#else>each other</#if>: </@foldedLinks>
 </#list>
 </@firstFew>
 </div>
@@ -176,15 +180,17 @@
 </div>
 </section>
 
-<#list view.decisions()>
+<#if view.decisions()?has_content>
 <section id="decisions">
 <h2>Your decisions</h2>
-<ul class="card bullets">
-<#items as entry><li><@link entry.link/> <b>${entry.score}</b>: <bdi>${entry.reasons?first}</bdi></li>
-</#items>
-</ul>
-</section>
+<div class="card">
+<@firstFew view.decisions() 5 "decision"; slice>
+<#list slice as entry><p><@link entry.link/> <b>${entry.score}</b>: <bdi>${entry.reasons?first}</bdi></p>
 </#list>
+</@firstFew>
+</div>
+</section>
+</#if>
 
 <section id="submissions">
 <h2>Scores, lowest first</h2>
@@ -216,8 +222,9 @@
 <h2>Cost</h2>
 <#assign cost = view.cost()>
 <div class="card">
-<p>${page.count(cost.runs, "run")} took ${cost.cpuHours?string("0.00")} CPU hours, or ${cost.meanMinutes?string("0.0")} CPU minutes per submission.</p>
+<p>${page.count(cost.runs, "simulated run")} took ${cost.cpuHours?string("0.00")} CPU hours, or ${cost.meanMinutes?string("0.0")} CPU minutes for each distinct submission that was run.</p>
 <#if cost.slowest??><p>The most expensive was <@link cost.slowest/>, at ${cost.slowestMinutes?string("0.0")} CPU minutes.</p></#if>
+<p class="faint">Grading as a whole can take twice that, or more with few seeds: these figures leave out compiling, the audit and the search for replay commands.</p>
 </div>
 </section>
 </div>

@@ -57,6 +57,18 @@ class CopiesTest {
   }
 
   @Test
+  void theClassReportFoldsALongListOfCopies() throws IOException {
+    for (int i = 0; i < 6; i++) {
+      submitRaft("s" + i, TestArchives.bytes(RAFT));
+    }
+
+    ClassReport.write(out, testList, List.of());
+
+    assertThat(Files.readString(out.resolve(ClassReport.NAME)))
+        .containsSubsequence("id=\"copies\"", "6 submissions</summary>", "id=\"tests\"");
+  }
+
+  @Test
   void ignoresCommentsLayoutAndStarterCode() throws IOException {
     submitRaft("ada", RAFT.getBytes(UTF_8));
     submitRaft("bob", ("\uFEFF/* mine */" + RAFT.replace("; ", "; // é\r\n\t")).getBytes(UTF_16LE));

@@ -11,6 +11,7 @@ import labkit.ProjectLayout;
 import labkit.events.ViolationKind;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Isolation;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.ReplaysFile.Report;
@@ -82,6 +83,38 @@ class PageOrderTest {
           .containsSubsequence("S2 votes twice", "two leaders", "note: unread RPC", "SEED=7")
           .doesNotContain("S1 votes", "uspect lines");
     }
+  }
+
+  @Test
+  void theClassReportQuotesTheRunThatItsCommandReplays() throws IOException {
+    SubmissionResult result =
+        result("ada", List.of(part("3B", 4.5, "")), failed(BACKUP, 5, "S1 votes twice"));
+    result.write(out.resolve("ada"));
+    Replay replay = new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1");
+
+    assertThat(pagesWith(result, replay)).allMatch(page -> page.contains("a different run"));
+    assertThat(pagesWith(result, replay.withReport(new Report("S2 votes twice", "?", List.of()))))
+        .allMatch(page -> page.contains("S2 votes twice") && !page.contains("a different run"));
+  }
+
+  /** The class report's list of bugs, and the student's feedback. */
+  private List<String> pagesWith(SubmissionResult result, Replay replay) throws IOException {
+    new ReplaysFile(result.submissionHash(), List.of(replay)).write(out.resolve(result.id()));
+    String feedback = feedback(result);
+    String report = Files.readString(out.resolve(ClassReport.NAME));
+    return List.of(report.substring(report.indexOf("id=\"bugs\"")), feedback);
+  }
+
+  @Test
+  void theClassReportSaysWhyNobodyCanEarnAPart() throws IOException {
+    String plan =
+        "{'name': 'p', 'parts': [{'name': 'A', 'withFailures': 0.9, 'tests': [{'name': 'TestConcurrent4A', 'points': 2, 'floor': 1}]}]}";
+    Files.writeString(out.resolve(PlanFile.NAME), plan.replace('\'', '"'));
+    feedback(withScore("ada", 10));
+
+    assertThat(visibleText(Files.readString(out.resolve(ClassReport.NAME))))
+        .contains("even a correct solution earns nothing in A")
+        .doesNotContain("Nothing: every submission");
   }
 
   @Test

@@ -25,6 +25,11 @@ record PartCalculation(
   }
 
   List<String> explain(String part) {
+    if (possible <= floor) {
+      return List.of(
+          "No solution can earn points in %s, because its scored tests also pass if that part is skipped. Please tell the course staff."
+              .formatted(part));
+    }
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "You earned %s of %s points on this part's scored tests."

@@ -103,7 +103,19 @@ public record ReplaysFile(
     return withoutRevealed()
         .replayFor(test, failure)
         .map(Replay::report)
-        .orElse(new Report(failure.firstWrong(), failure.reason(), List.of()));
+        .orElse(gradedReport(failure));
+  }
+
+  /** What a failure's command prints; empty if that is not known. */
+  public Optional<Report> replayedReport(String test, FailureGroup failure) {
+    Optional<Replay> replay = replayFor(test, failure);
+    return replay.isEmpty() || replay.get().seed() == SeedSource.REVEALED
+        ? Optional.of(gradedReport(failure))
+        : replay.map(Replay::report);
+  }
+
+  private static Report gradedReport(FailureGroup failure) {
+    return new Report(failure.firstWrong(), failure.reason(), List.of());
   }
 
   public boolean wasSearched(NotedRuns noted) {

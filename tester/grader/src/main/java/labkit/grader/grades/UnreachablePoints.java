@@ -21,6 +21,10 @@ public record UnreachablePoints(Plan plan, TestList testList) {
   private static final String ANYONE = "";
 
   public List<String> warnings() {
+    return problems().stream().map("warning: "::concat).toList();
+  }
+
+  public List<String> problems() {
     // By part, so that each is reported only for its most general cause.
     Map<String, String> problems = new LinkedHashMap<>();
     for (String part : partsWithoutPoints(ANYONE, _ -> false)) {
@@ -50,7 +54,7 @@ public record UnreachablePoints(Plan plan, TestList testList) {
           "even a correct solution can run out of memory if 'heapMb' is below "
               + Plan.RunLimits.MIN_USEFUL_HEAP_MB);
     }
-    return all.stream().map("warning: under this plan, "::concat).toList();
+    return all.stream().map("under this plan, "::concat).toList();
   }
 
   private String cause(String part, Set<String> hopelessParts) {

@@ -39,6 +39,7 @@ class ClassReportTest {
         new ReplayCommands(all, TestList.read(CURRENT)),
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 
