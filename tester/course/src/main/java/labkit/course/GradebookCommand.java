@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "gradebook",
     description = {
-      "Writes the grades for your gradebook to import, and zips the feedback for upload.",
+      "Writes the grades to import into your gradebook, and zips the feedback.",
       "Both are written beside FILE. See docs/instructors/lms.md."
     },
     footer = "  build/grade gradebook grading/marks canvas.csv --column \"Lab 4\"",

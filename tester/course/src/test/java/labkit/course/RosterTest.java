@@ -193,6 +193,24 @@ class RosterTest {
   }
 
   @Test
+  void studentsWhoseFileNamesOnlyResembleCanvassAreNotMerged() throws IOException {
+    gradebook.grade(
+        export("class", Map.of("fall_2026_123456_ada.zip", 1, "fall_2026_123457_bob.zip", 9)));
+
+    assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
+  }
+
+  @Test
+  void aLinkToAStudentsFolderNeedsReview() throws IOException {
+    Path export = export("class", Map.of("ada.zip", 1));
+    Files.createSymbolicLink(export.resolve("bob"), export("late", Map.of("raft/Raft.java", 9)));
+
+    gradebook.grade(export);
+
+    assertThat(gradebook.points()).containsEntry("bob", Gradebook.IN_REVIEW);
+  }
+
+  @Test
   void deletingARowsResultsDoesNotUndoAResubmission() throws IOException {
     Path original = export("class", Map.of("ada.zip", 1));
     gradebook.grade(original);

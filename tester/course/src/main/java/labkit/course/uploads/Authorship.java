@@ -4,16 +4,19 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Ledger;
 import labkit.grader.submissions.Lms;
 import labkit.grader.submissions.UploadContents;
 import labkit.grader.submissions.UploadContents.Source;
+import labkit.grader.submissions.UploadHistory.Arrival;
 import org.apache.commons.lang3.StringUtils;
 
 /** Notices when an upload that no LMS vouches for may not be one student's. */
@@ -42,6 +45,39 @@ final class Authorship {
         .map(authors ->
             "%s may hold several students' work (%s); give each student a folder or archive of their own, or keep only the version that counts"
                 .formatted(upload.name(), Ledger.list(authors)));
+  }
+
+  /**
+   * Names such as {@code fall_2026_123456_ada.zip} look like Canvas's, which would make a whole
+   * class one student. The sign is a batch with the same file in archives named for different
+   * people.
+   */
+  static Optional<String> doubtAboutCanvasNames(List<Arrival> uploads) {
+    Map<List<String>, Map<String, String>> holdersByFile = new LinkedHashMap<>();
+    for (Arrival upload : uploads) {
+      String name = FileNames.lastPart(upload.contents().name());
+      String person =
+          CanvasFileName.parse(name)
+              .filter(_ -> upload.contents().timing().lms() == Lms.CANVAS)
+              .filter(parsed -> ArchiveFormat.ofName(parsed.file()).isSupported())
+              .map(parsed -> NameHints.personalPart(parsed.file()).replaceAll("\\d", ""))
+              .orElse("");
+      for (Source source : person.isEmpty() ? List.<Source>of() : upload.contents().sources()) {
+        holdersByFile
+            .computeIfAbsent(List.of(upload.batch(), source.path()), _ -> new TreeMap<>())
+            .put(person, name);
+      }
+    }
+    return holdersByFile.values().stream()
+        // One student may well attach two versions.
+        .filter(holders ->
+            holders.size() > 2
+                || (holders.size() > 1
+                    && holders.values().stream().allMatch(CanvasFileName::hasUnlikelyUser)))
+        .findFirst()
+        .map(holders ->
+            "%s are named like one student's uploads to Canvas, but may be several students'; rename each after its author, or keep only the version that counts"
+                .formatted(Ledger.list(List.copyOf(holders.values()))));
   }
 
   private static List<String> lmsIds(UploadContents upload) {

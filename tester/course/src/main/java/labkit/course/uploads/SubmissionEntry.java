@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import labkit.course.uploads.SubmissionContent.Kind;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.UploadContents;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.io.function.IOSupplier;
@@ -62,7 +63,8 @@ public record SubmissionEntry(
             content.addFolder(file, path.isEmpty() ? "" : path + "/");
           } else if (kind != Kind.FILE) {
             throw new SubmissionRejectedException(
-                "is a link or a special file; submit a folder or an archive");
+                UploadContents.UNREADABLE
+                    + "it is a link or a special file; replace it with a folder or an archive");
           } else if (path.isEmpty()) {
             ArchiveReader.read(name, () -> Files.newByteChannel(file), content, "");
           } else {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.files.Sha256;
 import labkit.grader.submissions.ChosenFiles;
@@ -116,8 +117,9 @@ public final class SubmissionReader {
     List<String> authors =
         submitter.isHosted()
             ? List.of()
-            : uploads.stream()
-                .flatMap(it -> Authorship.doubtAbout(it.contents()).stream())
+            : Stream.concat(
+                    uploads.stream().flatMap(it -> Authorship.doubtAbout(it.contents()).stream()),
+                    Authorship.doubtAboutCanvasNames(uploads).stream())
                 .toList();
     if (!authors.isEmpty()) {
       return authors;
