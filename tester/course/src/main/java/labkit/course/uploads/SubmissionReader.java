@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.files.Sha256;
 import labkit.grader.submissions.ChosenFiles;
@@ -20,7 +21,8 @@ import labkit.grader.submissions.UploadHistory.Arrival;
 
 /**
  * Turns all of a student's uploads into one submission. It is refused if it breaks a rule, and it
- * needs review if it is unclear whose files these are or which versions count.
+ * needs review if it is unclear whose files these are or which versions count, or if the grader
+ * could not read them.
  */
 public final class SubmissionReader {
 
@@ -72,14 +74,18 @@ public final class SubmissionReader {
         submitter.id(),
         submitter.name().name(),
         origin(),
-        files,
+        Submission.inMemory(files),
         refusals,
-        // On a hosted autograder, the student sees a refusal at once and can submit again.
-        !doubts.isEmpty() && !submitter.isHosted(),
+        needsReview(),
         notes,
         submitter.students(),
         uploadHash.hex(),
         /* supplied= */ new TreeMap<>());
+  }
+
+  /** On a hosted autograder, the student sees a refusal at once and can submit again. */
+  public boolean needsReview() {
+    return !doubts.isEmpty() && !submitter.isHosted();
   }
 
   public Map<String, Fate> fates() {
@@ -111,11 +117,16 @@ public final class SubmissionReader {
     List<String> authors =
         submitter.isHosted()
             ? List.of()
-            : uploads.stream()
-                .flatMap(it -> Authorship.doubtAbout(it.contents()).stream())
+            : Stream.concat(
+                    uploads.stream().flatMap(it -> Authorship.doubtAbout(it.contents()).stream()),
+                    Authorship.doubtAboutCanvasNames(uploads).stream())
                 .toList();
     if (!authors.isEmpty()) {
       return authors;
+    }
+    if (chosen.selection().selected().isEmpty()
+        && uploads.stream().anyMatch(it -> it.contents().isUnknown())) {
+      return chosen.refusals();
     }
     // A hosted autograder sees one attempt, and its notes reach the student at once.
     return chosen.conflict().or(() -> unused.doubt().filter(_ -> !submitter.isHosted())).stream()
