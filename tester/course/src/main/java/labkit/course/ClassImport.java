@@ -1,19 +1,21 @@
 package labkit.course;
 
-import labkit.files.FileTree;
-
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.course.intake.BatchReader;
 import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
+import labkit.files.FileTree;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.Submission;
 
 /**
@@ -30,6 +32,7 @@ record ClassImport(
     List<String> only,
     boolean writesReports) {
   private static final int MAX_LISTED_IDS = 10;
+  private static final int MIN_SUSPICIOUS_RESUBMISSIONS = 3;
 
   /**
    * @param settings with the plan and the seeds that apply in the folder
@@ -72,6 +75,9 @@ record ClassImport(
       new EditGuard(results).checkRows(ids);
     }
 
+    if (only.isEmpty()) {
+      requireMostGradesKept(project, batch, requested);
+    }
     EarlierGrading earlier =
         only.isEmpty()
             ? EarlierGrading.forAll(results, batch)
@@ -88,6 +94,26 @@ record ClassImport(
           source.folder, abbreviate(earlier.otherIds()), results.path());
     }
     return new Imported(settings, batch.rows(), chosen, unfinished, outdated);
+  }
+
+  /** The likeliest cause is the next assignment's export, with the last one's plan. */
+  private void requireMostGradesKept(ProjectLayout project, Batch batch, GradingSettings settings)
+      throws IOException {
+    ResultsFolder results = assignment.results();
+    List<String> graded =
+        results.storedResults().stream()
+            .filter(result -> result.status() == Status.GRADED)
+            .map(SubmissionResult::id)
+            .toList();
+    List<String> inBatch = graded.stream().filter(batch.owners()::containsKey).toList();
+    int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, graded.size() / 2 + 1);
+    if (inBatch.size() >= tooMany
+        && new BatchReader(source.folder, results.path(), settings.plan(), settings.labs())
+            .hasNewUploads(project, batch, inBatch, tooMany)) {
+      throw new UsageException(
+          "%s would replace most of the grades in %s, so it looks like another assignment; create one with build/grade plan NAME, or list the students who have resubmitted with --only"
+              .formatted(source.folder, results.path()));
+    }
   }
 
   static String abbreviate(List<String> ids) {

@@ -100,7 +100,8 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     submissions.requireUsable(results);
     results.requireSupportedFormats(/* includingJournals= */ true);
     for (String script : SCRIPTS) {
-      new GraderFiles(results.path()).requireUnedited(results.path().resolve(FOLDER).resolve(script));
+      new GraderFiles(results.path())
+          .requireUnedited(results.path().resolve(FOLDER).resolve(script));
     }
     GradingSettings requested = options.readSettings(project(), assignment, machine());
     Imported imported =

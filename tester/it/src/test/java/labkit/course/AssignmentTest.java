@@ -140,6 +140,21 @@ class AssignmentTest extends GradingTestBase {
   }
 
   @Test
+  void theNextAssignmentsExportIsRefusedUnlessItsStudentsAreNamed() throws Exception {
+    gradeLate("cy", CORRECT, 1);
+    Map<Path, String> before = gradeFiles();
+    for (String id : List.of("ada", "bob", "cy")) {
+      ScriptedUploads.write(submissions, id, BUGGY, 14);
+    }
+
+    assertThat(run().combined()).contains("looks like another assignment").endsWith("status 2");
+    assertThat(gradeFiles()).isEqualTo(before);
+
+    assertThat(run("--only=ada,bob,cy").status()).isZero();
+    assertThat(result("cy").points()).hasValue(0);
+  }
+
+  @Test
   void aResubmissionKeepsTheGradeAndTheSourcesThatItReplaces() throws Exception {
     String before = Files.readString(out.resolve("ada/result.json"));
 

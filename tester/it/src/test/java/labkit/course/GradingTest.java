@@ -178,7 +178,7 @@ class GradingTest extends GradingTestBase {
 
     Output replay = replay("wrong", 1, key);
     String shown = "SIM=1 SEED=\\d+ RUN=\"-run '\\^TestInitialElection3A\\$'\" raft1\\s*";
-    assertThat(replay.out()).matches("make SOLUTION=.*/wrong/src " + shown);
+    assertThat(replay.out()).matches("make SOLUTION=.*/wrong/src ISOLATION=none " + shown);
     String seed = replay.out().replaceFirst("(?s).*SEED=(\\d+).*", "$1");
     assertThat(Files.readString(feedback))
         .doesNotContain("SEED=" + seed)
@@ -217,7 +217,14 @@ class GradingTest extends GradingTestBase {
 
   private Output replay(String id, int seedIndex, String key) throws Exception {
     return grade(
-        "replay", out.toString(), id, "TestInitialElection3A", "" + seedIndex, "--key", key);
+        "replay",
+        out.toString(),
+        id,
+        "TestInitialElection3A",
+        "" + seedIndex,
+        "--command",
+        "--key",
+        key);
   }
 
   @Test

@@ -14,6 +14,7 @@ import labkit.course.results.ClassResults;
 import labkit.files.FileTree;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 
 /**
@@ -45,8 +46,8 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
         all.readPlan(testList).map(it -> it.submittedPackages(testList)).orElseGet(HashSet::new);
     Map<String, Map<String, Set<String>>> submissions = new LinkedHashMap<>();
     for (SubmissionResult result : all.results()) {
-      // If the upload was unreadable, any stored sources are an earlier attempt's.
-      if (!result.submissionHash().isEmpty()) {
+      // If the upload was unreadable or is still pending, the sources may be an earlier attempt's.
+      if (!result.submissionHash().isEmpty() && result.status() != Status.INCOMPLETE) {
         Path sources = new StoredCode(all.folder(result)).sources();
         submissions.put(result.id(), fingerprints.byPackage(sources, compared::contains));
       }

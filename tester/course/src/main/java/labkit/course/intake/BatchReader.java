@@ -63,15 +63,11 @@ public final class BatchReader {
     unmatchedWaivers.removeAll(roster.folders().keySet());
     unmatchedWaivers.removeAll(batch.owners().keySet());
     try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
-      Map<String, Submitter> byId = new HashMap<>();
-      Batches.submittersIn(export).forEach(submitter -> byId.put(submitter.id(), submitter));
+      Map<String, Submitter> byId = submittersById(export);
       Spool spool = new Spool();
       List<Submission> all = new ArrayList<>();
       for (String row : rows) {
-        Submitter submitter = byId.get(Objects.requireNonNull(batch.owners().get(row)).id());
-        if (submitter == null) {
-          throw new UsageException(source + " changed while it was being read; rerun the command");
-        }
+        Submitter submitter = submitterOf(row, batch, byId);
         Submission submission = readRow(row, submitter).withId(row).spooledTo(spool);
         onRowRead.run();
         all.add(
@@ -83,38 +79,43 @@ public final class BatchReader {
     }
   }
 
+  /** Whether at least this many of these rows have an upload that is new. Changes no file. */
+  public boolean hasNewUploads(ProjectLayout project, Batch batch, List<String> rows, int count)
+      throws IOException {
+    try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
+      Map<String, Submitter> byId = submittersById(export);
+      int needed = count;
+      for (int i = 0; needed > 0 && rows.size() - i >= needed; i++) {
+        List<Arrival> earlier =
+            JsonFile.tryRead(historyFile(resultsFolder, rows.get(i)), UploadHistory.class)
+                .map(UploadHistory::uploads)
+                .orElse(List.of());
+        boolean isNew =
+            submitterOf(rows.get(i), batch, byId).readUploads(packages).stream()
+                .anyMatch(it -> earlier.stream().noneMatch(old -> old.contents().isSameAs(it)));
+        needed -= isNew && !earlier.isEmpty() ? 1 : 0;
+      }
+      return needed == 0;
+    }
+  }
+
+  private static Map<String, Submitter> submittersById(SubmissionsFolder export) {
+    Map<String, Submitter> byId = new HashMap<>();
+    Batches.submittersIn(export).forEach(submitter -> byId.put(submitter.id(), submitter));
+    return byId;
+  }
+
+  private Submitter submitterOf(String row, Batch batch, Map<String, Submitter> byId) {
+    Submitter submitter = byId.get(Objects.requireNonNull(batch.owners().get(row)).id());
+    if (submitter == null) {
+      throw new UsageException(source + " changed while it was being read; rerun the command");
+    }
+    return submitter;
+  }
+
   /** What the instructor should know about the rows that have been read. */
   public List<String> messages() {
     return List.copyOf(messages);
-  }
-
-  /**
-   * The missing rows that have only ever been in other batches. There are none if this batch is
-   * new, because it may then be a fresh export that replaces the others.
-   */
-  public static List<String> rowsOfOtherBatches(
-      Path source, Path resultsFolder, Batch batch, List<String> missing) throws IOException {
-    String name = batchName(source);
-    List<String> others = new ArrayList<>();
-    for (String row : missing) {
-      List<String> batches = storedBatches(resultsFolder, row);
-      if (!batches.isEmpty() && !batches.contains(name)) {
-        others.add(row);
-      }
-    }
-    for (String row : batch.rows()) {
-      if (others.isEmpty() || storedBatches(resultsFolder, row).contains(name)) {
-        return others;
-      }
-    }
-    return List.of();
-  }
-
-  private static List<String> storedBatches(Path resultsFolder, String row) throws IOException {
-    return JsonFile.tryRead(historyFile(resultsFolder, row), UploadHistory.class).stream()
-        .flatMap(history -> history.uploads().stream())
-        .map(Arrival::batch)
-        .toList();
   }
 
   private static Path historyFile(Path resultsFolder, String row) {

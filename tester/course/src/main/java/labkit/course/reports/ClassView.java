@@ -21,7 +21,6 @@ import labkit.course.reports.FailureCause.Occurrence;
 import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
-import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -177,7 +176,6 @@ public final class ClassView {
       List<String> tests,
       int runs,
       String replay,
-      boolean replaysAnotherRun,
       List<SubmissionLink> submissions) {}
 
   /** The students' bugs, starting with those that affect the most submissions. */
@@ -193,15 +191,14 @@ public final class ClassView {
 
   private Bug bug(FailureCause cause) {
     Occurrence example = cause.exampleForInstructor();
-    Report report = Objects.requireNonNullElse(example.replayedReport(), example.report());
+
     return new Bug(
-        FeedbackText.firstViolation(report.firstWrong(), MAX_MESSAGE_LENGTH),
+        FeedbackText.firstViolation(example.failure().firstWrong(), MAX_MESSAGE_LENGTH),
         FeedbackText.describeKind(example.failure().kind()),
-        PlainText.sanitizeLine(report.reason(), MAX_MESSAGE_LENGTH),
+        PlainText.sanitizeLine(example.failure().reason(), MAX_MESSAGE_LENGTH),
         cause.tests(),
         cause.failedRunCount(),
         replays.forInstructor(example),
-        example.replayedReport() == null,
         cause.submissions().stream().map(this::link).toList());
   }
 

@@ -1,31 +1,25 @@
 package labkit.course.reports;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Adaptations;
 import labkit.command.ShellWord;
 import labkit.course.reports.FailureCause.Occurrence;
 import labkit.course.results.ClassResults;
-import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.NotedRuns;
 import labkit.grader.grades.PlainText;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
-import org.apache.commons.lang3.StringUtils;
 
 /** Supplies the commands that replay failures. */
 final class ReplayCommands {
@@ -33,17 +27,17 @@ final class ReplayCommands {
   private static final int MAX_COMMAND_LENGTH = 500;
 
   private final ClassResults classResults;
-  private final TestList testList;
+
   private final Set<String> withheld;
-  private final RaftSetting raftSetting;
+
   private final Map<String, ReplaysFile> replaysById = new HashMap<>();
 
   ReplayCommands(ClassResults classResults, TestList testList) throws IOException {
     this.classResults = classResults;
-    this.testList = testList;
+
     withheld =
         testList.withheldBy(Adaptations.read(classResults.resultsFolder().resolve(PlanFile.NAME)));
-    raftSetting = classResults.readPlan(testList).map(Plan::raftSetting).orElse(RaftSetting.OWN);
+
     for (SubmissionResult result : classResults.results()) {
       replaysById.put(result.id(), ReplaysFile.read(classResults.folder(result), result));
     }
@@ -100,36 +94,14 @@ final class ReplayCommands {
         .orElse("");
   }
 
-  /**
-   * The student's replay command, changed to use the stored copy of the submission. If the student
-   * has no such command, returns a grader command that needs the secret seed key.
-   */
+  /** The command that repeats the graded run in the sandbox. */
   String forInstructor(Occurrence occurrence) {
-    if (occurrence.replayCommand().isEmpty()) {
-      return "build/grade replay %s %s %s %d --key KEY"
-          .formatted(
-              shellQuote(classResults.resultsFolder().toString()),
-              shellQuote(occurrence.result().id()),
-              shellQuote(occurrence.test().name()),
-              occurrence.failure().run());
-    }
-    StoredCode code = new StoredCode(classResults.folder(occurrence.result()));
-    String kitRaft = " RAFT=" + shellQuote(code.kitRaft().toString());
-    boolean needsRaft =
-        ranOnKitRaft(code, occurrence.test()) && !occurrence.replayCommand().contains(" RAFT=");
-    String solution = shellQuote(code.sources().toString()) + (needsRaft ? kitRaft : "");
-    String prefix = Matcher.quoteReplacement("make SOLUTION=" + solution + " ");
-    return StringUtils.substringBefore(occurrence.replayCommand(), "\n")
-        .replace(" RAFT=lib/raft.jar", kitRaft) // only a handout has that jar
-        .replaceFirst("^make ", prefix);
-  }
-
-  /** Whether the test needs a Raft, and the student submitted none or the plan ignores theirs. */
-  private boolean ranOnKitRaft(StoredCode code, TestResult test) {
-    return Files.isDirectory(code.sources())
-        && (raftSetting == RaftSetting.GIVEN || !code.hasOwnRaft())
-        && testList.has(test.name())
-        && Plan.buildsOnRaft(testList.lab(test.name()));
+    return "build/grade replay %s %s %s %d"
+        .formatted(
+            shellQuote(classResults.resultsFolder().toString()),
+            shellQuote(occurrence.result().id()),
+            shellQuote(occurrence.test().name()),
+            occurrence.failure().run());
   }
 
   private static String shellQuote(String word) {

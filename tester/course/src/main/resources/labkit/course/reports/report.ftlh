@@ -114,7 +114,7 @@
 <h3>${offset + bug?counter}. <bdi>${bug.violation?has_content?then(bug.violation, bug.reason)}</bdi></h3>
 <p class="faint"><#if bug.violation?has_content>Resulting failure: <bdi>${bug.reason}</bdi><#else>${bug.kind?cap_first}; no earlier violation was detected.</#if></p>
 <@page.seenIn bug/>
-<@page.replay bug/>
+<pre class="command">${bug.replay}</pre>
 <@foldedLinks bug.submissions/>
 </div>
 </article>

@@ -86,15 +86,21 @@ class PageOrderTest {
   }
 
   @Test
-  void theClassReportQuotesTheRunThatItsCommandReplays() throws IOException {
+  void eachPageQuotesTheRunThatItsCommandReplays() throws IOException {
     SubmissionResult result =
         result("ada", List.of(part("3B", 4.5, "")), failed(BACKUP, 5, "S1 votes twice"));
     result.write(out.resolve("ada"));
     Replay replay = new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1");
 
-    assertThat(pagesWith(result, replay)).allMatch(page -> page.contains("a different run"));
-    assertThat(pagesWith(result, replay.withReport(new Report("S2 votes twice", "?", List.of()))))
-        .allMatch(page -> page.contains("S2 votes twice") && !page.contains("a different run"));
+    List<String> unknown = pagesWith(result, replay);
+    List<String> known =
+        pagesWith(result, replay.withReport(new Report("S2 votes twice", "?", List.of())));
+
+    assertThat(List.of(unknown.getFirst(), known.getFirst()))
+        .as("the instructor's command replays the graded run")
+        .allMatch(page -> page.contains("S1 votes twice") && !page.contains("a different run"));
+    assertThat(unknown.getLast()).contains("a different run");
+    assertThat(known.getLast()).contains("S2 votes twice").doesNotContain("a different run");
   }
 
   /** The class report's list of bugs, and the student's feedback. */

@@ -14,7 +14,6 @@ import labkit.course.results.ClassResults;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.SampleClass;
-import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,13 +141,11 @@ class ClassReportTest {
         .doesNotContain("bob", "build/grade", "ab12", "ke7");
   }
 
-  /** Stores a public replay command for one of Hal's tests, and returns the arguments to make. */
-  private String storeReplay(String test, String lab) throws IOException {
-    String arguments = " SIM=1 SEED=7 RUN=\"-run '^%s$'\" %s".formatted(test, lab);
-    Replay replay = new Replay(test, 17, ReplaysFile.SeedSource.PUBLIC, "make" + arguments);
+  private void storePublicReplay() throws IOException {
+    String command = "make SIM=1 SEED=7 RUN=\"-run '^TestRejoin3B$'\" raft1";
+    Replay replay = new Replay("TestRejoin3B", 17, ReplaysFile.SeedSource.PUBLIC, command);
     String files = SubmissionResult.read(out.resolve("hal")).submissionHash();
     new ReplaysFile(files, List.of(replay)).write(out.resolve("hal"));
-    return arguments;
   }
 
   /** The instructor's replay command for a submission's first failure. */
@@ -159,42 +156,12 @@ class ClassReportTest {
   }
 
   @Test
-  void showsAPublicSeedToStudentAndInstructor() throws IOException {
-    String arguments = storeReplay("TestRejoin3B", "raft1");
+  void theStudentGetsAPublicSeedAndTheInstructorTheSandbox() throws IOException {
+    storePublicReplay();
     assertThat(page("hal/feedback/index.html"))
         .contains("make SIM=1 SEED=7 RUN=&quot;-run &#39;^TestRejoin3B$&#39;&quot; raft1");
     assertThat(instructorReplay("hal"))
-        .as("the instructor runs the student's files")
-        .isEqualTo("make SOLUTION=" + out.resolve("hal/src") + arguments);
-  }
-
-  @Test
-  void instructorReplayDoesNotNeedAHandoutsRaft() throws IOException {
-    storeReplay("TestRejoin3B", "RAFT=lib/raft.jar raft1");
-
-    assertThat(instructorReplay("hal")).endsWith(" RAFT=src/main/java raft1");
-  }
-
-  @Test
-  void instructorReplayUsesTheKitsRaftIfTheGraderDid() throws IOException {
-    Path result = out.resolve("hal/result.json");
-    Files.writeString(result, Files.readString(result).replace("TestRejoin3B", "TestBasic4A"));
-    Files.createDirectories(out.resolve("hal/src/rsm"));
-    String arguments = storeReplay("TestBasic4A", "rsm1");
-    String solution = "make SOLUTION=" + out.resolve("hal/src");
-    assertThat(instructorReplay("hal")).isEqualTo(solution + " RAFT=src/main/java" + arguments);
-
-    Files.createDirectory(out.resolve("hal/src/raft"));
-    assertThat(instructorReplay("hal")).isEqualTo(solution + arguments);
-
-    Files.writeString(
-        out.resolve("plan.json"),
-        Samples.forTheseTests(
-            """
-            {"name": "given", "raft": "given", "parts": [
-              {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
-            """));
-    assertThat(instructorReplay("hal")).isEqualTo(solution + " RAFT=src/main/java" + arguments);
+        .isEqualTo("build/grade replay %s hal TestRejoin3B 17".formatted(out));
   }
 
   @Test
@@ -202,16 +169,14 @@ class ClassReportTest {
     String line =
         instructorReplay(SampleClass.QUOTES_ID).replaceFirst("^build/grade", "printf '%s|'");
     assertThat(GradeCommand.shell(Map.of(), "sh", "-c", line))
-        .isEqualTo(
-            "replay|%s|%s|TestRejoin3B|17|--key|KEY|status 0"
-                .formatted(out, SampleClass.QUOTES_ID));
+        .isEqualTo("replay|%s|%s|TestRejoin3B|17|status 0".formatted(out, SampleClass.QUOTES_ID));
   }
 
   @Test
   void picksAnExampleWhoseIdIsEasyToType() throws IOException {
     assertThat(view().bugs())
         .extracting(ClassView.Bug::replay)
-        .allMatch(line -> line.matches("[\\w/ .-]+ (ivy|bob|gus) Test\\w+ 17 --key KEY"));
+        .allMatch(line -> line.matches("[\\w/ .-]+ (ivy|bob|gus) Test\\w+  17"));
   }
 
   @Test
