@@ -124,7 +124,7 @@ public record UploadContents(
   }
 
   /** Whether this is the same upload in another export, which may disagree on its being late. */
-  boolean isSameAs(UploadContents other) {
+  public boolean isSameAs(UploadContents other) {
     boolean isSameAttachment =
         timing.attachment > 0 && timing.attachment == other.timing.attachment;
     return hash.equals(other.hash) && (isSameAttachment || name.equals(other.name));
