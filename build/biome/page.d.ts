@@ -5,7 +5,7 @@
 interface RunData {
   run: { test: string; seed: string; isSimulated: boolean; replay: string; asScript?: ReproScript };
   verdict: {
-    result: 'PASSED' | 'FAILED' | 'INTERRUPTED' | 'SKIPPED';
+    result: 'PASSED' | 'FAILED' | 'INTERRUPTED' | 'UNDECIDED' | 'SKIPPED';
     sentence: string;
     lines: { role: string; indent: number; text: string; source?: string }[];
     found: string[];
@@ -270,6 +270,9 @@ type FindElement = <Id extends string>(id: Id) => ElementById<Id>;
 
 /** The viewer, as the playground and the tests see it. */
 declare var page: typeof import('../../tester/viewer/src/main/resources/labkit/viewer/page/main.js').viewer;
+
+/** What a timeline's code file defines; see PageWriter.java. */
+declare var timelineCode: { id: string; data: string } | undefined;
 
 /** The playground, as the tests see it. */
 declare var play: object;

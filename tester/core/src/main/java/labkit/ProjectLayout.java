@@ -86,6 +86,12 @@ public record ProjectLayout(Path root) {
     return target().resolve("timeline");
   }
 
+  /** Where a timeline keeps the solution's code, so that the page itself is safe to post. */
+  public static Path codeFileOf(Path timeline) {
+    String name = String.valueOf(timeline.getFileName());
+    return timeline.resolveSibling(name.replaceFirst("\\.html?$", "") + ".code.js");
+  }
+
   /** Where the grader keeps its compiled tests and temporary files. */
   public Path graderTarget() {
     return target().resolve("grader");

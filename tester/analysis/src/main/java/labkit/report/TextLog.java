@@ -147,7 +147,7 @@ public final class TextLog {
       writeComment(out, "replay: " + summary.replayCommand());
     }
     writeComment(out, ResultText.sentence(timeline, summary));
-    for (String line : summary.report().text()) {
+    for (String line : summary.report().withoutCode().text()) {
       writeComment(out, "  " + line.stripTrailing());
     }
     for (String note : DroppedEvents.notes(recording.log())) {

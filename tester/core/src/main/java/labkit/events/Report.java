@@ -155,6 +155,11 @@ public record Report(List<Line> lines) {
     return map(it -> it.role == Role.MESSAGE ? it.withText("seed " + seed + ": " + it.text) : it);
   }
 
+  /** For the files that a student may post. A fact spells out the expressions on its line. */
+  public Report withoutCode() {
+    return without(Role.FACT).map(it -> new Line(it.role, it.indent, it.text, null, it.visibility));
+  }
+
   public Report onScreen() {
     return filter(line -> line.visibility != Visibility.FILES_ONLY);
   }

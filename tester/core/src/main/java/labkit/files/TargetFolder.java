@@ -40,7 +40,7 @@ public record TargetFolder(ProjectLayout project) {
 
   /** Timelines and traces hold compressed data, so runs record no checksums for them. */
   private static final Pattern NOT_EDITABLE =
-      Pattern.compile("-(\\d+|proof)\\.(html|trace\\.json\\.gz)$");
+      Pattern.compile("-(\\d+|proof)\\.(html|code\\.js|trace\\.json\\.gz)$");
 
   /** The files and folders in {@code target} that someone may have made or edited. */
   public List<Path> work() throws IOException {

@@ -3,9 +3,11 @@ package labkit.viewer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.ProjectLayout;
 import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import mutants.Patch;
@@ -190,7 +192,7 @@ class CodeViewTest extends BrowserTest {
 
     checkPictureShowsNoSolution();
     checkLinksFromOtherViews();
-    checkCopyWithoutCode();
+    checkSharing();
   }
 
   @Test
@@ -227,14 +229,27 @@ class CodeViewTest extends BrowserTest {
     assertThat(textOf("code-callers")).contains("Sent or started by");
   }
 
-  private void checkCopyWithoutCode() throws IOException {
+  private void checkSharing() throws IOException {
     assertThat(textOf("lines")).contains(") | ");
-    String copy = browser().text("page.code.pageWithoutCode()");
-    assertThat(copy).doesNotContain("KvServer");
-    browser().open(Files.writeString(folder.resolve("copy.html"), copy), WIDTH, HEIGHT);
+    Path shared = Files.createDirectories(folder.resolve("shared"));
+    Path page = Path.of(URI.create(text("location.href.split('#')[0]")));
+    Path posted = Files.copy(page, shared.resolve("my run.html"));
+    Path forTa = Files.writeString(shared.resolve("ta.html"), text("page.code.pageWithCode()"));
+
+    browser().open(posted, WIDTH, HEIGHT);
     assertThat(text("page.code.trace")).isEqualTo("undefined");
     assertThat(textOf("lines")).contains("suspect lines").doesNotContain(") | ");
-    assertThat(count("#show-code[hidden], #has-code[hidden]")).isEqualTo(2);
+    assertThat(textOf("code-file")).contains("my run.code.js is not in this page's folder");
+    assertThat(count("#show-code[hidden], #save-with-code[hidden]")).isEqualTo(2);
+
+    Files.writeString(ProjectLayout.codeFileOf(posted), "window.timelineCode = { id: 'old' };");
+    browser().open(posted, WIDTH, HEIGHT);
+    assertThat(textOf("code-file")).contains("from another run");
+
+    browser().open(forTa, WIDTH, HEIGHT);
+    assertThat(isHidden("show-code")).isFalse();
+    assertThat(textOf("lines")).contains(") | ");
+    assertThat(textOf("code-file")).contains("contains the source code");
   }
 
   @Test

@@ -33,14 +33,14 @@ import labkit.viewer.PageData.Operation;
 import shardkv.ShardConfig;
 
 /** Builds the {@link PageData} for a run's HTML timeline, which has a lane (row) per server. */
-record PageBuilder(Timeline timeline, PageCode code, PageServers servers, int maxEvents) {
+record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
 
-  PageBuilder(Timeline timeline, PageCode code) {
-    this(timeline, code, new PageServers(timeline), PageThinning.MAX_EVENTS);
+  PageBuilder(Timeline timeline) {
+    this(timeline, new PageServers(timeline), PageThinning.MAX_EVENTS);
   }
 
   static PageData build(Timeline timeline, RunSummary summary) {
-    return new PageBuilder(timeline, new PageCode(timeline.recording())).build(summary);
+    return new PageBuilder(timeline).build(summary);
   }
 
   PageData build(RunSummary summary) {
@@ -86,7 +86,6 @@ record PageBuilder(Timeline timeline, PageCode code, PageServers servers, int ma
         servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
         service.toData(rpcs, guilty),
         FieldData.of(recording.log().details().fieldHistory()),
-        code,
         thinning.notes(),
         similar.flatMap(other -> comparison(other, summary)).orElse(null));
   }

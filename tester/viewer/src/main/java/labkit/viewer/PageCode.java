@@ -3,17 +3,19 @@ package labkit.viewer;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.TypeAdapter;
-import com.google.gson.annotations.JsonAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.util.Optional;
 import labkit.events.RecordedRun;
+import labkit.events.Report;
 import labkit.timeline.CodeTrace;
 
-/** A run's {@link CodeTrace} as JSON. It is most of a page, so it is prepared in the background. */
-@JsonAdapter(PageCode.Adapter.class)
-public final class PageCode {
+/**
+ * Everything in a timeline that reveals the solution: its {@link CodeTrace}, and the report with
+ * the lines that it quotes. The trace is large, so it is prepared in the background.
+ */
+final class PageCode {
   private static final Gson GSON =
       new GsonBuilder()
           .disableHtmlEscaping()
@@ -30,17 +32,21 @@ public final class PageCode {
             () -> recording.log().details().attachment(CodeTrace.class).map(GSON::toJson));
   }
 
-  abstract static class WriteOnly<T> extends TypeAdapter<T> {
+  /** Empty if the page would gain nothing from it. */
+  Optional<String> toJson(Report report) {
+    Optional<String> trace = json.await();
+    if (trace.isEmpty() && report.equals(report.withoutCode())) {
+      return Optional.empty();
+    }
+    String lines = GSON.toJson(PageVerdict.linesOf(report));
+    return Optional.of(
+        "{\"lines\":" + lines + trace.map(it -> ",\"trace\":" + it).orElse("") + "}");
+  }
+
+  private abstract static class WriteOnly<T> extends TypeAdapter<T> {
     @Override
     public T read(JsonReader in) {
       throw new UnsupportedOperationException("only the page reads its data");
-    }
-  }
-
-  static final class Adapter extends WriteOnly<PageCode> {
-    @Override
-    public void write(JsonWriter out, PageCode code) throws IOException {
-      out.jsonValue(code.json.await().orElse(null));
     }
   }
 

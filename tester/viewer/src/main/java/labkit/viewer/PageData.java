@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code cluster} has
  * the servers' states and logs over time, {@code service} follows the operations through those
- * logs, {@code recorded} has the solution's own fields, {@code code} its source and steps, {@code
- * notes} say what was omitted, and {@code beside} is a run that is shown next to this one.
+ * logs, {@code recorded} has the solution's own fields, {@code notes} say what was omitted, and
+ * {@code beside} is a run that is shown next to this one. The solution's code is not here, but in
+ * {@link PageCode}.
  */
 public record PageData(
     Run run,
@@ -45,7 +46,6 @@ public record PageData(
     ClusterData cluster,
     ServiceData service,
     FieldData recorded,
-    PageCode code,
     List<String> notes,
     @Nullable Comparison beside) {
 

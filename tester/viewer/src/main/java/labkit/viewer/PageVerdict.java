@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.events.Event;
 import labkit.events.OneLine;
+import labkit.events.Report;
 import labkit.events.Report.Line;
 import labkit.events.ThreadSentence;
 import labkit.report.ResultText;
@@ -21,12 +22,7 @@ final class PageVerdict {
   private PageVerdict() {}
 
   static PageData.Verdict of(Timeline timeline, RunSummary summary) {
-    List<Line> lines =
-        summary
-            .report()
-            .limit(MAX_LINES)
-            .map(it -> it.withText(OneLine.of(it.text().stripTrailing(), MAX_LINE_LENGTH)))
-            .lines();
+    List<Line> lines = linesOf(summary.report().withoutCode());
     List<String> found = new ArrayList<>();
     RpcCounts.ifLimitExceeded(timeline)
         .ifPresent(counts -> {
@@ -40,6 +36,13 @@ final class PageVerdict {
     int failedLine = timeline.recording().log().details().failedScriptLine();
     return new PageData.Verdict(
         summary.result(), ResultText.sentence(timeline, summary), lines, found, failedLine);
+  }
+
+  static List<Line> linesOf(Report report) {
+    return report
+        .limit(MAX_LINES)
+        .map(it -> it.withText(OneLine.of(it.text().stripTrailing(), MAX_LINE_LENGTH)))
+        .lines();
   }
 
   private static String line(ThreadSentence sentence) {

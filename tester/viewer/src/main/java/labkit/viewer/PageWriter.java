@@ -5,25 +5,31 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.files.AtomicFile;
 import labkit.files.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a run's timeline as one HTML file that works offline in any browser.
+ * Writes a run's timeline as an HTML file that works offline in any browser. The solution's code
+ * goes in a second file beside it, which is a script because a local page can load nothing else.
  *
  * <p>The data is compressed and Base64-encoded, so no value from the run can be parsed as HTML. The
- * content security policy allows only the page's own script and style.
+ * content security policy allows no network access, and no inline script or style but the page's
+ * own.
  */
 final class PageWriter {
 
@@ -36,44 +42,92 @@ final class PageWriter {
   private static final String MAIN_MODULE = "main.js";
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
+  private static final Pattern RUN_DATA = Pattern.compile("gzip\\+base64\">([A-Za-z0-9+/=]+)<");
+  private static final Pattern CODE_DATA = Pattern.compile("data: '([A-Za-z0-9+/=]+)'");
+  private static final String CODE_FILE =
+      """
+      // Your solution's code, for the timeline that has the same name. Keep this file private.
+      window.timelineCode = { id: '%s', data: '%s' };
+      """;
 
   private static volatile @Nullable String linkedScript;
 
   private PageWriter() {}
 
-  /** Writes through a temporary file, so that other processes never see a partial page. */
+  /**
+   * A timeline's data, compressed and Base64-encoded.
+   *
+   * @param code a {@link PageCode}; empty if there is none
+   */
+  record Packed(String run, String code) {}
+
+  static Packed pack(PageData data, Supplier<Optional<String>> code) throws IOException {
+    String _ = script(); // first, because the code may not be ready yet
+    String run = compress(data.toJson());
+    Optional<String> json = code.get();
+    return new Packed(run, json.isEmpty() ? "" : compress(json.get()));
+  }
+
+  /** Writes a page that has no code. */
   static void write(Path file, PageData data) throws IOException {
+    write(file, pack(data, Optional::empty));
+  }
+
+  /** Writes through temporary files, so that other processes never see a partial page. */
+  static void write(Path file, Packed data) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
       throw new IOException("cannot write the timeline to " + file);
     }
     Files.createDirectories(folder);
-    AtomicFile.write(file, html(data));
+    String codeId = data.code.isEmpty() ? "" : hash(data.code);
+    if (!codeId.isEmpty()) {
+      AtomicFile.write(ProjectLayout.codeFileOf(file), CODE_FILE.formatted(codeId, data.code));
+    }
+    AtomicFile.write(file, html(data.run, codeId, /* origin= */ "", /* extraHtml= */ ""));
   }
 
-  static String html(PageData data) throws IOException {
-    String _ = script(); // first, because the data may still have to wait for its code
-    return html(compress(data.toJson()), "", "");
+  /** Reads only the data, whatever else the files contain. Empty if there is no such page. */
+  static Optional<Packed> read(Path file) throws IOException {
+    String code = find(CODE_DATA, ProjectLayout.codeFileOf(file)).orElse("");
+    return find(RUN_DATA, file).map(run -> new Packed(run, code));
+  }
+
+  private static Optional<String> find(Pattern data, Path file) throws IOException {
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return Optional.empty();
+    }
+    Matcher found = data.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+  }
+
+  /** A page that gets its runs from the server that it came from. */
+  static String servedHtml(String extraHtml) throws IOException {
+    return html(/* data= */ "", /* codeId= */ "", "'self'", extraHtml);
   }
 
   /** {@code origin} is an extra source for the security policy to allow; empty for none. */
-  static String html(String data, String origin, String extraHtml) throws IOException {
+  private static String html(String data, String codeId, String origin, String extraHtml)
+      throws IOException {
     StringBuilder styles = new StringBuilder();
     for (String name : STYLES) {
       styles.append(resource(name));
     }
     String style = styles.toString();
     String script = script();
+    // Browsers differ on whether one local file is 'self' to another.
+    String scripts = codeId.isEmpty() ? origin : "'self' file:";
     String policy =
         "default-src 'none'; base-uri 'none'; form-action 'none'; script-src '%s' %s; style-src '%s' %s; connect-src %s"
             .formatted(
-                hash(script), origin, hash(style), origin, origin.isEmpty() ? "'none'" : origin);
+                hash(script), scripts, hash(style), origin, origin.isEmpty() ? "'none'" : origin);
     Map<String, String> parts =
         Map.of(
             "policy", policy,
             "style", style,
             "script", script,
             "data", data,
+            "code-id", codeId,
             "extension", extraHtml);
     return PLACEHOLDER
         .matcher(resource("page/page.html"))

@@ -20,6 +20,6 @@ public final class PlaygroundPage {
 
   /** The page without a run's data, followed by the playground's own HTML. */
   public static String html(String playgroundHtml) throws IOException {
-    return PageWriter.html(/* data= */ "", /* origin= */ "'self'", playgroundHtml);
+    return PageWriter.servedHtml(playgroundHtml);
   }
 }

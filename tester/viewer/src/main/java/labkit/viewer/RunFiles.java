@@ -2,20 +2,15 @@ package labkit.viewer;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.files.AtomicFile;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
 import labkit.report.ReproScript;
@@ -32,7 +27,6 @@ public final class RunFiles {
 
   public static final Path FOLDER = ProjectLayout.CURRENT.timelines();
   private static final int MAX_NAME_LENGTH = 80;
-  private static final Pattern PAGE_DATA = Pattern.compile("gzip\\+base64\">([A-Za-z0-9+/=]+)<");
 
   private final RecordedRun recording;
   private final PageCode code;
@@ -55,23 +49,23 @@ public final class RunFiles {
   }
 
   public void writePage(RunSummary summary, Path file) throws IOException {
-    PageWriter.write(file, new PageBuilder(timeline, code).build(summary));
+    PageWriter.write(file, pack(PageBuilder.build(timeline, summary), summary));
+  }
+
+  private PageWriter.Packed pack(PageData data, RunSummary summary) throws IOException {
+    return PageWriter.pack(data, () -> code.toJson(summary.report()));
   }
 
   /**
-   * Copies a page that a sandbox has written. Only its data is kept, so that the copy runs no
-   * script but the kit's own. Returns false if there is no such page.
+   * Copies a page that a sandbox has written, and its code file. Only their data is kept, so that
+   * the copy runs no script but the kit's own. Returns false if there is no such page.
    */
   public static boolean copyUntrustedPage(Path from, Path to) throws IOException {
-    if (!Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)) {
-      return false;
+    Optional<PageWriter.Packed> data = PageWriter.read(from);
+    if (data.isPresent()) {
+      PageWriter.write(to, data.get());
     }
-    Matcher data = PAGE_DATA.matcher(Files.readString(from, StandardCharsets.ISO_8859_1));
-    boolean isPage = data.find();
-    if (isPage) {
-      AtomicFile.write(FileTree.withParents(to), PageWriter.html(data.group(1), "", ""));
-    }
-    return isPage;
+    return data.isPresent();
   }
 
   /** Names the files after the test and seed. The timeline also shows any similar passing run. */
@@ -100,11 +94,11 @@ public final class RunFiles {
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
     PageBuilder builder;
-    Background<String> html;
+    Background<PageWriter.Packed> packed;
     try {
-      builder = new PageBuilder(timeline, code);
+      builder = new PageBuilder(timeline);
       PageData data = builder.build(summary, similarRun, reproScript);
-      html = new Background<>(Failable.asSupplier(() -> PageWriter.html(data)));
+      packed = new Background<>(Failable.asSupplier(() -> pack(data, summary)));
     } finally { // the log matters all the more if there is no page
       List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
       try (Writer out = Files.newBufferedWriter(files.log())) {
@@ -119,7 +113,7 @@ public final class RunFiles {
       generated.record(script);
     }
     TraceEvents.write(files.trace(), timeline, builder.servers(), summary);
-    AtomicFile.write(page, html.await());
+    PageWriter.write(page, packed.await());
     return files;
   }
 }

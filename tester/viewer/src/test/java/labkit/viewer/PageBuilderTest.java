@@ -512,8 +512,7 @@ class PageBuilderTest {
   }
 
   private static PageData thinnedPage(Timeline timeline) {
-    PageCode code = new PageCode(timeline.recording());
-    return new PageBuilder(timeline, code, new PageServers(timeline), 10_000)
+    return new PageBuilder(timeline, new PageServers(timeline), 10_000)
         .build(SyntheticRun.failed("wrong"));
   }
 }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -24,6 +28,7 @@ import labkit.events.MessageDetail;
 import labkit.events.RecordedRun;
 import labkit.events.Report;
 import labkit.script.ScriptCommand;
+import labkit.timeline.CodeTrace;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
@@ -82,6 +87,68 @@ class RunFilesTest {
     Path page = folder.resolve("other").resolve("my.html");
     RunFiles.WrittenFiles files = write(folder, Optional.of(page));
     assertThat(files.page()).isEqualTo(page).isNotEmptyFile();
+  }
+
+  @Test
+  void onlyTheCodeFileHasTheSolution() throws IOException {
+    Path page = writeWithCode(folder).page();
+
+    assertThat(unpacked(page)).contains("Raft.java:3").doesNotContain("canary");
+    assertThat(folder.resolve("TestSomething-17.log")).content().doesNotContain("canaryLine");
+    assertThat(unpacked(folder.resolve("TestSomething-17.code.js")))
+        .contains("canaryFile", "canaryLine", "canaryFact");
+  }
+
+  @Test
+  void aCopyFromASandboxKeepsTheDataOfBothFilesAndNoScript() throws IOException {
+    Path page = writeWithCode(folder.resolve("sandbox")).page();
+    Path code = page.resolveSibling("TestSomething-17.code.js");
+    Files.writeString(code, "alert(1);" + Files.readString(code));
+
+    assertThat(RunFiles.copyUntrustedPage(page, folder.resolve("ada.html"))).isTrue();
+
+    assertThat(folder.resolve("ada.html")).hasSameTextualContentAs(page);
+    assertThat(folder.resolve("ada.code.js")).content().doesNotContain("alert(");
+    assertThat(unpacked(folder.resolve("ada.code.js"))).isEqualTo(unpacked(code));
+  }
+
+  private RunFiles.WrittenFiles writeWithCode(Path target) throws IOException {
+    CodeTrace trace =
+        new CodeTrace(
+            List.of(new CodeTrace.SourceFile("raft/Raft.java", "class canaryFile {}")),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            0,
+            0,
+            true);
+    recording.log().details().attach(CodeTrace.class, () -> Optional.of(trace));
+    Report.Line suspect =
+        new Report.Line(
+            Report.Role.SUSPECT, 0, "Raft.java:3", "canaryLine();", Report.Visibility.ALWAYS);
+    summary =
+        summary.plus(new Report(List.of(suspect)).plus(Report.Role.FACT, 0, "canaryFact() = 1"));
+    return write(target, Optional.empty());
+  }
+
+  /** A file's text, followed by all the data that is compressed in it. */
+  private static String unpacked(Path file) throws IOException {
+    String text = Files.readString(file);
+    StringBuilder data = new StringBuilder(file.toString().endsWith(".html") ? text : "");
+    for (MatchResult gzip : Pattern.compile("H4sI[\\w+/=]+").matcher(text).results().toList()) {
+      byte[] bytes = Base64.getDecoder().decode(gzip.group());
+      try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+        data.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    return data.toString();
   }
 
   @Test

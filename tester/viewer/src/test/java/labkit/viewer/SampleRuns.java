@@ -36,8 +36,7 @@ final class SampleRuns {
   static PageData withPassingRun(SyntheticRun failing, SyntheticRun passing) {
     Optional<SimilarRun> similar = Optional.of(new SimilarRun(passing.recording(), "passes"));
     Timeline timeline = failing.timeline();
-    return new PageBuilder(timeline, new PageCode(timeline.recording()))
-        .build(SyntheticRun.failed("wrong"), similar, Optional.empty());
+    return new PageBuilder(timeline).build(SyntheticRun.failed("wrong"), similar, Optional.empty());
   }
 
   /** An isolated leader serves a Get locally, after a new leader has changed the value. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.execution.Failure;
@@ -78,7 +79,11 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
       GeneratedFolder generated = GeneratedFolder.open(folder);
       String name = TestList.methodName(failure.key().test()) + ".html";
       Path page = generated.writableName(folder.resolve(name));
-      return generated.tryWrite(page, Files.readAllBytes(cached)) ? page : cached;
+      Path code = ProjectLayout.codeFileOf(cached);
+      boolean isCodeInPlace =
+          Files.notExists(code)
+              || generated.tryWrite(ProjectLayout.codeFileOf(page), Files.readAllBytes(code));
+      return isCodeInPlace && generated.tryWrite(page, Files.readAllBytes(cached)) ? page : cached;
     } catch (IOException _) {
       return cached;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.files.CacheFolder;
 import labkit.grader.SubmissionRunner;
 import labkit.grader.grades.Isolation;
@@ -217,7 +218,9 @@ final class RunCache implements AutoCloseable {
 
   /** Empty if there is no timeline. */
   String timelineChecksum(StoredRun failure) {
-    return CacheFolder.read(timelineFile(failure)).map(ShortHash::of).orElse("");
+    Path page = timelineFile(failure);
+    String code = CacheFolder.read(ProjectLayout.codeFileOf(page)).orElse("");
+    return CacheFolder.read(page).map(html -> ShortHash.of(html + code)).orElse("");
   }
 
   // ---- Race detection

@@ -35,7 +35,7 @@ import { startStories } from './views/story.js';
 import { fillKeyPicker } from './views/cluster/replica-values.js';
 import { invalidateStoryboard, storyboardSvg } from './views/cluster/storyboard.js';
 import { fillCode, linksAt, startCode } from './views/code/code.js';
-import { pageWithoutCode } from './views/code/sharing.js';
+import { pageWithCode } from './views/code/sharing.js';
 import { fillDifference } from './views/timeline/beside.js';
 import { choose } from './views/timeline/details.js';
 import { invalidateOverview } from './views/timeline/overview.js';
@@ -153,7 +153,7 @@ export const viewer = {
   },
   goToStep,
   get code() {
-    return { trace, place: codePlace, linksAt, pageWithoutCode };
+    return { trace, place: codePlace, linksAt, pageWithCode };
   },
   get followed() {
     return followed;

@@ -1,6 +1,7 @@
 // The run: the data from PageData.java.
 
 import { element } from '../lib/dom.js';
+import { codeFile, findCode } from './code-file.js';
 
 /**
  * The run on display. Unlike `data`, it never refers to the passing run that is compared with it.
@@ -27,19 +28,21 @@ export function livesOf({ groups }, group) {
 export const isDuring = ({ fromMicros, toMicros = Infinity }, micros) =>
   fromMicros <= micros && micros < toMicros;
 
+/** Adds the solution's code to the run, if it can be found. */
 export async function readData() {
-  const bytes = decodeBase64(element('data').textContent.trim());
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(stream).json();
+  const [run] = await Promise.all([unpack(element('data').textContent), findCode()]);
+  if (codeFile.data) {
+    const { trace, lines } = await unpack(codeFile.data);
+    run.code = trace;
+    run.verdict.lines = lines;
+  }
+  return run;
 }
 
-/** The reverse of readData. */
-export async function encodeData(run) {
-  const stream = new Blob([JSON.stringify(run)])
-    .stream()
-    .pipeThrough(new CompressionStream('gzip'));
-  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  return btoa(Array.from(bytes, (it) => String.fromCharCode(it)).join(''));
+function unpack(text) {
+  const bytes = decodeBase64(text.trim());
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+  return new Response(stream).json();
 }
 
 function decodeBase64(text) {

@@ -7,7 +7,7 @@ import { findingOf } from '../data/service.js';
 import { playground } from '../state/mode.js';
 import { withLinks } from './code/mentions.js';
 
-const BADGES = { PASSED: 'passed', FAILED: 'failed', INTERRUPTED: 'warning', SKIPPED: 'warning' };
+const BADGES = { PASSED: 'passed', FAILED: 'failed' };
 
 export function fillHeader() {
   const { run, verdict, notes, cluster } = mainRun;
@@ -17,7 +17,7 @@ export function fillHeader() {
   }
   const isEmpty = verdict.result === 'PASSED' && hasDoneNothing();
   element('result').textContent = isEmpty ? 'nothing run yet' : verdict.result.toLowerCase();
-  element('result').className = classes('badge', !isEmpty && BADGES[verdict.result]);
+  element('result').className = classes('badge', !isEmpty && (BADGES[verdict.result] ?? 'warning'));
   element('question').textContent = element('question').title = oneLine(
     cluster.script?.question ?? '',
   );

@@ -13,7 +13,6 @@ import {
   siteOfStep,
   trace,
 } from '../../data/code.js';
-import { mainRun } from '../../data/run.js';
 import { linesAround } from '../../data/lines.js';
 import { codePlace, placeOfStart } from '../../state/place.js';
 import { moveWithin, visit } from '../../state/trail.js';
@@ -21,7 +20,7 @@ import { placeOfAbsence } from './absences.js';
 import { evidenceParts } from './evidence.js';
 import { statePane, toggleRow } from './fields.js';
 import { fileAndLine, isAcrossRestart, methodTitle, whereAndWhen } from './links.js';
-import { saveWithoutCode } from './sharing.js';
+import { fillSharing, saveWithCode } from './sharing.js';
 import { argumentChips, linksInSource, sourceRows } from './source.js';
 
 let drawnPlace;
@@ -102,14 +101,13 @@ export function startCode() {
   for (const id of Object.keys(MOVES)) element(id).onclick = () => moveBy(id);
   element('code-methods').onchange = () =>
     visitNearest((step) => methodOfStep(step).name === element('code-methods').value);
-  element('save-without-code').onclick = saveWithoutCode;
+  element('save-with-code').onclick = saveWithCode;
 }
 
 export function fillCode() {
-  for (const id of ['show-code', 'has-code', 'go-to-code']) element(id).hidden = !trace;
+  for (const id of ['show-code', 'go-to-code']) element(id).hidden = !trace;
+  fillSharing();
   if (!trace) return;
-  // The warning is for whoever shares a failure, so it goes in the banner if there is one.
-  element(mainRun.verdict.result === 'PASSED' ? 'code-hint' : 'run').append(element('has-code'));
   const names = [...new Set(trace.steps.map((_, step) => methodOfStep(step).name))].sort();
   patch(
     element('code-methods'),

@@ -1,19 +1,35 @@
-// Saves a copy of the page that has none of the solution, for posting on a forum.
+// Says where the solution's code is, and saves it together with the page, for a TA.
 
-import { download } from '../../lib/dom.js';
-import { encodeData, readData } from '../../data/run.js';
+import { download, element } from '../../lib/dom.js';
+import { trace } from '../../data/code.js';
+import { codeFile } from '../../data/code-file.js';
+import { mainRun } from '../../data/run.js';
 
-/** Taken before anything is drawn, since what is drawn includes the source. */
+/** Taken before anything is drawn. */
 const blankPage = /** @type {HTMLElement} */ (document.documentElement.cloneNode(true));
 
-export async function pageWithoutCode() {
-  const run = await readData();
-  run.code = undefined;
-  for (const line of run.verdict.lines) line.source = undefined;
-  blankPage.querySelector('#data').textContent = await encodeData(run);
+export function fillSharing() {
+  const { state, name } = codeFile;
+  element('has-code').hidden = state === 'NONE';
+  element('save-with-code').hidden = state !== 'LOADED';
+  element('code-file').textContent = {
+    NONE: '',
+    EMBEDDED: 'This copy contains the source code, so keep it private.',
+    LOADED: 'The HTML file omits your code.',
+    MISSING: `No code: ${name} is not in this page's folder.`,
+    OTHER_RUN: `No code: ${name} is from another run.`,
+  }[state];
+  // A run that has passed may have no banner.
+  if (mainRun.verdict.result !== 'PASSED') element('run').append(element('has-code'));
+  else if (trace) element('code-hint').append(element('has-code'));
+  else element('question').after(element('has-code'));
+}
+
+export function pageWithCode() {
+  blankPage.querySelector('#code-data').textContent = codeFile.data;
   return '<!doctype html>\n' + blankPage.outerHTML;
 }
 
-export async function saveWithoutCode() {
-  download(await pageWithoutCode(), 'text/html', 'timeline-without-code.html');
+export function saveWithCode() {
+  download(pageWithCode(), 'text/html', codeFile.name.replace(/\.code\.js$/, '-with-code.html'));
 }

@@ -1,0 +1,40 @@
+// Finds the solution's code, which PageWriter.java keeps in a second file beside the page.
+
+import { element } from '../lib/dom.js';
+
+/**
+ * The state is NONE if the run has no code, and EMBEDDED in a page that was saved with its code.
+ *
+ * @type {{state: 'NONE' | 'EMBEDDED' | 'LOADED' | 'MISSING' | 'OTHER_RUN', name?: string, data?: string}}
+ */
+export let codeFile = { state: 'NONE' };
+
+export async function findCode() {
+  const { textContent, dataset } = element('code-data');
+  if (textContent !== '') codeFile = { state: 'EMBEDDED', data: textContent };
+  else if (dataset.id !== '') codeFile = await loadCodeFile(dataset.id);
+}
+
+/** @returns {Promise<typeof codeFile>} */
+async function loadCodeFile(id) {
+  const page = location.pathname.split('/').at(-1);
+  const path = page.replace(/\.html?$/, '') + '.code.js';
+  const script = Object.assign(document.createElement('script'), { src: './' + path });
+  await new Promise((resolve) => {
+    script.onload = script.onerror = resolve;
+    document.head.append(script);
+  });
+  const [name, found] = [readable(path), window.timelineCode];
+  if (found === undefined) return { state: 'MISSING', name };
+  return found.id === id
+    ? { state: 'LOADED', name, data: found.data }
+    : { state: 'OTHER_RUN', name };
+}
+
+function readable(path) {
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    return path; // it has a bare percent sign
+  }
+}
