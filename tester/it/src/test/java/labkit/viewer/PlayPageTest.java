@@ -250,6 +250,22 @@ class PlayPageTest extends BrowserTest {
     assertThat(browser().problems()).isEmpty();
   }
 
+  @Test
+  void openingAScriptNamesItAndGoingBackDoesNot() {
+    String name = element("name") + ".value";
+    runScript("elect S2 # mine");
+    browser().evaluate(name + " = 'first'");
+
+    openScript("label === 'figure-8'");
+    awaitRun();
+    assertThat(text(name)).isEqualTo("figure-8");
+
+    click("undo");
+    awaitRun();
+    assertThat(script()).isEqualTo("elect S2 # mine");
+    assertThat(text(name)).isEmpty();
+  }
+
   private static void openScript(String condition) {
     browser()
         .evaluate(

@@ -208,12 +208,14 @@ final class PlaygroundServer implements AutoCloseable {
         : error(BAD_REQUEST, "The request must include a version number.");
   }
 
-  /** Each tab sends back the ETag of its last save, so that it cannot overwrite another tab's. */
+  /**
+   * Each tab sends back the ETag of the script that it opened or saved, and may replace only that.
+   */
   private Reply save(HttpExchange request, String script) {
     Optional<String> etag =
         Optional.ofNullable(request.getRequestHeaders().getFirst("If-Match"))
             .map(tag -> StringUtils.substringBetween(tag, "\""));
-    SaveResult result = scripts.save(query(request), script, etag);
+    SaveResult result = scripts.save(query(request), script, etag, drafts);
     result.revision().ifPresent(tag -> request.getResponseHeaders().set("ETag", '"' + tag + '"'));
     return json(result.message());
   }

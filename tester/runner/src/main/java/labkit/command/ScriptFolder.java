@@ -21,6 +21,7 @@ import labkit.files.Sha256;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
+import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
 
 /** A lab's scripts (fault scenarios), which the {@link Playground} lists and saves. Thread-safe. */
@@ -52,6 +53,7 @@ final class ScriptFolder {
    * What the playground offers for a lab.
    *
    * @param lab such as {@code raft1}
+   * @param revisions by file name, what to pass to {@link #save} to replace that script
    * @param problems an error message for each script or folder that could not be read
    * @param forms the syntax of each kind of script line, mapped to an example
    * @param first the text of the script with which the playground opens; empty for its default
@@ -59,6 +61,7 @@ final class ScriptFolder {
   record Catalog(
       String lab,
       List<ScriptFile> scripts,
+      Map<String, String> revisions,
       List<String> problems,
       Map<String, String> forms,
       String first) {}
@@ -76,7 +79,9 @@ final class ScriptFolder {
         problems.add(String.valueOf(e.getMessage()));
       }
     }
-    return new Catalog(lab, scripts, problems, forms, initialScript);
+    Map<String, String> revisions = new LinkedHashMap<>();
+    scripts.forEach(script -> revisions.put(script.name(), revisionOf(script.text())));
+    return new Catalog(lab, scripts, revisions, problems, forms, initialScript);
   }
 
   private List<Path> scriptFiles(List<String> problems) {
@@ -105,12 +110,14 @@ final class ScriptFolder {
   }
 
   /**
-   * Saves a script, unless that would overwrite text that the caller has not seen.
+   * Saves a script, unless that would overwrite text that the caller has not seen. If the new text
+   * does not just extend the old one, the old one becomes a draft.
    *
    * @param knownRevision the only revision that may be replaced; if empty, the revision that was
    *     last saved under this name
    */
-  synchronized SaveResult save(String requestedName, String text, Optional<String> knownRevision) {
+  synchronized SaveResult save(
+      String requestedName, String text, Optional<String> knownRevision, Drafts drafts) {
     String name = Strings.CS.removeEnd(requestedName, ScriptFile.EXTENSION);
     if (!NAME.matcher(name).matches()) {
       return SaveResult.refused(
@@ -122,14 +129,18 @@ final class ScriptFolder {
           "%s is a reserved name on Windows. Choose another name.".formatted(name));
     }
     Path file = folder.resolve(name + ScriptFile.EXTENSION);
-    String revision = revisionOf(text.getBytes(UTF_8));
+    String revision = revisionOf(text);
     String known = knownRevision.orElse(lastSaved.getOrDefault(name, ""));
     try {
-      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-          && !hasRevision(file, known)
-          && !hasRevision(file, revision)) {
-        String conflict = known.isEmpty() ? "already exists" : "has changed since you saved it";
+      Optional<String> old =
+          textOf(file).filter(it -> it.equals(text) || revisionOf(it).equals(known));
+      if (old.isEmpty() && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        String conflict =
+            known.isEmpty() ? "already exists" : "has changed since you opened or saved it";
         return SaveResult.refused("%s %s. Choose another name.".formatted(file, conflict));
+      }
+      if (old.isPresent() && !text.startsWith(old.get())) {
+        drafts.store(new Drafts.Draft(StringUtils.left(revisionOf(old.get()), 16), old.get()));
       }
       Files.createDirectories(folder);
       AtomicFile.write(file, text);
@@ -144,13 +155,18 @@ final class ScriptFolder {
         Optional.of(revision));
   }
 
-  private static boolean hasRevision(Path file, String revision) throws IOException {
-    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-        && Files.size(file) <= ScriptFile.MAX_BYTES
-        && revisionOf(Files.readAllBytes(file)).equals(revision);
+  /** Empty if the file is missing, a link, or not a readable script. */
+  private static Optional<String> textOf(Path file) {
+    try {
+      return Files.isSymbolicLink(file)
+          ? Optional.empty()
+          : Optional.of(ScriptFile.of(file).text());
+    } catch (ScriptException _) {
+      return Optional.empty();
+    }
   }
 
-  private static String revisionOf(byte[] contents) {
-    return HexFormat.of().formatHex(Sha256.newDigest().digest(contents));
+  private static String revisionOf(String text) {
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)));
   }
 }

@@ -171,6 +171,17 @@ class PlaygroundServerTest {
   }
 
   @Test
+  void anOpenedScriptCanBeSavedAndItsOldTextBecomesADraft() throws IOException {
+    Path mine = Files.writeString(scripts.resolve("mine.play"), "heal\r\n");
+    String revision = StringUtils.substringBetween(request("lesson"), "{\"mine.play\":", "}");
+
+    saveIfMatch(String.valueOf(revision), "wait 1");
+
+    assertThat(mine).hasContent("wait 1");
+    assertThat(request("drafts")).contains("heal");
+  }
+
+  @Test
   void aTabDoesNotOverwriteAnotherTab() throws IOException {
     String first = etagOf(saveIfMatch("\"\"", "wait 1"));
     assertNotSaved(saveIfMatch("\"\"", "heal"));

@@ -9,7 +9,7 @@ export const drafts = new Map();
 /** The ids of the drafts whose latest text has not reached the server. */
 export const unsent = new Set();
 
-/** By script name: the ETag of this tab's last save. */
+/** By file name: the ETag with which the editor's script was opened or last saved. */
 export const revisions = new Map();
 
 /** The draft in the editor, and the text that it started with. */

@@ -1,6 +1,6 @@
 // The menu of scripts and drafts.
 
-import { keepDraft, unsavedDrafts } from './drafts.js';
+import { keepDraft, revisions, unsavedDrafts } from './drafts.js';
 import { SETTLE, linesOf, questionOf } from './edit.js';
 import { element } from './elements.js';
 import { lesson, newScript } from './server.js';
@@ -12,6 +12,19 @@ const DRAFT = 'draft/';
 export function keepEditor() {
   keepDraft(element('script').value, element('name').value);
   fillMenu();
+}
+
+/**
+ * Says which file the editor's script came from, so that Save can replace no other. Without a file,
+ * the script needs a new name.
+ */
+export function setOpenFile(file = '') {
+  const revision = lesson.revisions[file];
+  const name = revision ? file.replace(/\.play(\.txt)?$/, '') : '';
+  revisions.clear();
+  if (revision) revisions.set(name, `"${revision}"`);
+  element('name').value = name;
+  element('saved').textContent = '';
 }
 
 /** The entries of the menu, as {value, label, text}. */

@@ -2,7 +2,7 @@
 
 import { startDraft } from './drafts.js';
 import { element, setAria } from './elements.js';
-import { keepEditor } from './files.js';
+import { keepEditor, setOpenFile } from './files.js';
 
 const MAX_HISTORY = 100;
 
@@ -11,6 +11,9 @@ const HISTORY = 'history ' + location.pathname;
 /** Scripts to go back and forward to, the nearest last. */
 let undoable = [];
 let redoable = [];
+
+/** The changes that opened another script, as pairs of texts. */
+const openings = new Set();
 
 /** The editor's text at the last change, which typing has since moved on from. */
 export let committed = '';
@@ -56,11 +59,21 @@ export function changeScript(text, keepsOld) {
   setScript(text, keepsOld);
 }
 
+/** Replaces the script with an unrelated one, from this file if it has one. */
+export function openScript(text, file) {
+  const old = element('script').value;
+  changeScript(text, true);
+  openings.add(JSON.stringify([old, committed])).add(JSON.stringify([committed, old]));
+  startDraft(committed);
+  setOpenFile(file);
+}
+
 /** Returns whether there was a script to go to. */
 export function travel(isBack) {
   commitTyping();
   const [from, to] = isBack ? [undoable, redoable] : [redoable, undoable];
   if (from.length === 0) return false;
+  if (openings.has(JSON.stringify([committed, from.at(-1)]))) setOpenFile();
   to.push(committed);
   setScript(from.pop());
   return true;

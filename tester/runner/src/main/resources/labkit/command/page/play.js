@@ -2,18 +2,11 @@
 // viewer, `page`, draws the result.
 
 import { act, fillActions, startActions } from './actions.js';
-import {
-  addStoredDrafts,
-  drafts,
-  restoreSession,
-  revisions,
-  startDraft,
-  unsent,
-} from './drafts.js';
+import { addStoredDrafts, drafts, restoreSession, revisions, unsent } from './drafts.js';
 import { withActionAt } from './edit.js';
 import { element, setAria } from './elements.js';
-import { fillMenu, keepEditor, menuEntries } from './files.js';
-import { changeScript, committed, restoreHistory, showHistory, startWith } from './history.js';
+import { fillMenu, keepEditor, menuEntries, setOpenFile } from './files.js';
+import { openScript, restoreHistory, showHistory, startWith } from './history.js';
 import { isRunning, redo, run, shown, undo } from './run.js';
 import { ask, fetchLesson, lesson, newScript } from './server.js';
 
@@ -126,8 +119,7 @@ function startControls() {
   for (const [id, command] of Object.entries(buttons)) element(id).onclick = command;
   element('scripts').onchange = () => {
     const chosen = menuEntries().find(({ value }) => value === element('scripts').value);
-    changeScript(chosen?.text ?? newScript(), true);
-    startDraft(committed);
+    openScript(chosen?.text ?? newScript(), chosen?.value);
     element('script').scrollTop = 0;
     run('question');
   };
@@ -153,7 +145,10 @@ async function start() {
   addStoredDrafts((await ask('drafts')) ?? []);
   await fillLesson();
   const isFresh = element('script').value === '';
-  if (isFresh) startWith(lesson.first || newScript());
+  if (isFresh) {
+    startWith(lesson.first || newScript());
+    setOpenFile(lesson.scripts.find(({ text }) => text === lesson.first)?.name);
+  }
   await run(isFresh ? 'question' : 'end');
   followSolution();
 }

@@ -2,7 +2,7 @@
 
 import { element } from './elements.js';
 
-export let lesson = { scripts: [], problems: [], forms: {}, first: '', lab: '' };
+export let lesson = { scripts: [], revisions: {}, problems: [], forms: {}, first: '', lab: '' };
 
 /** Resolves to whether the server replied. */
 export async function fetchLesson() {
