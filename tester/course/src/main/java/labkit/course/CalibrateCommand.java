@@ -3,31 +3,23 @@ package labkit.course;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.TestResult;
 import labkit.grader.grades.UnreachablePoints;
-import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Grades the starter code (the skeleton) and stores its pass rate for each test in the plan. That
- * rate is the test's floor: only passes beyond it earn points.
- */
+/** Runs a {@link Calibration} of all of a plan's tests, and stores the floors in the plan. */
 @Command(
     name = "calibrate",
     description = {
       "Adjusts a plan so that the unmodified skeleton earns no points.",
-      "You need this only for your own tests; the skeleton passes none of the kit's tests."
+      "plan does this for custom labs, so you need it only for tests that you add by hand."
     },
     footer = "  build/grade calibrate --plan plan.json",
     exitCodeList = {
@@ -54,30 +46,19 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     results.requireSupportedRuns(SKELETON);
     new EditGuard(results).checkRows(List.of(SKELETON));
     GradingSettings settings = options.createSettings(project(), folder, machine());
-    List<Submission> skeleton = List.of(settings.kit().skeleton());
-    int status =
-        Grading.run(
-                settings, skeleton, options.chooseParallelRuns(settings.plan()), Optional.empty())
-            .map(GradingSummary::exitStatus)
-            .orElse(GraderCommand.EXIT_INCOMPLETE);
-    if (status != GraderCommand.EXIT_OK) {
-      return status;
-    }
-    SubmissionResult result = SubmissionResult.read(results.submissionFolder(SKELETON));
     Map<String, Double> floors =
-        result.tests().stream().collect(Collectors.toMap(TestResult::name, TestResult::rate));
+        Calibration.measure(settings, options.chooseParallelRuns(settings.plan())).orElse(null);
+    if (floors == null) {
+      return GraderCommand.EXIT_INCOMPLETE;
+    }
     // Read the plan again, because it may have been edited while the skeleton ran.
     Plan before = PlanFile.read(options.planFile, settings.testList());
-    Plan plan = before.withFloors(floors);
+    Plan plan = Calibration.withFloors(before, floors, settings.testList());
     PlanChanges.apply(options.planFile, before, plan);
     if (!plan.equals(before)) {
       new UnreachablePoints(plan, settings.testList()).warnings().forEach(System.err::println);
     }
-    List<String> passing =
-        plan.tests()
-            .map(PlannedTest::name)
-            .filter(test -> floors.getOrDefault(test, 0.0) > 0)
-            .toList();
+    List<String> passing = plan.tests().map(PlannedTest::name).filter(floors::containsKey).toList();
     System.out.println(
         passing.isEmpty()
             ? "the skeleton passes no tests"

@@ -23,7 +23,7 @@ public record UnreachablePoints(Plan plan, TestList testList) {
   public List<String> warnings() {
     // By part, so that each is reported only for its most general cause.
     Map<String, String> problems = new LinkedHashMap<>();
-    for (String part : partsWithoutPoints(ANYONE, _ -> false)) {
+    for (String part : hopelessParts()) {
       problems.put(
           part,
           "even a correct solution earns nothing in %s, because %s"
@@ -38,7 +38,7 @@ public record UnreachablePoints(Plan plan, TestList testList) {
     List<String> all = new ArrayList<>(problems.values());
     for (String id : plan.allowed().keySet()) {
       List<String> parts = new ArrayList<>(partsWithoutPoints(id, _ -> false));
-      parts.removeAll(partsWithoutPoints(ANYONE, _ -> false));
+      parts.removeAll(hopelessParts());
       if (!parts.isEmpty()) {
         all.add(
             "%s can earn nothing in %s, because the tests that could earn points are waived; waive the whole part instead"
@@ -51,6 +51,11 @@ public record UnreachablePoints(Plan plan, TestList testList) {
               + Plan.RunLimits.MIN_USEFUL_HEAP_MB);
     }
     return all.stream().map("warning: under this plan, "::concat).toList();
+  }
+
+  /** The parts in which nobody can earn points. */
+  public List<String> hopelessParts() {
+    return partsWithoutPoints(ANYONE, _ -> false);
   }
 
   private String cause(String part, Set<String> hopelessParts) {

@@ -1,0 +1,132 @@
+package labkit.course;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.UsageException;
+import labkit.files.FileTree;
+import labkit.grader.GradingSettings;
+import labkit.grader.Machine;
+import labkit.grader.MemoryBudget;
+import labkit.grader.ResultsFolder;
+import labkit.grader.SeedKey;
+import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.Isolation;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.TestList;
+import labkit.grader.grades.TestResult;
+import labkit.grader.grades.UnreachablePoints;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.Submission;
+import labkit.simulator.rewriting.RewrittenClassCache;
+
+/**
+ * Grades the starter code (the skeleton) to find each test's floor: the share of its seeds that
+ * pass without any work, and so earn no points.
+ */
+final class Calibration {
+
+  private static final String SKELETON = "skeleton";
+
+  private Calibration() {}
+
+  /**
+   * Returns the plan with floors for its custom tests; the kit's own come with theirs. The skeleton
+   * is the instructor's code, so this needs no sandbox and no key.
+   */
+  static Plan ofCustomTests(Plan plan, TestList testList, ProjectLayout project, Machine machine)
+      throws IOException, InterruptedException {
+    if (plan.tests().noneMatch(test -> DefaultPlan.isCustom(test.name(), testList))) {
+      return plan;
+    }
+    System.out.println("grading the skeleton, so that the tests that it passes earn no points");
+    Plan custom = plan.keepingTests(test -> DefaultPlan.isCustom(test, testList)).forStudents();
+    int jobs =
+        Math.min(
+            MemoryBudget.of(plan.limits()).maxParallelRuns(),
+            Runtime.getRuntime().availableProcessors());
+    RewrittenClassCache.ensureCached(); // or every worker would rewrite the same classes
+    Path folder =
+        Files.createTempDirectory(Files.createDirectories(project.graderTarget()), SKELETON);
+    try {
+      GradingSettings settings =
+          new GradingSettings(
+              custom,
+              testList,
+              machine.openKit(project),
+              SeedKey.PUBLIC,
+              Isolation.NONE,
+              new ResultsFolder(folder),
+              machine);
+      Map<String, Double> floors =
+          measure(settings, jobs)
+              .orElseThrow(() ->
+                  new UsageException(
+                      "grading the skeleton did not finish, so no plan was written; run the same command again"));
+      return withFloors(plan, floors, testList);
+    } finally {
+      FileTree.delete(folder);
+    }
+  }
+
+  /**
+   * The floor of each test that the skeleton ever passes; empty if grading did not finish. A floor
+   * is the top of the pass rate's confidence interval, because students get other seeds.
+   */
+  static Optional<Map<String, Double>> measure(GradingSettings settings, int jobs)
+      throws IOException, InterruptedException {
+    int status =
+        Grading.run(settings, List.of(skeleton(settings)), jobs, Optional.empty())
+            .map(GradingSummary::exitStatus)
+            .orElse(GraderCommand.EXIT_INCOMPLETE);
+    if (status == GraderCommand.EXIT_INCOMPLETE) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        SubmissionResult.read(settings.resultsFolder().submissionFolder(SKELETON)).tests().stream()
+            .filter(test -> test.passed() > 0)
+            .collect(Collectors.toMap(TestResult::name, TestResult::high)));
+  }
+
+  /** Has the reference's code for the labs that these build on, as a student's would work too. */
+  private static Submission skeleton(GradingSettings settings) throws IOException {
+    Submission skeleton = settings.kit().skeleton();
+    Set<String> earlier =
+        Lab.all(settings.kit().project()).stream()
+            .filter(lab -> !lab.isSolvedSeparately())
+            .map(Lab::testPackage)
+            .filter(name -> settings.labs().stream().noneMatch(it -> it.testPackage().equals(name)))
+            .collect(Collectors.toSet());
+    SortedMap<String, byte[]> files = new TreeMap<>(skeleton.files());
+    for (String name : earlier) {
+      FileNames.filesUnder(name, files).clear();
+      files.putAll(FileNames.filesUnder(name, settings.kit().reference().files()));
+    }
+    return new Submission(SKELETON, SKELETON, skeleton.origin(), files, List.of(), List.of());
+  }
+
+  /** Throws if these floors would leave a correct solution without any points in some part. */
+  static Plan withFloors(Plan plan, Map<String, Double> floors, TestList testList) {
+    Plan calibrated = plan.withFloors(floors);
+    List<String> hopeless =
+        new ArrayList<>(new UnreachablePoints(calibrated, testList).hopelessParts());
+    hopeless.removeAll(new UnreachablePoints(plan, testList).hopelessParts());
+    if (!hopeless.isEmpty()) {
+      throw new UsageException(
+          "the skeleton passes every test of %s, so no solution could earn points there; add a test that it fails"
+              .formatted(hopeless.getFirst()));
+    }
+    return calibrated;
+  }
+}
