@@ -37,10 +37,4 @@ public final class SourceUses {
         .filter(token -> Character.isJavaIdentifierPart(token.charAt(0)))
         .collect(Collectors.toSet());
   }
-
-  /** Whether a source declares a class, and not just records, enums and interfaces. */
-  public static boolean declaresClass(String source) {
-    String withoutClassLiterals = source.replaceAll("\\.\\s*class\\b", "");
-    return SourceFingerprint.tokens(withoutClassLiterals).anyMatch("class"::equals);
-  }
 }

@@ -23,13 +23,4 @@ class SourceUsesTest {
     assertThat(SourceUses.unused(List.of(skeleton), rpc))
         .containsExactly(Path.of("Calls.java"), Path.of("Put.java"));
   }
-
-  @Test
-  void distinguishesClassesFromMessageTypes() {
-    assertThat(SourceUses.declaresClass("public final class Calls {}")).isTrue();
-    assertThat(
-            SourceUses.declaresClass(
-                "/** A class of errors. */ enum Err { A; Object o = Err.class ; }"))
-        .isFalse();
-  }
 }

@@ -20,6 +20,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import labkit.cluster.raft.PlaysScript;
 import labkit.files.SourceText;
 
@@ -54,10 +55,9 @@ final class PrivateScripts {
       task.setProcessors(List.of(collector));
       Boolean _ = task.call(); // fails, because the solution is missing
       if (!collector.hasRun) {
-        HandoutWriter.printNote(
-            "the tests in "
-                + root
-                + " have errors, so check the handout's scripts for private ones");
+        throw new UsageException(
+            "the tests in %s have errors, so the kit cannot tell which scripts are private; fix them first"
+                .formatted(root));
       }
     }
     return collector.scripts;

@@ -8,13 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import labkit.ProjectLayout;
 import labkit.TextFile;
+import labkit.UsageException;
 import labkit.events.OneLine;
 import labkit.files.SourceText;
 import labkit.grader.grades.TestList;
 import labkit.solution.KitFiles;
+import labkit.solution.PrivateTests;
 import labkit.solution.SourceUses;
 import org.apache.commons.lang3.StringUtils;
 
@@ -25,7 +26,6 @@ final class SolutionLeaks {
 
   private final ProjectLayout project;
   private final List<String> errors = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
 
   /**
    * Checks the contracts, which are the interfaces and message types that students receive. Any
@@ -51,20 +51,19 @@ final class SolutionLeaks {
     javaFiles(project.skeletons())
         .forEach(file -> publicSources.add(text(project.skeletons().resolve(file))));
     KitFiles.labTestSources(project).forEach(file -> publicSources.add(text(file)));
-    Set<Path> labsWithNonRpcContracts =
-        contracts.stream()
-            .filter(file -> !isInRpcPackage(file))
-            .map(file -> file.getName(0))
-            .collect(Collectors.toSet());
+    SourceUses.unused(publicSources, unlistedRpcFiles)
+        .forEach(file -> errors.add(describeUnused(file)));
+    PrivateTests tests = new PrivateTests(project);
+    Set<Path> withheld = tests.files();
+    tests.unlistedTests().stream()
+        .filter(file -> !withheld.contains(file))
+        .forEach(file -> errors.add(describeNeeded(file)));
+  }
 
-    for (Path file : SourceUses.unused(publicSources, unlistedRpcFiles)) {
-      // A lab that keeps its whole contract in rpc may deliberately provide message types that no
-      // test uses.
-      boolean mayBeIntended =
-          !labsWithNonRpcContracts.contains(file.getName(0))
-              && !SourceUses.declaresClass(text(project.mainSources().resolve(file)));
-      (mayBeIntended ? notes : errors).add(describeUnused(file));
-    }
+  private String describeNeeded(Path file) {
+    return ("%s is private, but a published lab needs it. If students should have it, add the line %s"
+            + " to build/lab-tests; otherwise remove its name from the published tests")
+        .formatted(project.testSources().resolve(file), file);
   }
 
   private String describeUnused(Path file) {
@@ -79,16 +78,11 @@ final class SolutionLeaks {
     return List.copyOf(errors);
   }
 
-  /** Possible leaks that may be intended, and so do not prevent a handout. */
-  List<String> notes() {
-    return List.copyOf(notes);
-  }
-
   /**
-   * A note for each copy of a solution's file or of a withheld test in a finished handout, even
-   * inside an archive, and for each archive that cannot be searched.
+   * Throws if a finished handout has a copy of a solution's file or of a withheld test, even inside
+   * an archive. Returns a note for each archive that cannot be searched.
    */
-  List<String> copiesIn(Path handout, List<String> withheldTests) throws IOException {
+  List<String> requireNoCopiesIn(Path handout, List<String> withheldTests) throws IOException {
     Map<String, Path> solutions = new HashMap<>();
     for (Path solution : solutionFiles()) {
       if (!text(solution).contains("Your code here")) { // starter code gives nothing away
@@ -105,23 +99,25 @@ final class SolutionLeaks {
       for (String test : withheldTests) {
         if (text.contains("void" + TestList.methodName(test) + "(")) {
           copies.add(
-              "the handout's %s has the source of %s, which the plan withholds"
+              "the handout's %s would have the source of %s, which the plan withholds; remove that copy"
                   .formatted(OneLine.of(file.name()), test));
         }
       }
       Path solution = text.isEmpty() ? null : solutions.get(text);
       if (solution != null) {
         copies.add(
-            "the handout's %s is identical to your solution's %s; make sure that students should see it"
+            "the handout's %s would be identical to your solution's %s; remove that copy, or if it is starter code, add a \"Your code here\" comment to it"
                 .formatted(OneLine.of(file.name()), solution));
       }
     }
-    for (String name : files.unreadable()) {
-      copies.add(
-          "cannot open the handout's %s; make sure that it has no part of your solution"
-              .formatted(OneLine.of(name)));
+    if (!copies.isEmpty()) {
+      throw new UsageException(String.join("\n", copies));
     }
-    return copies;
+    return files.unreadable().stream()
+        .map(name ->
+            "cannot open the handout's %s; make sure that it has no part of your solution"
+                .formatted(OneLine.of(name)))
+        .toList();
   }
 
   private List<Path> solutionFiles() throws IOException {

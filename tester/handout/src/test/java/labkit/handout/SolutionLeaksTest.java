@@ -2,6 +2,7 @@ package labkit.handout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,37 +33,32 @@ class SolutionLeaksTest {
 
   private List<String> notesOn(String name, byte[] contents) throws IOException {
     Files.write(handout.resolve(name), contents);
-    return new SolutionLeaks(ProjectLayout.CURRENT).copiesIn(handout, List.of("TestSecret4A"));
+    return new SolutionLeaks(ProjectLayout.CURRENT)
+        .requireNoCopiesIn(handout, List.of("TestSecret4A"));
   }
 
   @Test
-  void findsACopyInArchivesOfAnyNameAndDepth() throws IOException {
+  void refusesACopyInArchivesOfAnyNameAndDepth() throws IOException {
     byte[] inner = gzip(tar("Old.txt", solution.replace("\n", "\r\n").getBytes(UTF_8)));
 
-    assertThat(notesOn("slides.odp", zip("a.bin", zip("backup", inner))))
-        .singleElement()
-        .asString()
-        .contains("slides.odp!/a.bin!/backup!/Old.txt", "rsm/Rsm.java");
+    assertThatThrownBy(() -> notesOn("slides.odp", zip("a.bin", zip("backup", inner))))
+        .hasMessageContainingAll("slides.odp!/a.bin!/backup!/Old.txt", "rsm/Rsm.java");
   }
 
   @Test
-  void findsACopyInAZipThatFollowsAScript() throws IOException {
+  void refusesACopyInAZipThatFollowsAScript() throws IOException {
     byte[] zip = zip("Rsm.java", solution.getBytes(UTF_8));
 
-    assertThat(notesOn("run", ArrayUtils.addAll("#!/bin/sh\n".getBytes(UTF_8), zip)))
-        .singleElement()
-        .asString()
-        .contains("run!/Rsm.java");
+    assertThatThrownBy(() -> notesOn("run", ArrayUtils.addAll("#!/bin/sh\n".getBytes(UTF_8), zip)))
+        .hasMessageContainingAll("run!/Rsm.java");
   }
 
   @Test
-  void findsAWithheldTest() throws IOException {
+  void refusesAWithheldTest() throws IOException {
     byte[] source = "class OldTest { void TestSecret4A() {} }".getBytes(UTF_8);
 
-    assertThat(notesOn("old.jar", zip("OldTest.java", source)))
-        .singleElement()
-        .asString()
-        .contains("old.jar!/OldTest.java", "TestSecret4A");
+    assertThatThrownBy(() -> notesOn("old.jar", zip("OldTest.java", source)))
+        .hasMessageContainingAll("old.jar!/OldTest.java", "TestSecret4A");
   }
 
   @Test
