@@ -31,6 +31,7 @@ class CloneTest {
     HandoutCopy course = HandoutCopy.shared().copy("course");
     String git =
         "git -c user.name=ada -c user.email=ada@example.org -c core.excludesFile=../ignored";
+    course.run("echo TOKEN=secret >.env");
     HandoutCopy.Output committed =
         course.run(
             "printf '%s' >../ignored && cp ../ignored ../.gitignore && git init -q .. && "
@@ -50,6 +51,11 @@ class CloneTest {
         .filteredOn(file -> !file.endsWith(GeneratedFolder.CHECKSUMS))
         .isNotEmpty()
         .isSubsetOf(clone.files());
+  }
+
+  @Test
+  void aFileThatTheStudentIgnoresStaysOut() {
+    assertThat(clone.folder().resolve(".env")).doesNotExist();
   }
 
   @Test
