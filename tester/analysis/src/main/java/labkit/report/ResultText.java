@@ -21,7 +21,7 @@ public final class ResultText {
               certainViolation(timeline).map(it -> "passed, but " + it.headline()).orElse("passed");
           case INTERRUPTED ->
               "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
-          case SKIPPED -> summary.reason();
+          case SKIPPED, UNDECIDED -> summary.reason();
           case FAILED -> cause(timeline, summary);
         });
   }

@@ -31,6 +31,8 @@ public record RunSummary(
     PASSED,
     FAILED,
     INTERRUPTED,
+    /** No check failed, but one gave up or crashed. */
+    UNDECIDED,
     /** The test does not apply to this solution. */
     SKIPPED
   }

@@ -37,10 +37,11 @@ import org.apiguardian.api.API;
  * the check throws an {@link IllegalStateException} that blames the model instead of the service.
  *
  * <p><b>The search has a fixed budget,</b> because its cost can grow exponentially with the number
- * of overlapping operations. A history that exceeds it is <em>undecided</em>, which fails the test.
- * To stay within the budget, use a handful of clients, retry calls instead of leaving many pending,
- * and choose operations whose outputs soon reveal the order of earlier writes. For example,
- * alternate adding to a collection with reading or removing from it, instead of filling it first.
+ * of overlapping operations. A history that exceeds it is <em>undecided</em>: the run neither
+ * passes nor fails. To stay within the budget, use a handful of clients, retry calls instead of
+ * leaving many pending, and choose operations whose outputs soon reveal the order of earlier
+ * writes. For example, alternate adding to a collection with reading or removing from it, instead
+ * of filling it first.
  *
  * @param <S> the state of the service, or of one {@linkplain #partition partition}
  * @param <I> an operation and its arguments; usually a sealed interface with a record per operation

@@ -33,6 +33,6 @@ public sealed interface ModelVerdict {
     }
   }
 
-  /** The search exceeded its budget. Callers must not treat this as a pass. */
+  /** The search exceeded its budget. Callers must treat this as neither a pass nor a failure. */
   record Undecided(String message) implements ModelVerdict {}
 }

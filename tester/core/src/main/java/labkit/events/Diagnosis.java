@@ -121,6 +121,11 @@ public final class Diagnosis {
     return listener.violations();
   }
 
+  /** See {@link EventListener#malfunction}. */
+  public Optional<String> malfunction() {
+    return listener.malfunction();
+  }
+
   /** Those of the {@link #violations} that a report may state. */
   public List<Violation> foundedViolations() {
     return violations().stream().filter(listener::isFounded).toList();

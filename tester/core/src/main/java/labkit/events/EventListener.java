@@ -1,6 +1,7 @@
 package labkit.events;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Receives each event of a run as it happens, before the log truncates its RPC payloads. */
@@ -30,6 +31,11 @@ public interface EventListener {
 
   default List<Violation> violations() {
     return List.of();
+  }
+
+  /** Why {@link #violations} may be incomplete, such as a monitor that has crashed. */
+  default Optional<String> malfunction() {
+    return Optional.empty();
   }
 
   /**

@@ -3,7 +3,7 @@ package labkit.events;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something to tell the user about a run, which does not affect its verdict.
+ * Something to tell the user about a run, which does not make it fail.
  *
  * @param scenario the name of the run's script, if the run is one of an exploration's many
  * @param topic shared by notices that differ only in their place; null if only numbers vary
@@ -20,6 +20,8 @@ public record Notice(
   }
 
   public enum Subject {
+    /** Why the run has neither passed nor failed. */
+    UNDECIDED,
     /** An invariant violation that did not fail the run. */
     VIOLATION,
     /** Memory that servers or clients share only because they run in one JVM. */
@@ -44,6 +46,15 @@ public record Notice(
 
   public static Notice note(String text) {
     return new Notice(Level.NOTE, text);
+  }
+
+  /** They share a topic, so that a test's undecided runs are counted together. */
+  public static Notice undecided(String why) {
+    return new Notice(Level.WARNING, why, Subject.UNDECIDED, null, "undecided");
+  }
+
+  public boolean isUndecided() {
+    return subject == Subject.UNDECIDED;
   }
 
   public Notice about(Subject newSubject) {

@@ -135,6 +135,9 @@ final class ReportDraft {
     Report details = Report.EMPTY;
     if (failure != null) {
       details = detailsOf(failure);
+    } else if (verdict.doubt().isPresent()) {
+      String reason = "undecided: " + verdict.doubt().get();
+      details = notes.plus(write(evidence, summary(Result.UNDECIDED, reason, Report.EMPTY)));
     } else if (skipReason == null) {
       details = notes.plus(write(evidence, summary(Result.PASSED, "", Report.EMPTY)));
     } else if (evidence.log().flatMap(log -> log.details().skipReason()).isPresent()) {

@@ -40,7 +40,8 @@ record FrozenGrades(ResultsFolder folder, Plan plan, TestList testList, String o
     }
     return Audits.read(
             row, plan.keepingTests(testList::has), testList, stored.withoutDecision(intake))
-        .applyStoredVerdict();
+        .applyStoredVerdict()
+        .forReviewIfUndecided(plan);
   }
 
   /** Refuses, rather than leave the instructor to believe that an edit has taken effect. */

@@ -42,7 +42,7 @@ public record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) imple
 
   @Override
   public SubmissionResult earned(IntakeFile intake) throws IOException {
-    return audits(intake).apply();
+    return audits(intake).apply().forReviewIfUndecided(plan());
   }
 
   public SubmissionResult compute(IntakeFile intake) throws IOException {

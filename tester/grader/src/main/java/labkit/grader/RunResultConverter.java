@@ -27,7 +27,8 @@ public record RunResultConverter(
 
   public StoredRun convert(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
-      case PASSED -> storedRun(result, Outcome.PASSED, "", "", cpu);
+      // Its note keeps an undecided run from counting until the instructor has reviewed it.
+      case PASSED, UNDECIDED -> storedRun(result, Outcome.PASSED, "", "", cpu);
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
       case WORKER_EXITED -> failed(result, Outcome.CRASHED, cpu);

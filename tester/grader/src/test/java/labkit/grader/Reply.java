@@ -36,6 +36,8 @@ public sealed interface Reply {
 
   record Fails(Failure failure) implements Reply {}
 
+  record IsUndecided(String why) implements Reply {}
+
   /** Exits without a result. */
   record Exits(int status) implements Reply {}
 

@@ -19,6 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.events.Notice;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
 import labkit.verdict.Exploration;
@@ -149,6 +150,7 @@ final class ScriptedProcess extends Process {
     return switch (reply) {
       case Reply.Passes(String hash) -> finish(result(task, Kind.PASSED, null, hash));
       case Reply.Fails(Failure failure) -> finish(result(task, Kind.FAILED, failure, "failed"));
+      case Reply.IsUndecided(String why) -> finish(undecided(task, why));
       case Reply.Grows(long heapMb, Reply then) -> before(then, task, Map.of("heapMb", heapMb));
       case Reply.IsSlow(Reply then) ->
           before(then, task, Map.of("slowRun", new Worker.SlowRun(task.test(), List.of("slow"))));
@@ -185,6 +187,20 @@ final class ScriptedProcess extends Process {
   private static TaskResult result(Task task, Kind kind, @Nullable Failure failure, String hash) {
     return new TaskResult(
         task.number(), kind, null, failure, 0, hash, List.of(), WorkDone.ONE_RPC, Details.NONE);
+  }
+
+  private static TaskResult undecided(Task task, String why) {
+    List<Notice> notes = List.of(Notice.undecided(why));
+    return new TaskResult(
+        task.number(),
+        Kind.UNDECIDED,
+        null,
+        null,
+        0,
+        "same",
+        notes,
+        WorkDone.ONE_RPC,
+        Details.NONE);
   }
 
   @Override

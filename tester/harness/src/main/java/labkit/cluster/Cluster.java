@@ -29,6 +29,7 @@ import labkit.cluster.internal.ExtraFaults;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.LogLine;
+import labkit.events.RunDetails;
 import labkit.events.ServerId;
 import labkit.events.TestOutput;
 import labkit.events.WorkDone;
@@ -372,8 +373,9 @@ public final class Cluster {
     } catch (InterruptedException e) {
       throw CheckFailedError.interrupted(e);
     }
-    if (run.events().details().skipReason().isPresent()) {
-      return; // a skipped run has not passed
+    RunDetails details = run.events().details();
+    if (details.skipReason().isPresent() || details.undecidedCheck().isPresent()) {
+      return; // such a run has not passed
     }
     run.passed("passed");
     WorkDone work =

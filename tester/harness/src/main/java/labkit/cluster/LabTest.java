@@ -9,9 +9,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import labkit.events.Assumption;
+import labkit.events.RunDetails;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -99,11 +103,21 @@ public @interface LabTest {
       }
       RunSettings settings = RunSettings.ofParameters(context::getConfigurationParameter);
       Class<?> testClass = context.getRequiredTestClass();
+      AtomicReference<@Nullable RunDetails> details = new AtomicReference<>();
       TestRun.execute(
           testClass.getName(),
           method.getExecutable().getName(),
           settings.withTimeLimitOf(testClass),
-          withAssumptionsOf(testClass, invocation::proceed));
+          withAssumptionsOf(
+              testClass,
+              () -> {
+                details.set(TestRun.current().events().details());
+                invocation.proceed();
+              }));
+      // JUnit has no undecided result, but an aborted test has neither passed nor failed.
+      Optional.ofNullable(details.get())
+          .flatMap(RunDetails::undecidedCheck)
+          .ifPresent(Assumptions::abort);
     }
   }
 }

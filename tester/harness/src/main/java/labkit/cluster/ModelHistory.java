@@ -54,8 +54,8 @@ public final class ModelHistory<I, O> {
   /** Maps an operation's id in the history to its id on the timeline, which histories share. */
   private final Map<Integer, Integer> timelineIds = new ConcurrentHashMap<>();
 
-  /** Set once this history's own check has failed, so that the search is not repeated. */
-  private volatile boolean hasFailed;
+  /** Set once this history's own check has failed or given up, so that it is not repeated. */
+  private volatile boolean isSearchOver;
 
   /**
    * Creates an empty history. If another check fails later, or the test times out, the failure also
@@ -109,9 +109,9 @@ public final class ModelHistory<I, O> {
   }
 
   /**
-   * Fails the test if the history so far is not linearizable, if no call has a known result, or if
-   * the search exceeds its budget (see {@link Model}). Calls still in progress count as pending.
-   * The check takes no virtual time.
+   * Fails the test if the history so far is not linearizable, or if no call has a known result. If
+   * the search exceeds its budget (see {@link Model}), the test goes on, but is undecided unless
+   * another check fails. Calls still in progress count as pending. The check takes no virtual time.
    *
    * <p>An unanswered call is never a violation, so also check that clients get replies when they
    * should.
@@ -126,13 +126,13 @@ public final class ModelHistory<I, O> {
     switch (check()) {
       case ModelVerdict.Legal _ -> cluster.run().passed("the history is linearizable");
       case ModelVerdict.Illegal illegal -> {
-        hasFailed = true;
+        isSearchOver = true;
         recordViolation(illegal);
         throw CheckFailedError.unsafe("%s", illegal.message());
       }
       case ModelVerdict.Undecided(String message) -> {
-        hasFailed = true;
-        throw CheckFailedError.fatal("%s", message);
+        isSearchOver = true;
+        events.details().markUndecided(message.replace("\n", "; "));
       }
     }
   }
@@ -147,7 +147,7 @@ public final class ModelHistory<I, O> {
 
   /** Puts any violation before the message of a failed check, which saw only a consequence. */
   private String explain(String checkMessage) {
-    if (!hasFailed && check() instanceof ModelVerdict.Illegal illegal) {
+    if (!isSearchOver && check() instanceof ModelVerdict.Illegal illegal) {
       recordViolation(illegal);
       return illegal.message() + "\nthe check that failed: " + checkMessage;
     }

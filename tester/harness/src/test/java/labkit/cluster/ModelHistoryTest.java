@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import labkit.checker.Model;
 import labkit.events.Event;
+import labkit.events.RecordedRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -89,17 +90,17 @@ class ModelHistoryTest {
 
   @Test
   @Tag("long")
-  void anUndecidedHistoryFailsWithoutBlamingTheService() {
-    Outcome outcome =
-        Outcome.of(() -> {
-          var history = open();
-          for (int i = 0; i < 20; i++) {
-            loseReply(history, i + ".".repeat(1000));
-          }
-          append(history, "a", "wrong");
-          history.checkLinearizable();
-        });
-    assertThat(outcome.message()).startsWith("linearizability is undecided");
+  void anUndecidedHistoryLetsTheTestGoOn() {
+    Outcome.passes(() -> {
+      var history = open();
+      for (int i = 0; i < 20; i++) {
+        loseReply(history, i + ".".repeat(1000));
+      }
+      append(history, "a", "wrong");
+      history.checkLinearizable();
+    });
+    assertThat(RecordedRun.latest().orElseThrow().log().details().undecidedCheck().orElseThrow())
+        .startsWith("linearizability is undecided");
     assertThat(events(Event.NotLinearizable.class)).isEmpty();
   }
 

@@ -101,6 +101,17 @@ class GuardedMonitorsTest {
         .anyMatch(note -> note.startsWith(GuardedMonitors.NOTE_PREFIX + "its check Fragile"));
   }
 
+  @Test
+  void onlyAMonitorThatAVerdictMayDependOnCanMalfunction() {
+    GuardedMonitors monitors = new GuardedMonitors(_ -> new FragileExplainer(), notes::add);
+
+    feed(monitors, BREAKS_ONE_MONITOR, BREAKS_THE_EXPLAINER);
+    assertThat(monitors.malfunction()).isEmpty();
+
+    feed(monitors, BREAKS_SHARED_CODE);
+    assertThat(monitors.malfunction().orElseThrow()).contains("NullPointerException");
+  }
+
   /** A query that is not passed on would silently get its default, empty answer. */
   @Test
   void passesOnEveryMethodOfAListener() {

@@ -7,27 +7,33 @@ import labkit.monitors.GuardedMonitors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A monitor that throws adds a note to the output and changes no verdict. */
+/** A monitor that throws fails no run, but leaves it undecided if the verdict depends on it. */
 @Tag("long")
 class MonitorFailureTest {
 
   @Test
-  void onlyAddsANoteInRealTime() {
-    assertOnlyNoted(Child.start(BrokenMonitors.class));
+  void onlyAddsANoteIfMonitorsOnlyExplain() {
+    Child child = Child.start(BrokenMonitors.class);
+
+    child.assertFails().contains("--- PASS: TestPasses", "--- FAIL: TestFails", "the real reason");
+    assertThat(child.out().lines())
+        .filteredOn(line -> line.startsWith("note: " + GuardedMonitors.NOTE_PREFIX))
+        .hasSize(2);
   }
 
   @Test
-  void onlyAddsANoteInASimulation() {
-    assertOnlyNoted(Child.startSimulated(BrokenMonitors.class, "-monitors", "strict"));
+  void leavesAPassUndecidedIfAViolationWouldFailIt() {
+    Child.startSimulated(BrokenMonitors.class, "-monitors", "strict")
+        .assertFails()
+        .contains("--- UNDECIDED: TestPasses", "--- FAIL: TestFails", "the real reason");
   }
 
-  private static void assertOnlyNoted(Child child) {
-    child.assertFails().contains("--- PASS: TestPasses", "--- FAIL: TestFails", "the real reason");
-    assertThat(
-            child
-                .out()
-                .lines()
-                .filter(line -> line.startsWith("note: " + GuardedMonitors.NOTE_PREFIX)))
-        .hasSize(2);
+  @Test
+  void aSweepCountsTheRunsThatCouldNotGetTargetedFaults() {
+    Child.startSimulated(
+            BrokenMonitors.class, "-monitors", "attack", "-seeds", "1-2", "-run", "TestPasses")
+        .assertPasses()
+        .contains("0 passed  2 undecided", "NullPointerException", "\nUNDECIDED\n")
+        .doesNotContain("FAIL");
   }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import labkit.events.Plurals;
 import labkit.explain.minimize.FailureMinimizer;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
@@ -35,6 +36,7 @@ final class SeedSweep {
   private volatile long currentSeed;
   private boolean hasWarmUpPassed;
   private int passed;
+  private final List<Long> undecidedSeeds = new ArrayList<>();
 
   /** A digest of all runs, so that users can tell whether two sweeps behaved identically. */
   private long combinedHash;
@@ -104,7 +106,9 @@ final class SeedSweep {
   private void tally(Outcome outcome) {
     unsupportedCalls.addAll(outcome.unsupportedCalls());
     combinedHash = 31 * combinedHash + outcome.hash();
-    if (outcome.failure() == null) {
+    if (outcome.untimedWork().isOverBudget()) {
+      undecidedSeeds.add(currentSeed);
+    } else if (outcome.failure() == null) {
       passed++;
     } else {
       failedAssumption = outcome.failure();
@@ -113,6 +117,16 @@ final class SeedSweep {
 
   private Verdict summarize() {
     unsupportedCalls.forEach(call -> JvmState.printUnmuted("note: " + call));
+    if (!undecidedSeeds.isEmpty()) {
+      String message =
+          "linearizability is undecided on %d of %s, because the search exceeded its budget\nreplay: %s"
+              .formatted(
+                  undecidedSeeds.size(),
+                  Plurals.of(settings.seeds(), "seed", "seeds"),
+                  job.replayCommand(undecidedSeeds.getFirst()));
+      JvmState.printUnmuted(job.test().displayName() + ": " + message);
+      return new Verdict(new TestAbortedException(message), /* isJvmReusable= */ true);
+    }
     if (passed == 0 && failedAssumption != null) {
       return new Verdict(
           new TestAbortedException(failedAssumption.getMessage()), /* isJvmReusable= */ true);

@@ -69,10 +69,11 @@ public final class SimulatedHistory<I, O> {
 
   /**
    * Checks the history so far. Calls still in progress count as pending. The check takes no virtual
-   * time.
+   * time. If the search exceeds its budget, the test goes on, and is reported as aborted unless it
+   * fails.
    *
-   * @throws AssertionError if the history is not linearizable, a call returned null, no call has a
-   *     known result, or the search exceeds its budget
+   * @throws AssertionError if the history is not linearizable, a call returned null, or no call has
+   *     a known result
    * @throws IllegalStateException if the model breaks its contract, or a recorded value has been
    *     modified, or outside a {@link SimulatedTest}
    */
@@ -85,10 +86,7 @@ public final class SimulatedHistory<I, O> {
         }
       }
       case ModelVerdict.Illegal illegal -> throw new AssertionError(illegal.message());
-      case ModelVerdict.Undecided(String message) -> {
-        UntimedWork.markOverBudget();
-        throw new AssertionError(message);
-      }
+      case ModelVerdict.Undecided _ -> UntimedWork.markOverBudget();
     }
   }
 

@@ -60,7 +60,6 @@ class SimulatedTestTest {
     "Models#lostUpdate, 'expected 2, but found 1'",
     "Models#swallowedNull, returned null",
     "Models#noResults, proves nothing",
-    "Models#undecided, why: not minimized",
     "Models#dataRace, data race: Models.unguarded",
     "Failing$Cleanup, cleanup failed"
   })
@@ -154,6 +153,13 @@ class SimulatedTestTest {
     Launch mixed = Launch.of("Lifecycle$Conditions#sometimesApplies");
     assertThat(mixed.thrown()).isEmpty();
     assertThat(mixed.output()).contains("failed an assumption");
+  }
+
+  @Test
+  void abortsIfAHistoryIsUndecided() {
+    assertThat(failureOf(Launch.of("Models#undecided")))
+        .isInstanceOf(TestAbortedException.class)
+        .hasMessageContainingAll("linearizability is undecided", "replay: ");
   }
 
   @Test

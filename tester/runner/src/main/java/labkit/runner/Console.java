@@ -111,14 +111,16 @@ final class Console {
         String.format(
             Locale.ROOT, "%s\t%s\t%.3fs", result.summary, testedPackages, elapsedSeconds));
     currentTest = null;
-    writeEvent(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
+    Result known = result == Result.UNDECIDED ? Result.SKIP : result; // to test2json
+    writeEvent(known.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
   }
 
   /** The result of a whole command, with the word that {@code go test} prints before a package. */
   enum Result {
     PASS("ok  "),
     FAIL("FAIL"),
-    SKIP("?   ");
+    SKIP("?   "),
+    UNDECIDED("?   ");
 
     private final String summary;
 

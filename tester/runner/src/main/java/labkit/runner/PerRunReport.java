@@ -194,6 +194,12 @@ final class PerRunReport extends Reporter {
             show(result.report());
             yield "PASS";
           }
+          case UNDECIDED -> {
+            hasUndecidedRun = true;
+            String why = "undecided: " + result.whyUndecided().orElseThrow();
+            show(Report.of(Role.NOTE, Report.INDENT, why).plus(result.report()));
+            yield "UNDECIDED";
+          }
           case SKIPPED -> {
             boolean isInapplicable = !disabledTests.contains(endedRun.test());
             hasInapplicableRun |= isInapplicable;
@@ -228,12 +234,14 @@ final class PerRunReport extends Reporter {
     if (flags.simulation.differsFromGradedRun(result.hash())) {
       show(OTHER_RUN_NOTE);
     }
-    if (flags.verbose || result.isFailure()) {
+    boolean isUndecided = result.kind() == TaskResult.Kind.UNDECIDED;
+    if (flags.verbose || result.isFailure() || isUndecided) {
       console.println(
           String.format(Locale.ROOT, "--- %s: %s (%.2fs)", verdict, endedRun.test(), seconds));
     }
-    // test2json has no action for a stopped test, which must not count as a pass.
-    console.testEnded(result.isFailure() ? "fail" : verdict.toLowerCase(Locale.ROOT), seconds);
+    // test2json has no action for a stopped or undecided test, which must not count as a pass.
+    String action = isUndecided ? "skip" : verdict.toLowerCase(Locale.ROOT);
+    console.testEnded(result.isFailure() ? "fail" : action, seconds);
     running = null;
   }
 
@@ -258,7 +266,7 @@ final class PerRunReport extends Reporter {
 
   @Override
   synchronized void commandEnded() {
-    if (!hasPassedRun && !hasInapplicableRun && !hasFailed) {
+    if (!hasPassedRun && !hasUndecidedRun && !hasInapplicableRun && !hasFailed) {
       hasFailed = true;
       console.println("testing: warning: all tests were skipped, so none passed");
     }

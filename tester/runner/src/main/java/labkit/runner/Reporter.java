@@ -25,6 +25,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   long startNanos = System.nanoTime();
   boolean hasFailed;
   boolean hasPassedRun;
+  boolean hasUndecidedRun;
   private final Set<String> slowTests = new HashSet<>();
 
   /** Whether a test skipped itself because it does not apply to this solution. */
@@ -102,12 +103,20 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     return hasFailed;
   }
 
-  /** Prints FAIL if anything failed, else PASS if any run passed, else SKIP. */
+  /** Prints the first of these that holds for any run: FAIL, UNDECIDED, PASS or SKIP. */
   final synchronized void printResult(double seconds) {
     progressLine.clear();
-    console.commandEnded(
-        hasFailed ? Console.Result.FAIL : hasPassedRun ? Console.Result.PASS : Console.Result.SKIP,
-        seconds);
+    console.commandEnded(result(), seconds);
+  }
+
+  private Console.Result result() {
+    if (hasFailed) {
+      return Console.Result.FAIL;
+    }
+    if (hasUndecidedRun) {
+      return Console.Result.UNDECIDED;
+    }
+    return hasPassedRun ? Console.Result.PASS : Console.Result.SKIP;
   }
 
   /** Shows what the command is doing, on a terminal only. */

@@ -46,9 +46,11 @@ final class TestTally {
   /** Notes from failing seeds. A note that they all share may explain the failure. */
   private final Map<String, Group> failureNotes = new HashMap<>();
 
-  private final Map<String, Group> skipReasons = new HashMap<>();
+  /** Why seeds were skipped or are undecided. */
+  private final Map<String, Group> reasons = new HashMap<>();
 
   private long passed;
+  private long undecided;
   private long skipped;
   long failedSeeds;
   private long startNanos;
@@ -122,12 +124,18 @@ final class TestTally {
         passed++;
         addDistinct(result.warnings().stream(), seed, warnings);
       }
+      case UNDECIDED -> {
+        undecided++;
+        addDistinct(result.warnings().stream().filter(it -> !it.isUndecided()), seed, warnings);
+        String reason = result.whyUndecided().orElseThrow();
+        Group.add(reasons, Failure.groupingKey(reason), seed, "undecided", List.of(reason));
+      }
       case SKIPPED -> {
         skipped++;
         addDistinct(result.warnings().stream(), seed, warnings);
         String reason = result.skipReason();
         if (reason != null) {
-          Group.add(skipReasons, Failure.groupingKey(reason), seed, "skipped", List.of(reason));
+          Group.add(reasons, Failure.groupingKey(reason), seed, "skipped", List.of(reason));
         }
       }
       case FAILED, WORKER_EXITED -> {
@@ -149,7 +157,7 @@ final class TestTally {
   }
 
   long finishedSeeds() {
-    return passed + skipped + failedSeeds;
+    return passed + undecided + skipped + failedSeeds;
   }
 
   boolean isComplete() {
@@ -165,7 +173,7 @@ final class TestTally {
     if (failedSeeds > 0 || !isComplete()) {
       return "fail";
     }
-    return passed == 0 ? "skip" : "pass";
+    return passed == 0 || undecided > 0 ? "skip" : "pass";
   }
 
   String summaryLine(int nameWidth) {
@@ -175,6 +183,7 @@ final class TestTally {
     }
     String paddedPassed = StringUtils.leftPad(Long.toString(passed), Long.toString(seeds).length());
     return "%s  %s  %s passed".formatted(name, formatSeedCount(seeds), paddedPassed)
+        + (undecided > 0 ? "  " + undecided + " undecided" : "")
         + (skipped > 0 ? "  " + skipped + " skipped" : "")
         + (failedSeeds > 0 ? "  " + failedSeeds + " FAILED" : "")
         + (isComplete() ? "" : "  " + (seeds - finishedSeeds()) + " not run")
@@ -225,9 +234,9 @@ final class TestTally {
     return report.plus(Report.of(Role.NOTE, Report.INDENT, notes));
   }
 
-  /** Why the test did not apply to some seeds, the earliest seeds first. */
+  /** Why some seeds neither passed nor failed, the earliest seeds first. */
   List<String> skipLines() {
-    return skipReasons.values().stream()
+    return reasons.values().stream()
         .sorted(Comparator.comparingLong(Group::lowestSeed))
         .limit(MAX_MESSAGES_SHOWN)
         .map(Group::summaryLine)

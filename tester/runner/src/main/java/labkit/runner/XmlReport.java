@@ -175,7 +175,8 @@ final class XmlReport {
         writeAttribute(out, "type", failure.kind().name().toLowerCase(Locale.ROOT));
         out.writeCharacters(sanitize(String.join("\n", failure.lines())));
       } else {
-        String reason = StringUtils.defaultString(result.skipReason());
+        String reason =
+            result.whyUndecided().orElse(StringUtils.defaultString(result.skipReason()));
         writeAttribute(out, "message", reason);
         out.writeCharacters(sanitize(reason));
       }
@@ -188,7 +189,7 @@ final class XmlReport {
   private static String element(TaskResult result) {
     return switch (result.kind()) {
       case PASSED -> "";
-      case SKIPPED -> "skipped";
+      case SKIPPED, UNDECIDED -> "skipped";
       // PANIC is an uncaught exception, as opposed to a failed check.
       case FAILED -> result.requireFailure().kind() == Failure.Kind.PANIC ? "error" : "failure";
       case WORKER_EXITED -> "error";

@@ -56,6 +56,18 @@ public record RunEvidence(Optional<RecordedRun> recording, List<String> notes) {
     return log().map(log -> log.diagnosis().violations()).orElse(List.of());
   }
 
+  /** Why one of the test's own checks reached no verdict. */
+  public Optional<String> undecidedCheck() {
+    return log().flatMap(log -> log.details().undecidedCheck());
+  }
+
+  /** Why the {@link #violations} may be incomplete. */
+  public Optional<String> monitorMalfunction() {
+    return log()
+        .flatMap(log -> log.diagnosis().malfunction())
+        .map(it -> it + ", so a bug may have been missed");
+  }
+
   /** Those that a note may state. */
   public List<Violation> foundedViolations() {
     return log().map(log -> log.diagnosis().foundedViolations()).orElse(List.of());

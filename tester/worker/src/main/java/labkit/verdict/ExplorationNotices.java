@@ -30,6 +30,7 @@ public final class ExplorationNotices {
     }
   }
 
+  private final Map<String, Noticed> undecidedByKind = new LinkedHashMap<>();
   private final Map<String, Noticed> noticesByKind = new LinkedHashMap<>();
   private final Map<String, Noticed> obstaclesByKind = new LinkedHashMap<>();
   private final Map<String, Noticed> violationsByKind = new LinkedHashMap<>();
@@ -50,7 +51,7 @@ public final class ExplorationNotices {
     for (Notice notice : run.result().warnings()) {
       boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
       if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
-        count(noticesByKind, notice, script);
+        count(notice.isUndecided() ? undecidedByKind : noticesByKind, notice, script);
       }
     }
   }
@@ -79,7 +80,10 @@ public final class ExplorationNotices {
   /** The most frequent ones of each group. Obstacles matter only if they left gaps. */
   List<Noticed> toShow(boolean hasGaps) {
     return Stream.of(
-            violationsByKind, hasGaps ? obstaclesByKind : Map.<String, Noticed>of(), noticesByKind)
+            undecidedByKind,
+            violationsByKind,
+            hasGaps ? obstaclesByKind : Map.<String, Noticed>of(),
+            noticesByKind)
         .flatMap(ExplorationNotices::mostFrequent)
         .toList();
   }

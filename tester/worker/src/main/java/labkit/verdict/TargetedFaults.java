@@ -45,6 +45,7 @@ public final class TargetedFaults {
   static Verdict attack(
       Verdict pass, List<Violation> violations, RunSettings settings, Reruns reruns) {
     List<Violation> founded = pass.evidence().foundedViolations();
+    Verdict survived = pass;
     for (AttackPlan attack : attacks(violations)) {
       Reruns.Attempt run = reruns.attempt(settings.with(attack), reruns.options());
       if (run.thrown().orElse(null) instanceof CheckFailedError check
@@ -60,14 +61,17 @@ public final class TargetedFaults {
                 Verdict.Ground.TARGETED_FAULTS, run.failure().orElseThrow(), run.evidence())
             .withAttackNote(Notice.note(note));
       }
+      survived =
+          survived.withDoubt(
+              run.evidence().undecidedCheck().or(run.evidence()::monitorMalfunction));
     }
     return violations.stream()
         .filter(founded::contains)
         .findFirst()
         .map(
             it -> Notice.note(it.headline() + ", but " + NO_DAMAGE).about(Notice.Subject.VIOLATION))
-        .map(pass::withAttackNote)
-        .orElse(pass);
+        .map(survived::withAttackNote)
+        .orElse(survived);
   }
 
   /**

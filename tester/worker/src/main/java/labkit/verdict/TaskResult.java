@@ -3,6 +3,7 @@ package labkit.verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Notice;
 import labkit.events.Report;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it failed; otherwise null
  * @param nanos how long it took; virtual time in simulation
  * @param hash a digest of the simulated run; null in real time
- * @param warnings problems that do not affect the verdict
+ * @param warnings problems that do not make it fail
  * @param work the run's counts of RPCs and operations
  */
 public record TaskResult(
@@ -36,6 +37,8 @@ public record TaskResult(
   public enum Kind {
     PASSED,
     SKIPPED,
+    /** No check failed, but one gave up or crashed. One of the warnings says why. */
+    UNDECIDED,
     FAILED,
     /** The task failed, and its worker exited or died. */
     WORKER_EXITED
@@ -131,7 +134,13 @@ public record TaskResult(
         && details != null
         && warnings.stream()
             .allMatch(it -> it.level() != null && it.text() != null && it.subject() != null)
+        && (kind != Kind.UNDECIDED || whyUndecided().isPresent())
         && (isFailure() ? failure != null : failure == null);
+  }
+
+  /** Empty unless it is undecided. */
+  public Optional<String> whyUndecided() {
+    return warnings.stream().filter(Notice::isUndecided).map(Notice::text).findFirst();
   }
 
   public Duration time() {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject what the failure is about, as far as the harness knows
  * @param evidence of the run that decided the verdict, which may be a rerun with targeted faults
  * @param attackNote what targeted fault injection found; empty if there is nothing to tell
+ * @param doubt why a check that could have failed the run did not finish; empty if all of them did
  */
 public record Verdict(
     Execution execution,
@@ -28,7 +29,8 @@ public record Verdict(
     @Nullable Failure failure,
     Subject subject,
     RunEvidence evidence,
-    Optional<Notice> attackNote) {
+    Optional<Notice> attackNote,
+    Optional<String> doubt) {
 
   public enum Ground {
     NONE,
@@ -44,21 +46,36 @@ public record Verdict(
   /** The verdict on a run against which nothing has been found so far. */
   static Verdict of(Execution execution) {
     return new Verdict(
-        execution, Ground.NONE, null, Subject.NONE, execution.evidence(), Optional.empty());
+        execution,
+        Ground.NONE,
+        null,
+        Subject.NONE,
+        execution.evidence(),
+        Optional.empty(),
+        execution.evidence().undecidedCheck());
   }
 
   Verdict failedBy(Ground why, Failure cause, RunEvidence run) {
     Subject about = run.log().map(log -> log.diagnosis().subjects().subject()).orElse(Subject.NONE);
-    return new Verdict(execution, why, cause, about, run, attackNote);
+    return new Verdict(execution, why, cause, about, run, attackNote, doubt);
   }
 
   Verdict withAttackNote(Notice note) {
-    return new Verdict(execution, ground, failure, subject, evidence, Optional.of(note));
+    return new Verdict(execution, ground, failure, subject, evidence, Optional.of(note), doubt);
+  }
+
+  /** Keeps the first doubt. */
+  Verdict withDoubt(Optional<String> why) {
+    return new Verdict(
+        execution, ground, failure, subject, evidence, attackNote, doubt.or(() -> why));
   }
 
   public TaskResult.Kind kind() {
     if (failure != null) {
       return TaskResult.Kind.FAILED;
+    }
+    if (doubt.isPresent()) {
+      return TaskResult.Kind.UNDECIDED;
     }
     return execution.skipReason() == null ? TaskResult.Kind.PASSED : TaskResult.Kind.SKIPPED;
   }
@@ -68,6 +85,7 @@ public record Verdict(
     Optional<RunDetails> details = execution.log().map(EventLog::details);
     List<Notice> warnings = new ArrayList<>(details.map(RunDetails::warnings).orElse(List.of()));
     attackNote.filter(_ -> failure == null).ifPresent(warnings::add);
+    doubt.filter(_ -> failure == null).map(Notice::undecided).ifPresent(warnings::add);
     return new TaskResult(
         task.number(),
         kind(),

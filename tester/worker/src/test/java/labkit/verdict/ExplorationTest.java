@@ -78,9 +78,32 @@ class ExplorationTest {
         false);
   }
 
+  @Test
+  void oneUndecidedRunLeavesTheExplorationUndecided() {
+    Trial undecided =
+        new Trial(
+            resultWith(Kind.UNDECIDED, List.of(Notice.undecided("a check crashed"))),
+            ThreadStall.Summary.NONE,
+            List.of(),
+            9,
+            false);
+
+    TaskResult result =
+        explore(
+            3, TASK, task -> task.seed() == 2 ? undecided : trial(task, Kind.PASSED, List.of()));
+
+    assertThat(result.kind()).isEqualTo(Kind.UNDECIDED);
+    assertThat(result.whyUndecided()).contains("a check crashed");
+    assertThat(result.report().text()).contains("3 scenarios: 2 passed, 1 undecided");
+  }
+
   private static TaskResult passedWith(List<Notice> notices) {
+    return resultWith(Kind.PASSED, notices);
+  }
+
+  private static TaskResult resultWith(Kind kind, List<Notice> notices) {
     return new TaskResult(
-        7, Kind.PASSED, null, null, 1, null, notices, WorkDone.NONE, TaskResult.Details.NONE);
+        7, kind, null, null, 1, null, notices, WorkDone.NONE, TaskResult.Details.NONE);
   }
 
   /**

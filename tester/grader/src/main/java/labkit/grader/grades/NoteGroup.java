@@ -45,12 +45,15 @@ public record NoteGroup(NotedRuns example, List<String> tests, int runs) {
 
   /** Such as {@code note in 5 runs of TestA and 1 other test: ...}. */
   public String line() {
+    return "note in %s: %s".formatted(describeRuns(), note().text());
+  }
+
+  String describeRuns() {
     int others = tests.size() - 1;
-    return "note in %s of %s%s: %s"
+    return "%s of %s%s"
         .formatted(
             Plurals.of(runs, "run", "runs"),
             example.test(),
-            others == 0 ? "" : " and " + Plurals.of(others, "other test", "other tests"),
-            note().text());
+            others == 0 ? "" : " and " + Plurals.of(others, "other test", "other tests"));
   }
 }

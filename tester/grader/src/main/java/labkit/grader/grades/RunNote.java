@@ -26,6 +26,8 @@ public record RunNote(
 
   /** Worst first. */
   public enum Severity {
+    /** A check gave up or crashed, so the run's points are only provisional. */
+    UNDECIDED,
     /** An invariant violation or a data race that no client happened to see. */
     VIOLATION,
     WARNING,
@@ -63,11 +65,16 @@ public record RunNote(
 
   private static Severity severityOf(Notice notice) {
     return switch (notice.subject()) {
+      case UNDECIDED -> Severity.UNDECIDED;
       case VIOLATION -> Severity.VIOLATION;
       case SHARED_STATE, BEHAVIOR ->
           notice.level() == Notice.Level.WARNING ? Severity.WARNING : Severity.NOTE;
       case COVERAGE -> Severity.GAP;
     };
+  }
+
+  public boolean isUndecided() {
+    return severity == Severity.UNDECIDED;
   }
 
   /** Notes with the same key count as one. The key omits numbers, which vary by seed. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
@@ -133,6 +134,39 @@ public record SubmissionResult(
         newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost, outdated, decision);
   }
 
+  /**
+   * Withholds the grade if any run is undecided, unless its test is waived. Call it after the
+   * audit, which treats such runs as passed, just as the parts' points do.
+   */
+  public SubmissionResult forReviewIfUndecided(Plan gradingPlan) {
+    List<String> waived = gradingPlan.waivedTests(id);
+    List<NotedRuns> undecided =
+        undecidedRuns().stream().filter(runs -> !waived.contains(runs.test())).toList();
+    if (undecided.isEmpty() || status == Status.INCOMPLETE) {
+      return this;
+    }
+    NoteGroup group = NoteGroup.worstFirst(undecided).getFirst();
+    String sentence =
+        "%s neither passed nor failed (%s); if %s as passed, the tests give %s points"
+            .formatted(
+                group.describeRuns(),
+                group.note().text(),
+                group.runs() == 1 ? "it counts" : "they count",
+                PlainText.formatScore(pointsOfParts(), maxPoints));
+    List<String> sentences = Stream.concat(Stream.of(sentence), why.stream()).toList();
+    return copyWith(
+        Status.REVIEW, sentences, OptionalDouble.empty(), audit, cost, outdated, decision);
+  }
+
+  public List<NotedRuns> undecidedRuns() {
+    return allNotes().stream().filter(runs -> runs.note().isUndecided()).toList();
+  }
+
+  private double pointsOfParts() {
+    return Math.min(
+        Scorer.rounded(parts.stream().mapToDouble(PartResult::points).sum()), maxPoints);
+  }
+
   /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
   public SubmissionResult asOutdated() {
     List<String> newWhy = withNote(OUTDATED_NOTE).why;
@@ -161,13 +195,12 @@ public record SubmissionResult(
       before = Status.INCOMPLETE;
       reasons = List.of("grading has not finished; rerun the grader to resume it");
     }
-    double total = Scorer.rounded(parts.stream().mapToDouble(PartResult::points).sum());
     OptionalDouble earned =
-        before.hasPoints() ? OptionalDouble.of(Math.min(total, maxPoints)) : OptionalDouble.empty();
-    SubmissionResult undecided =
+        before.hasPoints() ? OptionalDouble.of(pointsOfParts()) : OptionalDouble.empty();
+    SubmissionResult restored =
         copyWith(
             before, reasons, earned, audit, cost, /* newOutdated= */ null, /* newDecision= */ null);
-    return isOutdated() ? undecided.asOutdated() : undecided;
+    return isOutdated() ? restored.asOutdated() : restored;
   }
 
   public TestVersion testVersion() {

@@ -157,6 +157,10 @@ record Standing(
         && score(part).filter(it -> it.points() >= it.maxPoints()).isPresent();
   }
 
+  boolean isUndecided(PartProgress part) {
+    return result.undecidedRuns().stream().anyMatch(it -> it.part().equals(part.part().name()));
+  }
+
   /** The selected part to work on next, preferably one that was asked for and has a failure. */
   Optional<PartProgress> firstPartNotPassed() {
     return selection

@@ -110,9 +110,10 @@ final class StandingReport {
       addRow(name, NOT_GRADED, score(Optional.empty(), part.part().maxPoints()), "");
       return;
     }
+    String unlessFailed = standing.isUndecided(part) ? "UNDECIDED" : "PASS";
     addRow(
         name,
-        standing.hasPassed(part) ? "PASS" : "FAIL",
+        standing.hasPassed(part) ? unlessFailed : "FAIL",
         score(standing.points(part), part.part().maxPoints()),
         part.isFinished() ? remarkOn(part) : "stopped early");
   }
@@ -306,7 +307,10 @@ final class StandingReport {
                     : Plurals.list(passed.stream().map(LabPart::name).toList()));
     lines.addAll(noteLines.describe(MAX_ROWS - lines.size() - 1));
     String first = "";
-    if (noteLines.mayShowBugs()) {
+    if (standing.parts().stream().filter(standing::isGraded).anyMatch(standing::isUndecided)) {
+      first =
+          "tell the course staff about the undecided runs. They count as passed here, but your grade may need a review. Then ";
+    } else if (noteLines.mayShowBugs()) {
       first = "look into the notes, which cost no points but may be bugs. Then ";
     } else if (isEverything) {
       first =

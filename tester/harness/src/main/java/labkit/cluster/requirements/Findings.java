@@ -13,6 +13,9 @@ public interface Findings {
   /** Reports a violation that no client could observe. */
   void note(Requirement requirement, String message);
 
+  /** The checks have thrown, and are switched off for the rest of the run. */
+  void onCrash(RuntimeException thrown);
+
   /** A requirement's condition holds, so it is being checked. */
   void onConditionMet(Requirement requirement, Set<Phase> phases);
 }

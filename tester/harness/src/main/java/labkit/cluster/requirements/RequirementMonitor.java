@@ -45,6 +45,7 @@ public final class RequirementMonitor {
 
   private long lastRoundNanos;
   private int newestConfig;
+  private boolean hasCrashed;
 
   private RequirementMonitor(
       int lab,
@@ -166,6 +167,22 @@ public final class RequirementMonitor {
   // ---- Events
 
   public void onEvent(RecordedEvent entry) {
+    try {
+      if (!hasCrashed) {
+        update(entry);
+      }
+    } catch (RuntimeException thrown) {
+      onCrash(thrown);
+    }
+  }
+
+  /** The exception would otherwise reach the solution's thread, and be blamed on its code. */
+  private void onCrash(RuntimeException thrown) {
+    hasCrashed = true;
+    findings.onCrash(thrown);
+  }
+
+  private void update(RecordedEvent entry) {
     long nanos = entry.nanos();
     switch (entry.event()) {
       case Event.Sent sent -> onSent(sent, nanos);
@@ -308,6 +325,16 @@ public final class RequirementMonitor {
   }
 
   private void check(long nanos) {
+    try {
+      if (!hasCrashed) {
+        checkAll(nanos);
+      }
+    } catch (RuntimeException thrown) {
+      onCrash(thrown);
+    }
+  }
+
+  private void checkAll(long nanos) {
     Group first = groups.get(0);
     if (first == null || logs == null) {
       return;

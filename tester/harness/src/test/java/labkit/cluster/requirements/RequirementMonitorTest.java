@@ -100,7 +100,23 @@ class RequirementMonitorTest {
     }
 
     @Override
+    public void onCrash(RuntimeException thrown) {
+      findings.add("crashed with " + thrown.getClass().getSimpleName());
+    }
+
+    @Override
     public void onConditionMet(Requirement requirement, Set<Phase> phases) {}
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // the malformed event stands in for a bug in the checks
+  void aCrashIsReportedOnceAndEndsTheChecks() {
+    Run run = new Run("raft.ContractTest");
+
+    run.add(new Event.Redelivered(null));
+    run.pass(20_000); // without heartbeats
+
+    assertThat(run.findings).containsExactly("crashed with NullPointerException");
   }
 
   private static Run leaderless() {
