@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import labkit.KitVersion;
 import labkit.MoreOf;
+import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.files.FileTree;
 import labkit.grader.grades.GraderFiles;
@@ -111,9 +112,8 @@ class CanariesTest {
     assertThat(printed).contains("TestScriptOverwritten4A passed; open ");
 
     Path page = Path.of(StringUtils.substringAfter(printed, "; open ").strip());
-    byte[] packed =
-        Base64.getDecoder()
-            .decode(StringUtils.substringBetween(Files.readString(page), "gzip+base64\">", "<"));
+    String code = Files.readString(ProjectLayout.codeFileOf(page));
+    byte[] packed = Base64.getDecoder().decode(StringUtils.substringBetween(code, "data: '", "'"));
     try (InputStream data = new GZIPInputStream(new ByteArrayInputStream(packed))) {
       assertThat(new String(data.readAllBytes(), StandardCharsets.UTF_8))
           .contains("rsm/Rsm.java", "\"STAGE\"")

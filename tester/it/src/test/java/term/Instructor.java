@@ -57,6 +57,8 @@ final class Instructor {
     plantCanaries();
     addEchoLab();
     Release.last().addCustomLabTo(KIT);
+    append(
+        "src/main/java/backup/rpc/SecretNote.java", "package backup.rpc; record SecretNote() {}");
 
     return kit.run("make handout PARTS=echo");
   }
@@ -64,6 +66,8 @@ final class Instructor {
   private static KitCopy followTheAdvice() throws Exception {
     FIRST_TRY.get();
     append("build/kit-files", "!kvraft/rpc/SecretArgs.java");
+    append("build/kit-files", "!backup/rpc/SecretNote.java");
+    append("build/lab-tests", "echo/TestHelper.java");
     KitCopy kit = new KitCopy(KIT);
     succeed(kit.run("make target/kit.jar"));
     return kit;
@@ -109,7 +113,7 @@ final class Instructor {
     append("build/lab-tests", "echo/EchoTest.java");
     append("src/main/java/echo/EchoService.java", "package echo; public interface EchoService {}");
     append("src/main/java/echo/Echo.java", "package echo; public class Echo {}");
-    append("src/skeleton/java/echo/Echo.java", "package echo; public class Echo {}");
+    append("src/skeleton/java/echo/Echo.java", "package echo; public class Echo {} // starter");
     append(
         "src/test/java/echo/EchoTest.java", "package echo; class EchoTest { TestHelper helper; }");
     append("src/test/java/echo/TestHelper.java", "package echo; class TestHelper {}");

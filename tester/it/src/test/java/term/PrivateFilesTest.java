@@ -18,10 +18,7 @@ class PrivateFilesTest {
     Path handout = out.resolve("raft-labs");
 
     assertThat(Instructor.run("make handout PARTS=echo OUT='%s'".formatted(out)))
-        .contains(
-            "SecretTest.java is left out",
-            "TestHelper.java is published although",
-            "echo/Echo.java is identical to");
+        .contains("SecretTest.java is left out");
     assertThat(handout.resolve("docs/echo.md")).content().contains("(students/rpc.md#calls)");
     for (String list : List.of("labs", "lab-tests", "usage")) {
       assertThat(handout.resolve("build/" + list)).content().doesNotContain("Secret");
@@ -39,8 +36,12 @@ class PrivateFilesTest {
   }
 
   @Test
-  void refusesAHandoutUntilAMessageThatOnlyTheSolutionUsesIsDeclaredPrivate() {
-    assertThat(Instructor.firstTry().text()).contains("add the line !kvraft/rpc/SecretArgs.java");
+  void refusesAHandoutUntilEachDoubtfulFileIsDeclaredPrivateOrPublic() {
+    assertThat(Instructor.firstTry().text())
+        .contains(
+            "add the line !kvraft/rpc/SecretArgs.java",
+            "add the line !backup/rpc/SecretNote.java",
+            "add the line echo/TestHelper.java");
     assertThat(Instructor.firstTry().status()).isEqualTo(2);
   }
 

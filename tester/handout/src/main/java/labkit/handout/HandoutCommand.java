@@ -93,7 +93,6 @@ public final class HandoutCommand {
     if (!leaks.errors().isEmpty()) {
       throw new UsageException(String.join("\n", leaks.errors()));
     }
-    leaks.notes().forEach(HandoutWriter::printNote);
     List<Lab> labs = new PrivateTests(project).publicLabs(chosen);
     if (labs.isEmpty()) {
       throw new UsageException(
@@ -108,15 +107,15 @@ public final class HandoutCommand {
             Files.createTempDirectory(project.target(), "staging-"), destination.name());
     try {
       new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
+      List<String> withheld =
+          grading.map(it -> it.coursePlan().adaptations().withheldTests()).orElse(List.of());
+      leaks.requireNoCopiesIn(staging.folder(), withheld).forEach(HandoutWriter::printNote);
       staging.seal();
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
     } finally {
       FileTree.delete(staging.out());
     }
-    List<String> withheld =
-        grading.map(it -> it.coursePlan().adaptations().withheldTests()).orElse(List.of());
-    leaks.copiesIn(destination.folder(), withheld).forEach(HandoutWriter::printNote);
     DeadLinks.find(destination.folder()).forEach(System.err::println);
     if (plan.isEmpty() && grading.isPresent()) {
       System.out.println(
