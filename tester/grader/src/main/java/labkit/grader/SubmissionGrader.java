@@ -136,7 +136,9 @@ public final class SubmissionGrader {
       return writeResult();
     }
     excuseForExceeding(limit).ifPresent(this::postpone);
-    return whyPostponed == null ? write(runs.scoreSoFar(intake(), settings.plan())) : writeResult();
+    return whyPostponed == null
+        ? write(runs.scoreSoFar(intake(), settings.plan()).forReviewIfUndecided(settings.plan()))
+        : writeResult();
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {
