@@ -107,6 +107,7 @@ class SelfGradingTest {
     assertThat(graded.err() + graded.out()).containsOnlyOnce("replay:");
     Path timeline = timelineIn(graded);
     assertThat(timeline).isNotEmptyFile();
+    assertThat(ProjectLayout.codeFileOf(timeline)).isNotEmptyFile();
     assertThat(new TargetFolder(new ProjectLayout(handout.folder())).work()).isEmpty();
     assertThat(String.join(" ", graded.out())).contains("estimate", "1 test that you do not have");
     for (Path file : cached(handout, ".class")) {

@@ -16,6 +16,7 @@ class MonitorFailureTest {
     Child child = Child.start(BrokenMonitors.class);
 
     child.assertFails().contains("--- PASS: TestPasses", "--- FAIL: TestFails", "the real reason");
+    assertThat(child.out()).contains("undecided: the search gave up", "--- UNDECIDED: TestGivesUp");
     assertThat(child.out().lines())
         .filteredOn(line -> line.startsWith("note: " + GuardedMonitors.NOTE_PREFIX))
         .hasSize(2);

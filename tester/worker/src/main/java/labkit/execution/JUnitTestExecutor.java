@@ -89,10 +89,13 @@ public final class JUnitTestExecutor implements TestExecutor {
     }
 
     // A failed assumption counts as a failure. Otherwise a solution could throw the same exception
-    // to skip a test that it fails.
+    // to skip a test that it fails. An undecided run is aborted too, but the Judge never passes it.
     @Override
     public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
-      if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+      boolean isUndecided =
+          result.getStatus() == TestExecutionResult.Status.ABORTED
+              && RunEvidence.collect().undecidedCheck().isPresent();
+      if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL || isUndecided) {
         hasPassed |= identifier.isTest();
       } else if (failure == null) { // the first failure is the most informative
         failure = result.getThrowable().orElseGet(() -> new AssertionError("failed"));
