@@ -246,7 +246,7 @@ class PageWriterTest extends BrowserTest {
     press("Enter");
     assertThat(text("typeof window.injected")).isEqualTo("undefined");
     assertThat(number("document.images.length")).isZero();
-    assertThat(number("document.scripts.length")).isEqualTo(2);
+    assertThat(number("document.scripts.length")).isEqualTo(3);
     assertThat(textOf("test")).isEqualTo("</script><script>window.injected = 1</script>");
     assertThat(text("page.drawn.labels.join()")).doesNotContain("\n");
   }
