@@ -46,7 +46,7 @@ public record ResultCalculator(Scorer scorer, SeedRounds rounds, ResultsFolder r
 
   @Override
   public SubmissionResult earned(IntakeFile intake) throws IOException {
-    return audits(intake).apply();
+    return audits(intake).apply().forReviewIfUndecided(plan());
   }
 
   public SubmissionResult compute(IntakeFile intake) throws IOException {

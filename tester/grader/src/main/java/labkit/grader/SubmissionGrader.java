@@ -167,7 +167,7 @@ public final class SubmissionGrader {
   }
 
   private SubmissionResult scoreSoFar() throws IOException {
-    return settings.calculator().scorerFor(submission.hash()).scoreSoFar(intake(), runs.journal());
+    return settings.calculator().scorerFor(submission.hash()).scoreSoFar(intake(), runs.journal()).forReviewIfUndecided(settings.plan());
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {

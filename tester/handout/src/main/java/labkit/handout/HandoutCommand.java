@@ -98,7 +98,6 @@ public final class HandoutCommand {
     if (!leaks.errors().isEmpty()) {
       throw new UsageException(String.join("\n", leaks.errors()));
     }
-    leaks.notes().forEach(HandoutWriter::printNote);
     List<Lab> labs = new PrivateTests(project).publicLabs(chosen);
     if (labs.isEmpty()) {
       throw new UsageException(
@@ -113,14 +112,13 @@ public final class HandoutCommand {
             Files.createTempDirectory(project.target(), "staging-"), destination.name());
     try {
       new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
+      leaks.requireNoCopiesIn(staging.folder(), List.copyOf(plans.withheld())).forEach(HandoutWriter::printNote);
       staging.seal(plans.parts());
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
     } finally {
       FileTree.delete(staging.out());
     }
-    List<String> withheld = List.copyOf(plans.withheld());
-    leaks.copiesIn(destination.folder(), withheld).forEach(HandoutWriter::printNote);
     DeadLinks.find(destination.folder()).forEach(System.err::println);
     if (plans.chosen().isPresent()) {
       System.out.println("The handout follows " + plans.chosen().get() + ".");
