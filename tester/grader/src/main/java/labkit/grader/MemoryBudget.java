@@ -1,8 +1,7 @@
 package labkit.grader;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import labkit.grader.grades.Plan.RunLimits;
+import labkit.workers.ControlGroups;
 
 /**
  * Works out how many worker JVMs fit in 3/4 of this machine's or container's memory, leaving the
@@ -13,9 +12,7 @@ public record MemoryBudget(long totalMb, RunLimits limits) {
   private static final int JVM_OVERHEAD_MB = 256;
 
   public static MemoryBudget of(RunLimits limits) {
-    OperatingSystemMXBean machine =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    return new MemoryBudget(machine.getTotalMemorySize() >> 20, limits);
+    return new MemoryBudget(ControlGroups.CURRENT.memoryMb(), limits);
   }
 
   /**
