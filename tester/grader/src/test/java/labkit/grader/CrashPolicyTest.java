@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
+import labkit.execution.Failure;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.sandbox.InconclusiveException;
@@ -29,6 +31,19 @@ class CrashPolicyTest extends ScriptedRunnerTestBase {
 
     assertThat(run().reason()).isEqualTo("no leader");
     assertThat(machine.runs()).hasSize(1);
+  }
+
+  @Test
+  void anExplanationThatEndsItsWorkerLeavesTheFailureAsItWas() throws Exception {
+    for (Reply ending : List.of(OUT_OF_MEMORY, SPIN, CRASH)) {
+      machine.replyInTurn(new Reply.Decides(Failure.of(Failure.Kind.FATAL, "no leader"), ending));
+
+      StoredRun run = run();
+
+      assertThat(run.outcome()).isEqualTo(Outcome.FAILED);
+      assertThat(run.reason()).isEqualTo("no leader");
+    }
+    assertThat(workersUsed()).containsExactly(1, 2, 3);
   }
 
   @Test

@@ -36,6 +36,9 @@ public sealed interface Reply {
 
   record Fails(Failure failure) implements Reply {}
 
+  /** Reports a failure without its explanation first. */
+  record Decides(Failure failure, Reply then) implements Reply {}
+
   /** Exits without a result. */
   record Exits(int status) implements Reply {}
 

@@ -149,6 +149,8 @@ final class ScriptedProcess extends Process {
     return switch (reply) {
       case Reply.Passes(String hash) -> finish(result(task, Kind.PASSED, null, hash));
       case Reply.Fails(Failure failure) -> finish(result(task, Kind.FAILED, failure, "failed"));
+      case Reply.Decides(Failure failure, Reply then) ->
+          before(then, task, Map.of("verdict", result(task, Kind.FAILED, failure, "failed")));
       case Reply.Grows(long heapMb, Reply then) -> before(then, task, Map.of("heapMb", heapMb));
       case Reply.IsSlow(Reply then) ->
           before(then, task, Map.of("slowRun", new Worker.SlowRun(task.test(), List.of("slow"))));

@@ -60,6 +60,10 @@ class SubmissionRunnerTest {
         }
 
 
+        @Test void haltsWhileExplained() {
+          if (!Outside.isFirst("explained")) Outside.halt();
+          throw new AssertionError("as planned");
+        }
         @Test void failsAtOnce() {
           throw new AssertionError("as planned");
         }
@@ -158,6 +162,8 @@ class SubmissionRunnerTest {
 
     assertThatNeitherADisabledTestNorOneWithoutRpcsPasses();
     assertThatOneRunInTwentyIsCheckedInASecondProcess();
+    assertThat(runAfterChecked("haltsWhileExplained").reason()).endsWith("as planned");
+    assertThat(Files.readString(folder.resolve("explained"))).hasSize(2);
   }
 
   private void assertThatNeitherADisabledTestNorOneWithoutRpcsPasses() throws Exception {

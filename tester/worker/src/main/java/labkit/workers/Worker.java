@@ -130,6 +130,7 @@ public final class Worker implements AutoCloseable {
   private volatile Duration cpuTime = Duration.ZERO;
   private volatile long heapMb;
   private boolean hasEnded;
+  private @Nullable TaskResult unexplainedFailure;
 
   private volatile String activity = "";
   private volatile double shareDone;
@@ -289,6 +290,7 @@ public final class Worker implements AutoCloseable {
   /** The same, but kills the worker once its {@link #cpuTime} has passed the deadline. */
   public Optional<TaskResult> run(Task task, Duration cpuDeadline) {
     strayLines.clear();
+    unexplainedFailure = null;
     activity = "";
     shareDone = 0;
     output.resetLimit();
@@ -306,6 +308,11 @@ public final class Worker implements AutoCloseable {
     }
     hasEnded = true;
     return Optional.empty();
+  }
+
+  /** The latest task's result, if it failed. It is known even if explaining it ended the worker. */
+  public Optional<TaskResult> unexplainedFailure() {
+    return Optional.ofNullable(unexplainedFailure);
   }
 
   private TaskResult validate(Task task, TaskResult result) {
@@ -370,6 +377,7 @@ public final class Worker implements AutoCloseable {
       case WorkerMessage.FailedOutsideTests(Failure failure) ->
           listener.failedOutsideTests(failure);
       case WorkerMessage.Failed(EarlyFailure failure) -> listener.failed(failure);
+      case WorkerMessage.Decided(TaskResult verdict) -> unexplainedFailure = verdict;
       case WorkerMessage.Slow(SlowRun run) -> listener.slowRun(run);
       case WorkerMessage.KeepAlive _ -> listener.stillRunning(activity);
       case WorkerMessage.Activity(String text) -> activity = text;

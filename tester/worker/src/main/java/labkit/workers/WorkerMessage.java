@@ -39,6 +39,9 @@ sealed interface WorkerMessage {
   /** The running test's failure, ahead of its result. */
   record Failed(EarlyFailure earlyFailure) implements WorkerMessage {}
 
+  /** The result without its explanation, which may exhaust the worker's heap or time. */
+  record Decided(TaskResult verdict) implements WorkerMessage {}
+
   record Finished(TaskResult result) implements WorkerMessage {}
 
   /** The classes under test, in the order in which simulated runs repeat their initializers. */
@@ -66,7 +69,12 @@ sealed interface WorkerMessage {
     try {
       JsonObject json = GSON.fromJson(text, JsonObject.class);
       WorkerMessage message = (WorkerMessage) GSON.fromJson(json, typeOf(json));
-      boolean isValid = !(message instanceof Finished(var result)) || result.isWellFormed();
+      boolean isValid =
+          switch (message) {
+            case Finished(TaskResult result) -> result.isWellFormed();
+            case Decided(TaskResult verdict) -> verdict.isWellFormed() && verdict.isFailure();
+            default -> true;
+          };
       return isValid ? new Line(message, GSON.fromJson(json, Usage.class)) : null;
     } catch (RuntimeException _) { // Gson and the record constructors throw various exceptions
       return null;
