@@ -43,10 +43,8 @@ public final class NodeCommand {
 
   private static final List<String> FLAGS =
       List.of(
-          "-Xlog:aot=off",
-          "-Xlog:cds=off",
           "-Xlog:disable",
-          "-Xlog:all=error:stderr",
+          "-Xlog:all=error,aot*=off,cds*=off:stderr", // an unusable cache is no error
           // Standard output carries the connection to the test.
           "-XX:+DisplayVMOutputToStderr",
           // Without this flag, an OutOfMemoryError could kill any thread, such as the kit's reader.

@@ -28,11 +28,14 @@ public final class SimulationArchive {
 
   /** The JVM options that select this archive, or no archive until it has been recorded. */
   static List<String> options() {
-    List<String> archive = Cache.SIM.options();
+    return options(Cache.SIM.options());
+  }
+
+  static List<String> options(List<String> archive) {
     return archive.isEmpty()
         ? List.of(NONE)
         // build/sim.args would report an unusable archive as an error
-        : Stream.concat(archive.stream(), Stream.of("-Xlog:aot=off", "-Xlog:cds=off")).toList();
+        : Stream.concat(archive.stream(), Stream.of("-Xlog:aot*=off,cds*=off:stderr")).toList();
   }
 
   /** The options that make a worker list the classes that it loads. */
