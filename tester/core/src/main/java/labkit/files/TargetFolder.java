@@ -38,6 +38,9 @@ public record TargetFolder(ProjectLayout project) {
           "freeze,raft,handout-raft.jar,released,handouts,projects,library,hostile,saving",
           "mutants,mechanical-mutants,mutant-grades,correct");
 
+  /** Every results folder of the grader has this file. */
+  private static final String RESULTS_MARKER = "grading.json";
+
   /** Timelines and traces hold compressed data, so runs record no checksums for them. */
   private static final Pattern NOT_EDITABLE =
       Pattern.compile("-(\\d+|proof)\\.(html|trace\\.json\\.gz)$");
@@ -54,13 +57,32 @@ public record TargetFolder(ProjectLayout project) {
         GeneratedFolder.open(entry).changes().stream()
             .filter(file -> !NOT_EDITABLE.matcher(file.toString()).find())
             .forEach(work::add);
-      } else if (!generated.matches(name)
-          && !labs.contains(name.toString())
-          && !holdsOnlyUntouchedHandouts(entry)) {
+      } else if (generated.matches(name) || labs.contains(name.toString())
+          ? holdsCourseFiles(entry)
+          : !holdsOnlyUntouchedHandouts(entry)) {
         work.add(entry);
       }
     }
     return work;
+  }
+
+  /**
+   * Whether someone has chosen one of the kit's own folders, such as {@code target/grader}, for
+   * grades, a key or a handout that they work in.
+   */
+  private static boolean holdsCourseFiles(Path folder) throws IOException {
+    for (Path entry : entriesOf(folder)) {
+      String name = entry.getFileName().toString();
+      if (name.equals(RESULTS_MARKER)
+          || name.endsWith(".key")
+          || Files.exists(entry.resolve(RESULTS_MARKER))
+          || (Files.exists(entry.resolve(GeneratedFolder.CHECKSUMS))
+              && Files.exists(entry.resolve("Makefile"))
+              && !workInHandout(entry).isEmpty())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** What someone has added to a handout or edited in it. Running its tests changes nothing. */

@@ -99,6 +99,9 @@ class CleanCommandTest {
         "drafts/raft/a.play",
         "serve/replica-0/state",
         "marks/grades.csv",
+        "grader/grading.json",
+        "grader/marks/grading.json",
+        "rsm1/plan.json.key",
         "timeline/Test-1.play",
         "timeline/notes.html",
         "handout/raft-labs.zip",
@@ -116,6 +119,16 @@ class CleanCommandTest {
         .hasLineCount(1)
         .contains(Path.of(name).getName(0).toString());
     assertThat(root.resolve("target/kit.jar")).doesNotExist();
+
+    assertThat(clean()).isZero();
+    assertThat(work).hasContent("mine");
+  }
+
+  @Test
+  void keepsAnEditedHandoutInOneOfTheKitsOwnFolders() throws IOException {
+    GeneratedFolder.open(root.resolve("target/handouts/lab4"))
+        .record(write("target/handouts/lab4/Makefile", "generated"));
+    Path work = write("target/handouts/lab4/Rsm.java", "mine");
 
     assertThat(clean()).isZero();
     assertThat(work).hasContent("mine");
