@@ -93,8 +93,9 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     if (cpus < 1) {
       throw new UsageException("--cpus must be at least 1, not " + cpus);
     }
-    if (!memory.matches("[1-9][0-9]*[KMGT]?")) {
-      throw new UsageException("--memory must be a size such as 4G, not " + memory);
+    if (!memory.matches("[1-9][0-9]*[GT]|[1-9][0-9]{2,}M")) {
+      throw new UsageException(
+          "--memory must have a unit and be at least 100M, as in 8G, not " + memory);
     }
     ResultsFolder results = new ResultsFolder(out);
     options.requireCurrentTests(results);

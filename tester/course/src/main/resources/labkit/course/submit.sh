@@ -15,8 +15,9 @@ case "${1-}" in
 esac
 
 # Two jobs for one submission would delete each other's classes.
-active=$(squeue --noheader --user="$(id -u)" --format='%F %o' 2>/dev/null | grep -F " $GRADE_JOB/" | cut -d ' ' -f 1 |
-  sort -un | paste -s -d ' ' -)
+queue=$(squeue --all --noheader --user="$(id -u)" --format='%F %o') ||
+  { echo "squeue failed, so earlier jobs may still be running; nothing was submitted" >&2; exit 2; }
+active=$(printf '%s\n' "$queue" | grep -F " $GRADE_JOB/" | cut -d ' ' -f 1 | sort -un | paste -s -d ' ' -)
 [ -z "$active" ] || { echo "earlier jobs have not ended; wait for them, or run: scancel $active" >&2; exit 2; }
 
 # The grader writes the IDs to queued. It also marks their rows as incomplete, in case the jobs never run.
@@ -37,11 +38,12 @@ tasks=$(echo "$config" | sed -n 's/^SchedulerParameters *= *\(.*,\)*max_array_ta
 [ "${tasks:-0}" -eq 0 ] || [ "$tasks" -ge "$size" ] || size=$tasks
 has_arrays=yes
 [ "$size" -gt 0 ] || { has_arrays=; size=1; }
+# Without --propagate=NONE, the jobs would inherit the login node's ulimits.
 jobs=
 export GRADE_BASE=0
 while [ "$GRADE_BASE" -lt "$count" ]; do
   elements=$((count - GRADE_BASE < size ? count - GRADE_BASE : size))
-  job=$(sbatch --parsable --export=ALL --job-name=grade ${has_arrays:+"--array=0-$((elements - 1))"} \
+  job=$(sbatch --parsable --export=ALL --propagate=NONE --job-name=grade ${has_arrays:+"--array=0-$((elements - 1))"} \
     --cpus-per-task="$CPUS" --mem="$MEMORY" --time="$MINUTES" --output="$GRADE_JOB/log-%A-%a.txt" --chdir="$KIT" \
     "$GRADE_JOB/element.sh")
   job=${job%%;*}
@@ -49,6 +51,6 @@ while [ "$GRADE_BASE" -lt "$count" ]; do
   jobs=$jobs:$job
   GRADE_BASE=$((GRADE_BASE + elements))
 done
-job=$(sbatch --parsable --export=ALL --job-name=grade-merge --dependency="afterany$jobs" --time="$MINUTES" \
-  --output="$GRADE_JOB/log-merge-%A.txt" --chdir="$KIT" "$GRADE_JOB/merge.sh")
+job=$(sbatch --parsable --export=ALL --propagate=NONE --job-name=grade-merge --dependency="afterany$jobs" \
+  --mem="$MEMORY" --time="$MINUTES" --output="$GRADE_JOB/log-merge-%A.txt" --chdir="$KIT" "$GRADE_JOB/merge.sh")
 echo "job ${job%%;*}: merges the results"

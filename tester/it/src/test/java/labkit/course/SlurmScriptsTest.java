@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the Slurm scripts against mock commands that record their arguments. */
 class SlurmScriptsTest {
@@ -129,6 +131,7 @@ class SlurmScriptsTest {
     cluster.write(List.of("ada"));
     submit();
     assertThat(submittedJobs()).hasSize(2).allMatch(job -> job.contains(" --export=ALL "));
+    assertThat(submittedJobs()).allMatch(job -> job.contains(" --propagate=NONE "));
   }
 
   @Test
@@ -159,6 +162,25 @@ class SlurmScriptsTest {
     command("squeue", "for job in 7 7 8; do echo \"$job $GRADE_JOB/element.sh\"; done");
     assertThat(submit("--missing")).endsWith("scancel 7 8\nstatus 2");
     assertThat(folder.resolve("asked")).doesNotExist();
+  }
+
+  @Test
+  void waitsForJobsInHiddenPartitionsAndForAnUnknownQueue() throws Exception {
+    cluster.write(List.of("ada"));
+
+    command("squeue", "case \" $* \" in *' --all '*) echo \"7 $GRADE_JOB/element.sh\" ;; esac");
+    assertThat(submit()).endsWith("scancel 7\nstatus 2");
+    command("squeue", "exit 1");
+    assertThat(submit()).endsWith("nothing was submitted\nstatus 2");
+    assertThat(folder.resolve("asked")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"8", "8M", "8000K"})
+  void rejectsAMemorySizeThatNoJobFitsIn(String size) throws Exception {
+    String[] arguments = {"slurm", "--submissions=" + folder.resolve("none"), "--memory=" + size};
+    assertThat(GradeCommand.runInProcess(new ScriptedMachine(), arguments).err())
+        .startsWith("--memory must");
   }
 
   /** A node could replace the cache while other nodes have it mapped. */

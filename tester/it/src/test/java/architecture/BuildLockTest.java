@@ -1,0 +1,30 @@
+package architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import labkit.files.FileTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The nodes of a cluster share the kit's folder, but cannot see each other's processes. */
+class BuildLockTest {
+
+  @Test
+  void waitsForABuildOnAnotherHost(@TempDir Path kit) throws Exception {
+    Path lock = FileTree.withParents(kit.resolve("target/kit.lock"));
+    Files.createSymbolicLink(lock, Path.of("99999999@node7"));
+    Process build =
+        new ProcessBuilder("sh", Path.of("build", "kit").toAbsolutePath().toString())
+            .directory(kit.toFile())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      assertThat(build.inputReader().readLine()).startsWith("Waiting for the build on node7");
+      assertThat(lock).isSymbolicLink();
+    } finally {
+      build.destroyForcibly().waitFor();
+    }
+  }
+}
