@@ -1,5 +1,5 @@
 # What a change must pass: the stages of .ci/run, as parallel jobs. On macOS they run once a week, because a
-# minute there costs as much as ten on Linux.
+# minute there costs as much as ten on Linux. Ubuntu is pinned, because build/box has a branch that only 24.04 takes.
 name: CI
 on:
   push:
@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         stage: [lint, test, designs, examples]
-    runs-on: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'macos-latest' || 'ubuntu-latest' }}
+    runs-on: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'macos-latest' || 'ubuntu-24.04' }}
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
@@ -24,6 +24,9 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - name: Find Chrome, which is not on the PATH
+        if: runner.os == 'macOS'
+        run: echo 'CHROMIUM=/Applications/Google Chrome.app/Contents/MacOS/Google Chrome' >>"$GITHUB_ENV"
       - run: .ci/run ${{ matrix.stage }}
 
   # A seed must give the same run everywhere. The expected runs were recorded with JDK 25 on x86.
@@ -32,7 +35,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, java: '27' }
+          - { os: ubuntu-24.04, java: '27' }
           - { os: ubuntu-24.04-arm, java: '25' }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
@@ -48,7 +51,7 @@ jobs:
 
   # The jobs below use a handout as a student does: the skeleton fails, and the reference solution is graded and packed.
   handout:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7

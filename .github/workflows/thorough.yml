@@ -14,7 +14,7 @@ jobs:
         stage: ['mutants:1/4', 'mutants:2/4', 'mutants:3/4', 'mutants:4/4', races, seeds,
           'mechanical:1/4', 'mechanical:2/4', 'mechanical:3/4', 'mechanical:4/4',
           'soak:1/4', 'soak:2/4', 'soak:3/4', 'soak:4/4']
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import labkit.MoreOf;
 import labkit.Sampled;
 import org.assertj.core.api.AbstractStringAssert;
@@ -132,9 +131,7 @@ class ProcessesTest {
   void noSuspendedProcessIsLeft(boolean isInterrupted) {
     Child child = start("SuspendsItself").awaitOutput("Test servers");
     List<ProcessHandle> processes = child.descendants();
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> processes.stream().anyMatch(ProcessesTest::isStopped));
+    await().atMost(Duration.ofMinutes(1)).until(() -> isAnyStopped(processes));
 
     stopAndAwaitExit(child, isInterrupted, processes);
   }
@@ -151,12 +148,13 @@ class ProcessesTest {
     awaitExit(processes);
   }
 
-  private static boolean isStopped(ProcessHandle process) {
-    try {
-      return Files.readString(Path.of("/proc", process.pid() + "", "stat")).contains(") T ");
-    } catch (IOException _) {
-      return false;
-    }
+  private static boolean isAnyStopped(List<ProcessHandle> processes)
+      throws IOException, InterruptedException {
+    String ids = processes.stream().map(it -> "" + it.pid()).collect(Collectors.joining(","));
+    return ShellCommand.run("ps -o state= -p " + ids)
+        .text()
+        .lines()
+        .anyMatch(it -> it.startsWith("T"));
   }
 
   /** A server's child process must not outlive it, or keep its output pipe open. */
