@@ -37,7 +37,8 @@ record AuditAttempts(
       if (finding.hasPassed()) {
         return finding;
       }
-      Optional<String> excuse = watch.findProblem(Duration.ZERO);
+      Optional<String> excuse =
+          machine.limits().findThreadShortage().or(() -> watch.findProblem(Duration.ZERO));
       // A control takes as long as an attempt, so it only follows the first and the last.
       boolean needsControl = failures == 0 || failures == maxFailures - 1;
       if (excuse.isEmpty()

@@ -11,6 +11,7 @@ import labkit.ProjectLayout;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
+import labkit.grader.sandbox.InheritedLimits;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.grader.sandbox.Sandbox;
 import labkit.verdict.WorkerSetup.RaceDetection;
@@ -65,6 +66,10 @@ public interface Machine {
   /** The share of a core that a busy thread currently gets. */
   default double measureShareOfCore() {
     return MachineWatch.measureShareOfCore();
+  }
+
+  default InheritedLimits limits() {
+    return InheritedLimits.CURRENT;
   }
 
   /** A scheduled action. */

@@ -124,6 +124,9 @@ public final class WorkQueue {
       for (Optional<Job> job = next(); job.isPresent(); job = next()) {
         try {
           job.get().run(runner);
+        } catch (IOException | RuntimeException e) {
+          runner.requireUnchangedKit(); // or else that is the cause to report
+          throw e;
         } finally {
           onJobEnded();
         }

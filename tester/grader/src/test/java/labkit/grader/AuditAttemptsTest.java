@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.sandbox.InconclusiveException;
+import labkit.grader.sandbox.InheritedLimits;
 import org.junit.jupiter.api.Test;
 
 /** An audit accuses a submission only on a machine that works. */
@@ -18,6 +19,7 @@ class AuditAttemptsTest {
   private static final Finding FAILURE = new Finding("TestBasic4A", "no leader");
 
   private int attempts;
+  private InheritedLimits limits = ScriptedMachine.NO_LIMITS;
 
   private Finding audit(IntPredicate passes, IntPredicate controlPasses, IntPredicate stalls)
       throws Exception {
@@ -26,6 +28,11 @@ class AuditAttemptsTest {
           @Override
           public Duration stalledTime() {
             return Duration.ofSeconds(IntStream.rangeClosed(1, attempts).filter(stalls).count());
+          }
+
+          @Override
+          public InheritedLimits limits() {
+            return limits;
           }
 
           @Override
@@ -69,5 +76,14 @@ class AuditAttemptsTest {
     assertThatThrownBy(() -> audit(_ -> false, number -> number == 1, _ -> false))
         .isInstanceOf(InconclusiveException.class)
         .hasMessageContaining("reference");
+  }
+
+  /** The reference solution needs few threads, so it proves nothing here. */
+  @Test
+  void aLowLimitOnThreadsGivesNoVerdict() {
+    limits = new InheritedLimits("Max processes  600  600  processes", Long.MAX_VALUE, "6.1");
+    assertThatThrownBy(() -> audit(_ -> false, _ -> true, _ -> false))
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContaining("ulimit -u allows only 600 threads");
   }
 }

@@ -18,6 +18,7 @@ import labkit.ProjectLayout;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RunLimits;
+import labkit.grader.sandbox.InheritedLimits;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
 import labkit.verdict.Task;
@@ -32,6 +33,8 @@ public final class ScriptedMachine implements Machine {
 
   /** The name that {@link Run#submission} has for the reference solution. */
   public static final String REFERENCE = "reference";
+
+  static final InheritedLimits NO_LIMITS = new InheritedLimits("", Long.MAX_VALUE, "");
 
   // Hashing the kit would take longer than all the rest of a command. Guarded by itself.
   private static final Map<ProjectLayout, KitClasses> KITS = new HashMap<>();
@@ -145,6 +148,11 @@ public final class ScriptedMachine implements Machine {
   @Override
   public Sandbox openToolSandbox(Isolation isolation) throws IOException {
     return tools.get();
+  }
+
+  @Override
+  public InheritedLimits limits() {
+    return NO_LIMITS;
   }
 
   @Override

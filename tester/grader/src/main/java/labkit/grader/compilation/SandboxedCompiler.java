@@ -10,9 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.KitJar;
 import labkit.files.FileTree;
+import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.grader.sandbox.ReadableFiles;
 import labkit.grader.sandbox.Sandbox;
@@ -44,6 +47,11 @@ public final class SandboxedCompiler {
           "UTF-8");
 
   private static final String ANNOTATIONS_JAR_PREFIX = "jspecify";
+
+  /** Javac reports a full disk as a compile error. Only a long name is the submission's fault. */
+  private static final Pattern WRITE_ERROR =
+      Pattern.compile("(?m)^\\S.*: error: error while writing \\S+: (?!.*name too long)(.+)$");
+
   private static final int MAX_CLASSES = 5_000;
   private static final long MAX_BYTES = 32L << 20;
 
@@ -83,6 +91,12 @@ public final class SandboxedCompiler {
               arguments(javac.folder(), quotedSources(sourceCopy, excludedPackages), output),
               /* readOnly= */ List.of(),
               /* strippedPath= */ sourceCopy); // removed from paths in error messages
+      Matcher unwritten = WRITE_ERROR.matcher(result.output());
+      if (result.status() != 0 && unwritten.find()) {
+        throw new InconclusiveException(
+            "compiling the submission",
+            "javac could not write its classes to the disk: " + unwritten.group(1));
+      }
       wasCutShort |= result.status() != 0 && result.status() != 1;
       warnings = result.status() == 0 ? CompilerErrors.warningsIn(result.output()) : warnings;
       return switch (result.status()) {

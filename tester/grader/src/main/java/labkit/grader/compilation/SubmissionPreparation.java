@@ -102,13 +102,22 @@ public record SubmissionPreparation(
                 kit.hash(),
                 submission.needsReview() ? Status.REVIEW : Status.REFUSED,
                 submission.refusals())
-            : compileAndVerify(job);
+            : compileWithUnchangedKit(job);
     Collection<List<String>> errors = job.compileErrors.values();
     return new Prepared(
         intake,
         new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)),
         errors.isEmpty() || errors.contains(List.of()) ? List.of() : errors.iterator().next(),
         truncated(job.codeNotes));
+  }
+
+  /** A change to the kit voids the outcome, and explains any exception. */
+  private IntakeFile compileWithUnchangedKit(Job job) throws IOException {
+    try {
+      return compileAndVerify(job);
+    } finally {
+      kit.snapshot().requireUnchanged();
+    }
   }
 
   private IntakeFile compileAndVerify(Job job) throws IOException {

@@ -75,7 +75,7 @@ final class BubblewrapSandbox extends Sandbox {
       wrapped.addAll(mounts.chmodCommandPrefix());
       wrapped.addAll(sandboxUser.commandPrefix());
     });
-    wrapped.addAll(limits.commandPrefix());
+    wrapped.addAll(InheritedLimits.CURRENT.commandPrefix(limits, user));
     wrapped.addAll(command);
     return List.copyOf(wrapped);
   }

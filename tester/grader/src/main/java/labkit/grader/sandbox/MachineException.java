@@ -11,6 +11,10 @@ public final class MachineException extends RuntimeException {
     super(cause.getMessage(), cause);
   }
 
+  public MachineException(String message) {
+    super(message);
+  }
+
   MachineException(Isolation isolation, String why, String advice) {
     super("isolation %s does not work on this machine: %s; %s".formatted(isolation, why, advice));
   }

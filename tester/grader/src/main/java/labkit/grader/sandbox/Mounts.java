@@ -20,6 +20,13 @@ final class Mounts {
   private static final List<String> TOP_LEVEL_FOLDERS =
       List.of("bin", "sbin", "lib", "lib32", "lib64", "libx32");
 
+  /** Not all of /usr, because a course may keep its key in /usr/src or /usr/local. */
+  private static final List<Path> SYSTEM_FOLDERS =
+      Stream.concat(
+              TOP_LEVEL_FOLDERS.stream(), Stream.of("libexec", "share", "local/lib", "local/lib64"))
+          .map(Path.of("/usr")::resolve)
+          .toList();
+
   private final List<String> arguments = new ArrayList<>();
 
   /** The paths that already exist inside the sandbox. */
@@ -40,9 +47,11 @@ final class Mounts {
 
   /** Mounts the system's programs, the JDK and the kit. */
   void addSystem() throws IOException {
-    bindReadOnly(Path.of("/usr"));
+    for (Path folder : SYSTEM_FOLDERS) {
+      addSystemFolder(folder);
+    }
     for (String name : TOP_LEVEL_FOLDERS) {
-      addTopLevel(ROOT.resolve(name));
+      addSystemFolder(ROOT.resolve(name));
     }
     arguments.addAll(List.of("--proc", "/proc", "--dev", "/dev"));
     created.addAll(List.of(Path.of("/proc"), Path.of("/dev")));
@@ -55,8 +64,9 @@ final class Mounts {
     addReadOnly(Sandbox.kitFiles());
   }
 
-  private void addTopLevel(Path path) throws IOException {
+  private void addSystemFolder(Path path) throws IOException {
     if (Files.isSymbolicLink(path)) {
+      makeParents(path);
       arguments.addAll(
           List.of("--symlink", Files.readSymbolicLink(path).toString(), path.toString()));
       created.add(path);
@@ -131,7 +141,9 @@ final class Mounts {
   /** Creates world-readable parents. Bubblewrap would otherwise copy the host's permissions. */
   private void makeParents(Path path) {
     Path parent = path.getParent();
-    if (parent != null && created.add(parent) && !parent.startsWith("/usr")) {
+    if (parent != null
+        && created.add(parent)
+        && SYSTEM_FOLDERS.stream().noneMatch(parent::startsWith)) {
       makeParents(parent);
       arguments.addAll(ifSupported("--perms", "0755"));
       arguments.addAll(List.of("--dir", parent.toString()));

@@ -67,7 +67,7 @@ final class OtherUserSandbox extends Sandbox {
     List<String> wrapped = new ArrayList<>(List.of("/usr/bin/env", "-i", "-C", kitCopy.toString()));
     wrapped.addAll(SandboxUser.ENVIRONMENT);
     wrapped.addAll(user.orElseThrow().commandPrefix());
-    wrapped.addAll(limits.commandPrefix());
+    wrapped.addAll(InheritedLimits.CURRENT.commandPrefix(limits, user));
     command.forEach(argument -> wrapped.add(redirectPaths(argument)));
     return List.copyOf(wrapped);
   }

@@ -1,18 +1,20 @@
 package labkit.grader.sandbox;
 
-import java.util.List;
-
 /**
- * Resource limits for a sandboxed process.
+ * Resource limits for a sandboxed process. They suit any number of cores, provided that the process
+ * has the {@link SandboxUser#ENVIRONMENT}, and a JVM has the option {@link #TWO_CORES}.
  *
  * @param heapMb the JVM's heap, which the command must also set with {@code -Xmx}
- * @param maxProcesses counts the processes and threads of the whole user account
+ * @param maxProcesses counts threads too
  * @param maxFileMb the maximum size of any one file
  * @param temporaryMb the space for temporary files
  */
 @InvalidatesStoredRunsIfChanged
 public record ProcessLimits(
     int heapMb, int maxProcesses, int maxFileMb, int cpuSeconds, int temporaryMb) {
+
+  /** A JVM otherwise starts threads in proportion to the machine's cores. */
+  public static final String TWO_CORES = "-XX:ActiveProcessorCount=2";
 
   /** Address space that a JVM reserves beyond its heap, though it uses far less. */
   private static final int RESERVED_MB = 3 * 1024;
@@ -40,11 +42,7 @@ public record ProcessLimits(
     return new ProcessLimits(128, 4096, 64, 600, 64);
   }
 
-  List<String> commandPrefix() {
-    long addressBytes = ((long) heapMb + RESERVED_MB) << 20;
-    return List.of(
-        "/usr/bin/prlimit --core=0 --nproc=%d --as=%d --fsize=%d --cpu=%d --"
-            .formatted(maxProcesses, addressBytes, (long) maxFileMb << 20, cpuSeconds)
-            .split(" "));
+  long addressSpaceMb() {
+    return (long) heapMb + RESERVED_MB;
   }
 }

@@ -24,14 +24,17 @@ final class SandboxUser implements AutoCloseable {
   /** The sandbox ids lie outside the ranges that systemd assigns. */
   private static final int FIRST_UID = 60_720;
 
-  private static final int UID_COUNT = 400;
+  static final int UID_COUNT = 400;
   private static final Path LOCK_FOLDER = Path.of("/run/raft-lab-kit");
   private static final Path PROC = Path.of("/proc");
   private static final int MAX_KILL_ROUNDS = 100;
 
-  /** A sandboxed process's entire environment. It inherits nothing from the grader. */
+  /**
+   * A sandboxed process's entire environment. It inherits nothing from the grader. By default,
+   * glibc reserves 64 MB for each of eight arenas per core, which would use up the address space.
+   */
   static final List<String> ENVIRONMENT =
-      List.of("HOME=/nonexistent", "LANG=C.UTF-8", "PATH=/usr/bin:/bin");
+      List.of("HOME=/nonexistent", "LANG=C.UTF-8", "MALLOC_ARENA_MAX=2", "PATH=/usr/bin:/bin");
 
   /**
    * The ids that this process holds. Their lock files must not be reopened, because closing a

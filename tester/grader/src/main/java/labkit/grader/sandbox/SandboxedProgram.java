@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,6 +19,7 @@ import labkit.workers.AwakeClock;
 import labkit.workers.Jvm;
 import labkit.workers.OwnCpuTime;
 import labkit.workers.Worker;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
@@ -50,6 +50,8 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
   private static final int POLL_MS = 200;
   private static final long MAX_WRITTEN_BYTES = 64L << 20;
   private static final int MAX_OUTPUT_BYTES = 64 * 1024;
+  private static final int MAX_LAST_WORDS_LENGTH = 200;
+  private static final int PROBE_BYTES = 1 << 20;
   private static final String TRUNCATION_NOTICE = "\n... (output truncated)\n";
 
   /**
@@ -79,6 +81,7 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
       return tools.get().run(arguments, strippedPath);
     }
     List<String> command = Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options());
+    command.add(ProcessLimits.TWO_CORES);
     // A sandbox can always read kit.jar, but not a folder of classes that stands in for it.
     String classPath = System.getProperty("java.class.path") + File.pathSeparator + Sandbox.KIT_JAR;
     command.addAll(List.of("-cp", classPath));
@@ -101,11 +104,37 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
         }
       }
       // The JVM was killed or has failed, which says nothing about the submission.
+      requireDiskSpace();
       if (attempt == MAX_ATTEMPTS) {
         throw new InconclusiveException(
-            TASK, "Java keeps dying on this machine, with exit status " + ending.status());
+            TASK,
+            "Java keeps dying on this machine, with exit status " + ending.status() + lastWords());
       }
     }
+  }
+
+  /** A program that cannot write its output has no way to say so. */
+  private void requireDiskSpace() throws IOException {
+    Path probe = folder.resolve("probe");
+    try {
+      Files.write(probe, new byte[PROBE_BYTES]);
+    } catch (IOException e) {
+      throw new IOException("the sandbox's disk, which holds " + folder + ": " + e.getMessage(), e);
+    } finally {
+      Files.deleteIfExists(probe);
+    }
+  }
+
+  /** A colon and the start of what the JVM or the sandbox has printed; empty if nothing. */
+  private String lastWords() throws IOException {
+    try (InputStream in = Files.newInputStream(jvmLog())) {
+      String text = StringUtils.normalizeSpace(readOutput(in, folder).replace("#", ""));
+      return text.isEmpty() ? "" : ": " + StringUtils.abbreviate(text, MAX_LAST_WORDS_LENGTH);
+    }
+  }
+
+  private Path jvmLog() {
+    return folder.resolve("jvm.log");
   }
 
   private Path outputFile() {
@@ -119,7 +148,9 @@ public record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit)
     // Only the JVM itself writes to these streams.
     Process process =
         Sandbox.start(
-            Jvm.processBuilder(wrapped).redirectErrorStream(true).redirectOutput(Redirect.DISCARD));
+            Jvm.processBuilder(wrapped)
+                .redirectErrorStream(true)
+                .redirectOutput(jvmLog().toFile()));
     try {
       String exceededLimit = awaitExit(process);
       return new Result(

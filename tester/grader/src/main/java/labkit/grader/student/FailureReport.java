@@ -3,6 +3,7 @@ package labkit.grader.student;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.execution.Failure;
@@ -34,6 +35,9 @@ record FailureReport(
   /** Recording a full trace takes several times as long as the run did. */
   private static final Duration MAX_RUN_TO_TRACE = Duration.ofSeconds(10);
 
+  private static final String NO_TRACES =
+      "note: there are no suspect lines and no timeline, because the rerun that records them ";
+
   FailureReport {
     notes = List.copyOf(notes);
   }
@@ -58,16 +62,36 @@ record FailureReport(
     return result.report().onScreen().without(Role.REMARK, Role.FILE);
   }
 
-  /** Takes the report and the notes from a rerun with full traces, if any. */
+  /**
+   * Takes the report and the notes from a rerun with full traces, unless it has no such failure.
+   */
   FailureReport withTraces(Optional<TaskResult> rerun, String newChecksum) {
     Optional<TaskResult> failed = rerun.filter(it -> it.kind() == TaskResult.Kind.FAILED);
     return new FailureReport(
         key,
         failed.map(FailureReport::reportOf).orElse(report),
-        failed.map(TaskResult::noteLines).orElse(notes),
+        failed
+            .map(TaskResult::noteLines)
+            .orElseGet(() -> notesAfter(NO_TRACES + "was too slow or turned out differently")),
         scenario,
         /* lacksTraces= */ false,
         failed.isPresent() ? newChecksum : "");
+  }
+
+  /** After the rerun's worker has died. The next command tries again. */
+  FailureReport withoutTraces() {
+    return new FailureReport(
+        key,
+        report,
+        notesAfter(NO_TRACES + "crashed or was killed"),
+        scenario,
+        lacksTraces,
+        timelineChecksum);
+  }
+
+  private List<String> notesAfter(String first) {
+    return Stream.concat(Stream.of(first), notes.stream().filter(it -> !it.startsWith(NO_TRACES)))
+        .toList();
   }
 
   Optional<Search.Run> failedScenario() {

@@ -3,6 +3,7 @@ package labkit.grader.student;
 import static labkit.command.HandoutGrader.EXIT_INTERRUPTED;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
@@ -141,7 +143,8 @@ final class SelfGrading {
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
     code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
-    team = new WorkerTeam(MemoryBudget.of(plan.limits()), request.jobs(), new TeamListener());
+    int jobs = Math.min(request.jobs(), settings.machine().limits().maxParallelRuns());
+    team = new WorkerTeam(MemoryBudget.of(plan.limits()), jobs, new TeamListener());
     work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
     runs =
@@ -210,7 +213,7 @@ final class SelfGrading {
       }
       Exception cause = error.get();
       if (cause != null && isComplete) {
-        throw new UsageException("Grading stopped: " + cause.getMessage());
+        throw stoppedBy(cause);
       }
       boolean hasResults = !runs.progress().isEmpty() && build().intake().isRunnable();
       if (hasResults && !isCanceled) {
@@ -228,7 +231,24 @@ final class SelfGrading {
           new StandingReport(standing, course, request, live, races, folder.notes())
               .format(gradedInputs, inputs.fingerprint()));
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
+    } catch (IOException | UncheckedIOException e) {
+      throw stoppedBy(e);
     }
+  }
+
+  private UsageException stoppedBy(Exception cause) {
+    try {
+      settings.kit().snapshot().requireUnchanged();
+    } catch (MachineException e) {
+      return new UsageException("Grading stopped: " + e.getMessage());
+    }
+    return new UsageException(
+        "Grading stopped: "
+            + switch (cause) {
+              case IOException _ -> "cannot read or write a file: " + cause;
+              case UncheckedIOException _ -> "cannot read or write a file: " + cause.getCause();
+              default -> cause.getMessage();
+            });
   }
 
   private void updateHistory(List<PartProgress> parts) {
@@ -401,7 +421,9 @@ final class SelfGrading {
               () -> "explaining " + failure.key().test(),
               () ->
                   runner.runWithTraces(failed, WantedFiles.pageOnly(cache.timelineFile(failure))));
-      if (rerun.isPresent() && code.isIntact()) {
+      if (rerun.isEmpty()) {
+        cache.update(failure, report.withoutTraces());
+      } else if (code.isIntact()) {
         Optional<TaskResult> same =
             rerun.filter(it -> failure.hash().equals(Objects.requireNonNullElse(it.hash(), "")));
         cache.update(failure, report.withTraces(same, cache.timelineChecksum(failure)));

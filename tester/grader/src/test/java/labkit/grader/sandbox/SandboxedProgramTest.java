@@ -8,14 +8,15 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import labkit.grader.grades.Isolation;
 import labkit.grader.sandbox.SandboxedProgram.Result;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A program's limits and output do not depend on the operating system. */
 class SandboxedProgramTest {
@@ -72,13 +73,6 @@ class SandboxedProgramTest {
     }
   }
 
-  public static final class EndsAsWithoutMemory {
-    public static void main(String[] arguments) {
-      System.out.println("The JVM may word this in any way.");
-      Runtime.getRuntime().halt(1);
-    }
-  }
-
   public static final class RejectsAfterAWarning {
     public static void main(String[] arguments) {
       // The JVM writes to the descriptor itself.
@@ -95,10 +89,40 @@ class SandboxedProgramTest {
         .isEqualTo(new Result(1, "A.java:1: error"));
   }
 
-  @ParameterizedTest
-  @ValueSource(classes = {EndsAsAfterSigkill.class, EndsAsWithoutMemory.class})
-  void aProgramThatTheMachineKeepsEndingHasNoResult(Class<?> main) {
-    assertThatThrownBy(() -> run(main, SandboxedProgram.DEFAULT_CPU_LIMIT))
+  @Test
+  void aProgramThatTheMachineKeepsKillingHasNoResult() {
+    assertThatThrownBy(() -> run(EndsAsAfterSigkill.class, SandboxedProgram.DEFAULT_CPU_LIMIT))
         .isInstanceOf(InconclusiveException.class);
+  }
+
+  public static final class EndsAsWithoutMemory {
+    public static void main(String[] arguments) {
+      new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8)
+          .println("#\n# There is insufficient memory");
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  @Test
+  void quotesAJvmThatKeepsDying() {
+    assertThatThrownBy(() -> run(EndsAsWithoutMemory.class, SandboxedProgram.DEFAULT_CPU_LIMIT))
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageEndingWith("exit status 1: There is insufficient memory");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void blamesAFullDiskRatherThanJava() throws IOException {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE);
+        var program = new SandboxedProgram(sandbox, sandbox.newFolder(), Duration.ofMinutes(1))) {
+      for (String name : List.of("output.tmp", "probe")) {
+        Files.createSymbolicLink(program.folder().resolve(name), Path.of("/dev/full"));
+      }
+      List<String> command = List.of(PrintsAsOnWindows.class.getName());
+
+      assertThatThrownBy(() -> program.run(command, List.of(), Path.of("none")))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("disk");
+    }
   }
 }

@@ -67,6 +67,11 @@ public final class Sandboxes {
     });
   }
 
+  /** Its compiler fails with this output. */
+  public static Sandbox rejectingWith(String output) throws IOException {
+    return withTools((_, _) -> new Result(1, output));
+  }
+
   private static Sandbox withTools(Tools tools) throws IOException {
     return new Sandbox.None(Optional.of(tools));
   }

@@ -31,6 +31,19 @@ class FailureReportTest {
   }
 
   @Test
+  void saysWhyItHasNoLinesUntilARerunSucceeds() {
+    FailureReport report = report("Fatal: no").withoutTraces().withoutTraces();
+
+    assertThat(report.notes()).singleElement().asString().contains("no timeline", "was killed");
+    assertThat(report.lacksTraces()).isTrue();
+    assertThat(report.withTraces(Optional.of(failure("Fatal: no")), "").notes()).isEmpty();
+    assertThat(report.withTraces(Optional.empty(), "").notes())
+        .singleElement()
+        .asString()
+        .contains("too slow");
+  }
+
+  @Test
   void includesTheNotesThatAReplayPrintsBelowTheFailure() {
     TaskResult bare = failure("Fatal: no");
     TaskResult.Details details =

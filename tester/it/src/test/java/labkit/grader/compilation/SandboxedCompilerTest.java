@@ -1,6 +1,7 @@
 package labkit.grader.compilation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.grader.grades.Isolation;
+import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.sandbox.Sandboxes;
 import labkit.grader.submissions.TestArchives;
@@ -147,5 +149,17 @@ class SandboxedCompilerTest {
           .hasValueSatisfying(error -> assertThat(error).endsWith(" 0 s"));
       assertThat(compiler.wasCutShort()).isTrue();
     }
+  }
+
+  @Test
+  void aFullDiskIsNoCompileError() throws IOException {
+    String error = "raft/Raft.java:2: error: error while writing Raft: /box/Raft.class: %s\n";
+
+    assertThatThrownBy(() ->
+            compileErrors(Sandboxes.rejectingWith(error.formatted("No space left on device")), ""))
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContaining("No space left");
+    assertThat(compileErrors(Sandbox.forOwnCode(), "class " + "A".repeat(300) + " {}"))
+        .contains("error while writing");
   }
 }

@@ -12,6 +12,7 @@ import labkit.MoreOf;
 import labkit.ProjectLayout;
 import labkit.grader.Auditor;
 import labkit.grader.Machine;
+import labkit.grader.compilation.KitSnapshot;
 import labkit.grader.compilation.SandboxedCompiler;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.Isolation;
@@ -80,7 +81,7 @@ class AuditorTest {
 
   private Finding audit(String test, Isolation isolation) throws Exception {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
-      return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH)
+      return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH, KitSnapshot.EMPTY)
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(test),
               test,

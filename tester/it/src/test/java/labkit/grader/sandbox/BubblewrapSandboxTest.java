@@ -67,7 +67,7 @@ class BubblewrapSandboxTest {
           sandbox.start(
               List.of("/bin/sh", "-c", line), List.of(), List.of(), ProcessLimits.forCompiler());
       assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-          .isEqualTo("4\n");
+          .isEqualTo("5\n");
       assertThat(process.waitFor()).isZero();
       sandbox.terminate(process);
     }

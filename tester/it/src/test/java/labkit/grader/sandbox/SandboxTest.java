@@ -9,12 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import labkit.Sampled;
 import labkit.grader.grades.Isolation;
+import labkit.processes.NodeCommand;
 import labkit.runner.ChildProcess;
+import org.apache.commons.lang3.ThreadUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,7 +120,7 @@ class SandboxTest {
       assertThat(run(sandbox, "cat /etc/shadow").status()).isNotZero();
       assertThat(run(sandbox, "ls /root/.m2 /root/.ssh").status()).isNotZero();
       assertThat(run(sandbox, "env").out().lines().map(line -> line.replaceFirst("=.*", "")))
-          .containsExactlyInAnyOrder("HOME", "LANG", "PATH", "PWD");
+          .containsExactlyInAnyOrder("HOME", "LANG", "MALLOC_ARENA_MAX", "PATH", "PWD");
     }
   }
 
@@ -142,7 +147,9 @@ class SandboxTest {
       assertThat(run(sandbox, "cat /proc/net/dev").out().lines().filter(line -> line.contains(":")))
           .allMatch(line -> line.strip().startsWith("lo:"));
       assertThat(run(sandbox, "ls -d /proc/[0-9]*").out().lines().count()).isLessThan(6);
-      assertThat(run(sandbox, "ls /var /etc/passwd").status()).isNotZero();
+      for (String path : List.of("/var", "/etc/passwd", "/usr/src", "/usr/local/share")) {
+        assertThat(run(sandbox, "ls " + path).status()).as(path).isNotZero();
+      }
     }
   }
 
@@ -182,6 +189,36 @@ class SandboxTest {
       assertThat(run(sandbox, small, bomb).status()).isNotZero();
       assertThat(run(sandbox, small, "ulimit -v").out().strip())
           .isEqualTo(String.valueOf((64 + 3 * 1024) * 1024));
+    }
+  }
+
+  public static final class StartsThreads {
+    public static void main(String[] arguments) {
+      for (int i = 0; i < 1000; i++) {
+        Thread.ofPlatform().daemon().start(() -> ThreadUtils.sleepQuietly(Duration.ofHours(1)));
+      }
+      System.out.println("started");
+    }
+  }
+
+  /** By default, glibc allows 512 arenas on 64 cores. */
+  @Tag("long")
+  @Test
+  void aServerCanStartManyThreadsOnSixtyFourCores() throws Exception {
+    String classPath = System.getProperty("java.class.path");
+    List<Path> classes =
+        Arrays.stream(classPath.split(File.pathSeparator))
+            .map(Path::of)
+            .filter(Files::isDirectory)
+            .toList();
+    List<String> java = new ArrayList<>(NodeCommand.withClassPath(classPath));
+    java.set(java.size() - 1, StartsThreads.class.getName());
+    String line =
+        "MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-512} exec "
+            + java.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.BOX)) {
+      assertThat(run(sandbox, sandbox.newFolder(), ProcessLimits.forServerOrClerk(), classes, line))
+          .isEqualTo(new Output(0, "started\n", ""));
     }
   }
 
@@ -249,6 +286,7 @@ class SandboxTest {
   /** The JVM forgets a file lock once it is unreachable. */
   @Test
   void aUserStaysReservedAfterGarbageCollection() throws Exception {
+    Sandboxes.openOrSkip(Isolation.UID).close();
     try (SandboxUser one = SandboxUser.acquire(Isolation.UID)) {
       System.gc();
       try (SandboxUser other = SandboxUser.acquire(Isolation.UID)) {
