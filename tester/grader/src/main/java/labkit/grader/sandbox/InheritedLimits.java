@@ -1,6 +1,7 @@
 package labkit.grader.sandbox;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,14 @@ public record InheritedLimits(String table, long groupProcesses, String kernel) 
           "ulimit %s allows a process %d %s, but running a submission needs %d %s; raise that limit, or grade on another machine"
               .formatted(option, limit, unit, needed, unit));
     }
+  }
+
+  /** The likely reason why a process was killed, given the CPU time that it had last reported. */
+  public String explainKill(Duration cpuTime) {
+    long limit = limitOn(Resource.CPU);
+    return cpuTime.toSeconds() > limit / 2
+        ? "perhaps because ulimit -t allows it only %d s".formatted(limit)
+        : "perhaps for lack of memory";
   }
 
   /** How many runs fit within the limits on processes and open files. */

@@ -3,6 +3,7 @@ package labkit.grader.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -76,5 +77,12 @@ class InheritedLimitsTest {
     assertThat(container.maxParallelRuns()).isEqualTo(2);
     assertThat(container.findThreadShortage().orElseThrow()).contains("pids.max", "1024");
     assertThat(with("processes", "4096").findThreadShortage()).isEmpty();
+  }
+
+  @Test
+  void blamesTheCpuLimitOnlyForAProcessThatCameNearIt() {
+    InheritedLimits limits = with("cpu time", "600");
+    assertThat(limits.explainKill(Duration.ofSeconds(597))).contains("ulimit -t", "600 s");
+    assertThat(limits.explainKill(Duration.ofSeconds(5))).contains("memory");
   }
 }
