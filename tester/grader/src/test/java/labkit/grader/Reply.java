@@ -38,6 +38,9 @@ public sealed interface Reply {
 
   record IsUndecided(String why) implements Reply {}
 
+  /** Reports a failure without its explanation first. */
+  record Decides(Failure failure, Reply then) implements Reply {}
+
   /** Exits without a result. */
   record Exits(int status) implements Reply {}
 
