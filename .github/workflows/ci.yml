@@ -82,7 +82,7 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
-      - run: unzip -q raft-labs.zip -d 'My labs'
+      - run: unzip -q raft-labs.zip -d 'My labs' && mv 'My labs'/raft-labs-* 'My labs/raft-labs'
       - name: The skeleton fails
         working-directory: My labs/raft-labs
         run: |
@@ -113,7 +113,7 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
-      - run: mkdir "My labs" && tar -xf raft-labs.zip -C "My labs"
+      - run: mkdir "My labs\raft-labs" && tar -xf raft-labs.zip --strip-components=1 -C "My labs\raft-labs"
       - name: The skeleton fails
         working-directory: My labs/raft-labs
         run: |

@@ -167,7 +167,11 @@ public final class SubmissionGrader {
   }
 
   private SubmissionResult scoreSoFar() throws IOException {
-    return settings.calculator().scorerFor(submission.hash()).scoreSoFar(intake(), runs.journal()).forReviewIfUndecided(settings.plan());
+    return settings
+        .calculator()
+        .scorerFor(submission.hash())
+        .scoreSoFar(intake(), runs.journal())
+        .forReviewIfUndecided(settings.plan());
   }
 
   private SubmissionResult write(SubmissionResult result) throws IOException {

@@ -112,7 +112,9 @@ public final class HandoutCommand {
             Files.createTempDirectory(project.target(), "staging-"), destination.name());
     try {
       new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
-      leaks.requireNoCopiesIn(staging.folder(), List.copyOf(plans.withheld())).forEach(HandoutWriter::printNote);
+      leaks
+          .requireNoCopiesIn(staging.folder(), List.copyOf(plans.withheld()))
+          .forEach(HandoutWriter::printNote);
       staging.seal(plans.parts());
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
@@ -124,7 +126,7 @@ public final class HandoutCommand {
       System.out.println("The handout follows " + plans.chosen().get() + ".");
     } else if (grading.isPresent()) {
       System.out.println(
-          "Students' make grade uses the plan that `%s` writes; PLAN=FILE gives them yours."
+          "Students' make grade uses the plan that `%s` writes; PLAN= gives them yours."
               .formatted(grading.get().planCommand()));
     }
     printNextSteps(destination, labs.getFirst());
