@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import labkit.files.FileTree;
+import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +18,7 @@ class BuildLockTest {
     Path lock = FileTree.withParents(kit.resolve("target/kit.lock"));
     Files.createSymbolicLink(lock, Path.of("99999999@node7"));
     Process build =
-        new ProcessBuilder("sh", Path.of("build", "kit").toAbsolutePath().toString())
+        ChildProcess.of(List.of("sh", Path.of("build", "kit").toAbsolutePath().toString()))
             .directory(kit.toFile())
             .redirectErrorStream(true)
             .start();

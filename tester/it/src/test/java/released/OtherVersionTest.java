@@ -64,6 +64,7 @@ class OtherVersionTest {
       hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
     }
     hashes.remove(course.resolve(".gitignore")); // reading a key hides it from git
+    hashes.keySet().removeIf(file -> file.endsWith(".locks/.all"));
     return hashes;
   }
 

@@ -230,6 +230,7 @@ final class ThreadStyles {
           @Override
           public synchronized void run() {
             try {
+              notifyAll();
               wait();
               found.append("notified");
             } catch (InterruptedException e) {
@@ -237,9 +238,9 @@ final class ThreadStyles {
             }
           }
         };
-    thread.start();
-    Thread.sleep(10);
     synchronized (thread) {
+      thread.start();
+      thread.wait(); // until it is waiting too, or the notification could be lost
       thread.notifyAll();
     }
     thread.join();

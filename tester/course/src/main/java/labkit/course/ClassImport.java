@@ -14,8 +14,6 @@ import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.Submission;
 
 /**
@@ -76,14 +74,15 @@ record ClassImport(
     }
 
     if (only.isEmpty()) {
-      requireMostGradesKept(project, batch, requested);
+      requireMostUploadsKept(project, batch, requested);
     }
     EarlierGrading earlier =
         only.isEmpty()
             ? EarlierGrading.forAll(results, batch)
             : EarlierGrading.forSome(results, batch, ids);
     Plan plan = earlier.resume(requested, assignment.planFile());
-    GradingSettings settings = options.withPlanAndKey(plan, assignment.attach(), requested);
+    GradingSettings settings =
+        options.withPlanAndKey(plan, assignment.attach(MakeVariables.assignments()), requested);
     List<Submission> chosen = source.read(batch, ids, settings);
     List<String> unfinished = new PendingGrades(settings).record(chosen);
     List<String> outdated =
@@ -97,21 +96,17 @@ record ClassImport(
   }
 
   /** The likeliest cause is the next assignment's export, with the last one's plan. */
-  private void requireMostGradesKept(ProjectLayout project, Batch batch, GradingSettings settings)
+  private void requireMostUploadsKept(ProjectLayout project, Batch batch, GradingSettings settings)
       throws IOException {
     ResultsFolder results = assignment.results();
-    List<String> graded =
-        results.storedResults().stream()
-            .filter(result -> result.status() == Status.GRADED)
-            .map(SubmissionResult::id)
-            .toList();
-    List<String> inBatch = graded.stream().filter(batch.owners()::containsKey).toList();
-    int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, graded.size() / 2 + 1);
+    List<String> rows = results.ids();
+    List<String> inBatch = rows.stream().filter(batch.owners()::containsKey).toList();
+    int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, rows.size() / 2 + 1);
     if (inBatch.size() >= tooMany
         && new BatchReader(source.folder, results.path(), settings.plan(), settings.labs())
             .hasNewUploads(project, batch, inBatch, tooMany)) {
       throw new UsageException(
-          "%s would replace most of the grades in %s, so it looks like another assignment; create one with build/grade plan NAME, or list the students who have resubmitted with --only"
+          "%s would replace most of the uploads in %s, so it looks like another assignment; create one with build/grade plan NAME, or list the students who have resubmitted with --only"
               .formatted(source.folder, results.path()));
     }
   }

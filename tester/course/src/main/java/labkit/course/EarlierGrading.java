@@ -14,6 +14,7 @@ import labkit.UsageException;
 import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
 import labkit.grader.Assignment;
+import labkit.grader.Assignments;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.ResultsFolder.Metadata;
@@ -81,14 +82,23 @@ record EarlierGrading(
                   otherName.get(),
                   assignment.planFile(),
                   requested.name(),
-                  NEW_ASSIGNMENT));
+                  adviceFor(assignment)));
     }
     if (stored.isPresent() && !isCorrectionOf(stored.get(), requested, testList)) {
       throw new UsageException(
           "%s has grades for other parts or tests than those in %s; %s. If it is the same assignment, copy %2$s over %s"
               .formatted(
-                  results.path(), assignment.planFile(), NEW_ASSIGNMENT, results.planFile()));
+                  results.path(),
+                  assignment.planFile(),
+                  adviceFor(assignment),
+                  results.planFile()));
     }
+  }
+
+  private static String adviceFor(Assignment assignment) {
+    return assignment.results().equals(Assignments.resultsOf(assignment.planFile()))
+        ? NEW_ASSIGNMENT
+        : "for a new assignment, leave out --out or choose another folder";
   }
 
   private static boolean isCorrectionOf(Plan stored, Plan requested, TestList testList) {

@@ -230,7 +230,9 @@ public final class GraderCommand {
 
   /** Opens the results of an assignment, which the user may name in any way. */
   static ResultsFolder openResults(String typed) throws IOException {
-    return MakeVariables.assignments().findGraded(typed, null).results();
+    Assignment assignment = MakeVariables.assignments().findGraded(typed, null);
+    assignment.findUnappliedChange().ifPresent(System.err::println);
+    return assignment.results();
   }
 
   @Command(name = "help", description = "Prints help for a command.")

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
-import labkit.grader.ResultsFolder;
 import labkit.grader.RowAccess;
 import labkit.grader.RunOrder;
 import labkit.grader.Signals;
@@ -59,6 +58,7 @@ final class Grading {
 
   private final Map<SubmissionAudit, RowAccess> unaudited =
       Collections.synchronizedMap(new LinkedHashMap<>());
+  private final Queue<String> superseded = new ConcurrentLinkedQueue<>();
   private final AtomicLong nextCheckNanos = new AtomicLong(System.nanoTime());
 
   private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
@@ -105,6 +105,10 @@ final class Grading {
       duplicates.shareRuns(); // identical submissions reuse the original's runs
       progress.startPhase("duplicate submissions", duplicates.copies().size());
       grade(duplicates.copies());
+    }
+    for (String id : superseded) { // as late as possible, since another command may finish them
+      SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
+          .ifPresent(summary::add);
     }
     String error = fatalError.get();
     if (error != null) {
@@ -231,13 +235,13 @@ final class Grading {
 
   private record Finished(SubmissionResult result, SubmissionAudit audit) {}
 
-  /** Counts the row as it now stands. */
   private void reportSuperseded(RowAccess row) throws IOException {
-    ResultsFolder results = settings.resultsFolder();
-    SubmissionResult.tryRead(results.submissionFolder(row.id())).ifPresent(summary::add);
+    superseded.add(row.id());
     progress.countFinished();
     progress.clear();
-    results.announce(row.id() + ": skipped, because the upload or the plan has changed meanwhile");
+    settings
+        .resultsFolder()
+        .announce(row.id() + ": skipped, because the upload or the plan has changed meanwhile");
   }
 
   private void report(SubmissionResult result) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import labkit.course.intake.BatchReader;
 import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultCalculator;
@@ -42,6 +43,7 @@ record PendingGrades(GradingSettings settings) {
     }
     ResultCalculator calculator = settings.calculator();
     List<String> unfinished = new ArrayList<>();
+    boolean hasReplacedGrades = false;
     for (Submission submission : submissions) {
       Optional<String> note =
           new IdentityNotes(results)
@@ -49,10 +51,16 @@ record PendingGrades(GradingSettings settings) {
       Optional<Path> copy = keepReplacedGrade(submission.id(), submission.hash());
       if (note.isPresent()) {
         results.announce(note.get() + copy.map(it -> "; it is kept in " + it).orElse(""));
+        hasReplacedGrades = true;
       }
       if (rescore(currentIntake(submission), calculator) == Status.INCOMPLETE) {
         unfinished.add(submission.id());
       }
+    }
+    if (hasReplacedGrades) {
+      System.err.printf(
+          "to undo a replacement, delete %s and grade the earlier batch again%n",
+          BatchReader.historyFile(results.path(), "ID"));
     }
     return unfinished;
   }

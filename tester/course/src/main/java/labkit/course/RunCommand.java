@@ -1,6 +1,7 @@
 package labkit.course;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -124,7 +125,15 @@ final class RunCommand extends GraderCommand.Subcommand {
     int jobs = options.chooseParallelRuns(settings.plan());
 
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs, limit);
-    writeReports(settings);
+    try {
+      writeReports(settings);
+    } catch (IOException | UncheckedIOException e) {
+      // An error that stopped grading, such as a full disk, has been reported and is the cause.
+      if (summary.filter(GradingSummary::isAborted).isEmpty()) {
+        throw e;
+      }
+      return GraderCommand.EXIT_INCOMPLETE;
+    }
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Report.Role;
 import labkit.files.FileTree;
@@ -37,13 +38,21 @@ record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImpl
     try {
       new StoredCode(folder)
           .writeOrigins(settings.kit().project(), raft, Files.createDirectories(origins));
-      return runner
-          .replay(
+      Optional<TaskResult> rerun =
+          runner.replay(
               origins + File.pathSeparator + settings.kit().classPath(folder, raft),
               settings.scorer().gradingIdentity(result.submissionHash()),
               settings.lab(test),
               new RunKey(test, raft, seed),
-              seed)
+              seed);
+      if (rerun.isEmpty()) {
+        settings
+            .resultsFolder()
+            .announce(
+                "%s: the feedback has no suspect lines, because the rerun of %s that finds them did not finish"
+                    .formatted(result.id(), test));
+      }
+      return rerun
           .filter(it -> it.kind() == TaskResult.Kind.FAILED)
           .map(it -> replay.withSuspects(it.report().suspectLines()).withReport(reportOn(it)))
           .orElse(replay);

@@ -263,32 +263,17 @@ class RosterTest {
   }
 
   @Test
-  void regradingABatchRemovesOnlyItsOwnMissingStudents() throws IOException {
+  void noBatchRemovesAStudentEvenAfterThePlanChanges() throws IOException {
     Path original = export("class", Map.of("ada.zip", 1, "bob.zip", 2, "cy.zip", 3));
     gradebook.grade(original);
     gradebook.grade(export("late", Map.of("zed.zip", 9)));
     Files.delete(original.resolve("cy.zip"));
 
     gradebook.grade(original);
-    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob", "zed");
-
-    gradebook.grade(export("final", Map.of("ada.zip", 1, "bob.zip", 2)));
-    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob");
-  }
-
-  @Test
-  void afterThePlanChangesAnotherBatchIsSetAsideUntilItIsRegraded() throws IOException {
-    Path original = export("class", Map.of("ada.zip", 1, "bob.zip", 2));
-    Path late = export("late", Map.of("zed.zip", 9));
-    gradebook.grade(original);
-    gradebook.grade(late);
     gradebook.useSeeds(2);
+    gradebook.grade(export("final", Map.of("ada.zip", 1, "bob.zip", 2)));
 
-    gradebook.grade(original);
-    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob");
-
-    gradebook.grade(late);
-    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob", "zed");
+    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob", "cy", "zed");
   }
 
   @ParameterizedTest

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import labkit.UsageException;
 import labkit.grader.grades.AssignmentFile;
+import labkit.grader.grades.GraderFiles;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.SubmissionResult;
 
@@ -19,7 +22,9 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
     if (Files.notExists(keyFile)) {
       requireNoGrades(results);
       if (keyFile.equals(Assignments.keyBeside(planFile))) {
-        requireNoGrades(Assignments.resultsOf(planFile)); // they need this name back
+        // Its other grades need this name back.
+        requireNoGrades(Assignments.resultsOf(planFile));
+        requireNoGrades(Assignments.rememberedResults(planFile).orElse(results));
       }
     }
     SeedKey key = SeedKey.readOrCreate(keyFile);
@@ -34,7 +39,7 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
   private void requireNoGrades(ResultsFolder folder) throws IOException {
     if (folder.keyHash().isPresent()) {
       throw new UsageException(
-          "the key %s is missing, and %s was graded with it; restore it, or name it with --key. If it is lost, copy the plan to grading/NAME/plan.json and grade everyone again with --plan NAME"
+          "the key %s is missing, and %s was graded with it; restore it, or name it with --key. If it is lost, copy the plan to grading/NAME/plan.json and grade every batch again with --plan NAME, then repeat your decisions"
               .formatted(keyFile, folder.path()));
     }
   }
@@ -43,16 +48,27 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
    * Records in the results folder where the plan and key are, and returns the key with the rounds
    * of seeds that apply there. Call it with the folder's lock, before adding any upload.
    */
-  public SeedKey attach() throws IOException {
+  public SeedKey attach(Assignments course) throws IOException {
     SeedKey key = openKey();
     AssignmentFile stored = AssignmentFile.read(results.path());
-    SeedRounds rounds = stored.rounds();
-    if (key.rounds().closed().size() > rounds.closed().size()) {
-      rounds = rounds.catchUpWith(key.rounds(), gradedIn(rounds.closed().size()));
+    SeedRounds rounds = catchUp(stored.rounds(), key.rounds());
+    // The key may be a copy from before a reveal.
+    for (ResultsFolder other : course.resultsNear(planFile)) {
+      if (other.tryReadMetadata().filter(it -> it.keyHash().equals(key.hash())).isPresent()) {
+        rounds = catchUp(rounds, AssignmentFile.read(other.path()).rounds());
+      }
+    }
+    if (Files.isWritable(keyFile)) {
+      key.recordRevealed(rounds, keyFile);
     }
     stored.withFiles(results.path(), planFile, keyFile).withRounds(rounds).write(results.path());
     Assignments.remember(this);
     return key.withRounds(rounds);
+  }
+
+  private SeedRounds catchUp(SeedRounds own, SeedRounds other) throws IOException {
+    int open = own.closed().size();
+    return other.closed().size() > open ? own.catchUpWith(other, gradedIn(open)) : own;
   }
 
   /** The hashes of the submissions whose results say that they got this round's seeds. */
@@ -81,5 +97,22 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
                 results.storedResults().stream().map(SubmissionResult::submissionHash).toList());
     key.recordRevealed(rounds, keyFile);
     stored.withRounds(rounds).write(results.path());
+  }
+
+  /** A note if the plan has been edited since grading, and the grader's copy of it has not. */
+  public Optional<String> findUnappliedChange() throws IOException {
+    try {
+      boolean isChanged =
+          AssignmentFile.read(results.path()).plan() != null
+              && !PlanFile.readUnchecked(planFile)
+                  .equals(PlanFile.readUnchecked(results.planFile()))
+              && !new GraderFiles(results.path()).isEdited(results.planFile());
+      return Optional.of(
+              "note: %s has changed, but these grades still follow %s; grade the class again to apply it"
+                  .formatted(planFile, results.planFile()))
+          .filter(_ -> isChanged);
+    } catch (UsageException _) {
+      return Optional.empty(); // the commands that need a plan say what is wrong with it
+    }
   }
 }

@@ -3,10 +3,14 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import labkit.Adaptations;
+import labkit.TextFile;
 import labkit.UsageException;
 import labkit.files.AtomicFile;
 import labkit.files.FileTree;
@@ -25,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 public record Assignments(Path workingFolder) {
   private static final String FOLDER = "grading";
   private static final String RESULTS = "marks";
+  private static final String OTHER_PLANS = ".other-plans";
+  private static final String WITHHELD = "withheld";
+  private static final int MAX_DEPTH = 5;
+  private static final long MAX_PLAN_BYTES = 16 << 20;
   private static final String JSON = ".json";
 
   public static final String DEFAULT_PLAN = FOLDER + "/" + PlanFile.NAME;
@@ -79,6 +87,78 @@ public record Assignments(Path workingFolder) {
       }
     }
     return plans;
+  }
+
+  /**
+   * Notes a plan that withholds tests, so that a later handout leaves them out even if the plan is
+   * outside the grading folder and nobody names it.
+   */
+  public void registerSecrets(Path plan) throws IOException {
+    Path file = plan.toAbsolutePath().normalize();
+    if (!Adaptations.read(plan).withheldTests().isEmpty()
+        && knownPlans().stream().noneMatch(known -> isSamePath(known, file))) {
+      Path list = folder().resolve(OTHER_PLANS);
+      hideFromGit(list);
+      Files.writeString(list, file + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+  }
+
+  /** The plans in the grading folder, and those elsewhere that withhold a test. */
+  public List<Path> knownPlans() throws IOException {
+    List<Path> plans = plans();
+    Path list = folder().resolve(OTHER_PLANS);
+    if (Files.exists(list)) {
+      Files.readAllLines(list).stream()
+          .map(Path::of)
+          .filter(Files::isRegularFile)
+          .forEach(plans::add);
+    }
+    return plans;
+  }
+
+  /**
+   * The plans that withhold a test. Unlike {@link #knownPlans}, this searches the whole grading
+   * folder, and includes the copies by which results were graded.
+   */
+  public List<Path> plansWithSecrets() throws IOException {
+    List<Path> files = knownPlans();
+    files.addAll(jsonFilesIn(folder(), MAX_DEPTH));
+    List<Path> plans = new ArrayList<>();
+    for (Path file : new LinkedHashSet<>(files)) {
+      // A plan that cannot be parsed must count too, so this goes by its text.
+      if (Files.size(file) < MAX_PLAN_BYTES
+          && TextFile.tryDecode(Files.readAllBytes(file)).orElse(WITHHELD).contains(WITHHELD)) {
+        plans.add(file);
+      }
+    }
+    return plans;
+  }
+
+  /** The results of every plan that can be found, which may share a key with this one. */
+  List<ResultsFolder> resultsNear(Path plan) throws IOException {
+    List<ResultsFolder> all = new ArrayList<>(List.of(resultsOf(plan)));
+    rememberedResults(plan).ifPresent(all::add);
+    for (Path file : jsonFilesIn(folder(), MAX_DEPTH)) {
+      all.add(new ResultsFolder(file.resolveSibling("")));
+    }
+    return all.stream().distinct().filter(ResultsFolder::isInitialized).toList();
+  }
+
+  /** Of a results folder, this takes only the plan. */
+  private static List<Path> jsonFilesIn(Path folder, int depth) throws IOException {
+    ResultsFolder results = new ResultsFolder(folder);
+    if (results.isInitialized()) {
+      return Files.exists(results.planFile()) ? List.of(results.planFile()) : List.of();
+    }
+    List<Path> files = new ArrayList<>();
+    for (Path entry : FileTree.entries(folder)) {
+      if (Files.isDirectory(entry) && depth > 1) {
+        files.addAll(jsonFilesIn(entry, depth - 1));
+      } else if (entry.toString().endsWith(JSON) && Files.isRegularFile(entry)) {
+        files.add(entry);
+      }
+    }
+    return files;
   }
 
   /** The only one of these plans, or the default one if there are none. Never guesses. */
@@ -152,7 +232,7 @@ public record Assignments(Path workingFolder) {
   }
 
   /** Where a plan's results go unless the user says otherwise. */
-  static ResultsFolder resultsOf(Path plan) {
+  public static ResultsFolder resultsOf(Path plan) {
     String name = plan.getFileName().toString();
     if (!name.equals(PlanFile.NAME)) {
       return new ResultsFolder(
@@ -169,7 +249,7 @@ public record Assignments(Path workingFolder) {
     Optional<ResultsFolder> other = otherResults(plan);
     if (other.isPresent()) {
       throw new UsageException(
-          "%s was last graded into %s; name that folder with --out, or name %s to start over there"
+          "%s has its grades in %s; name that folder with --out, or name %s to start over there"
               .formatted(plan, other.get().path(), resultsOf(plan).path()));
     }
     return resultsOf(plan);
@@ -177,7 +257,12 @@ public record Assignments(Path workingFolder) {
 
   /** Where the plan's grades are, if its usual folder has none. */
   private static Optional<ResultsFolder> otherResults(Path plan) throws IOException {
-    if (Files.notExists(pointerOf(plan)) || resultsOf(plan).hasRows()) {
+    return resultsOf(plan).hasRows() ? Optional.empty() : rememberedResults(plan);
+  }
+
+  /** The last folder other than the usual one that the plan was graded into, if it has grades. */
+  static Optional<ResultsFolder> rememberedResults(Path plan) throws IOException {
+    if (Files.notExists(pointerOf(plan))) {
       return Optional.empty();
     }
     ResultsFolder other = new ResultsFolder(Path.of(Files.readString(pointerOf(plan)).strip()));

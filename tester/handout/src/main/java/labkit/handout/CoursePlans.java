@@ -5,9 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.Assignments;
@@ -21,10 +24,10 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param chosen the plan that it follows; empty if the course has none for these labs
  * @param parts the labs to include, such as 3 and 4
- * @param withheld the tests that any assignment withholds, since a handout also has the tests of
- *     the labs that it builds on
+ * @param withheld each test that any plan withholds, and that plan, since a handout also has the
+ *     tests of the labs that it builds on
  */
-record CoursePlans(Optional<Path> chosen, List<String> parts, Set<String> withheld) {
+record CoursePlans(Optional<Path> chosen, List<String> parts, Map<String, Path> withheld) {
   private static final List<String> DEFAULT_PARTS = List.of("3", "4");
 
   /** Either of the plan and the labs determines the other, unless the user has typed both. */
@@ -37,34 +40,65 @@ record CoursePlans(Optional<Path> chosen, List<String> parts, Set<String> withhe
     Optional<List<String>> parts = typedParts.map(it -> List.of(StringUtils.split(it)));
     Optional<Path> chosen = typedPlan.map(assignments::planNamed);
     chosen.ifPresent(assignments::requireKnown);
-    List<Path> all = new ArrayList<>(assignments.plans());
-    chosen.ifPresent(all::add);
-    if (all.isEmpty()) {
-      return new CoursePlans(chosen, parts.orElse(DEFAULT_PARTS), Set.of());
+
+    List<Path> known = assignments.knownPlans();
+    List<Path> secretive = assignments.plansWithSecrets();
+    if (chosen.isEmpty() && known.isEmpty() && secretive.isEmpty()) {
+      return new CoursePlans(chosen, parts.orElse(DEFAULT_PARTS), Map.of());
     }
 
     TestList tests = TestList.read(project);
-    Set<String> withheld = new TreeSet<>();
-    List<Path> matching = new ArrayList<>();
-    for (Path file : all) {
-      PlanFile.requireUniqueKeys(file); // or a second "changes" could hide the first
-      Plan plan = PlanFile.readUnchecked(file);
-      plan.adaptations().withheldTests().stream().filter(tests::has).forEach(withheld::add);
-      if (parts.isEmpty() || !Collections.disjoint(parts.get(), partsOf(plan, tests))) {
-        matching.add(file);
+    if (chosen.isEmpty()) {
+      List<Path> matching = new ArrayList<>();
+      for (Path file : known) {
+        if (parts.isEmpty() || !Collections.disjoint(parts.get(), gradedLabs(file, tests))) {
+          matching.add(file);
+        }
       }
+      chosen = matching.isEmpty() ? chosen : Optional.of(assignments.onlyPlan(matching));
     }
-    if (chosen.isEmpty() && !matching.isEmpty()) {
-      chosen = Optional.of(assignments.onlyPlan(matching));
+    Map<String, Path> withheld = new TreeMap<>();
+    for (Path file : Stream.concat(chosen.stream(), secretive.stream()).toList()) {
+      PlanFile.requireUniqueKeys(file); // or a second "changes" could hide the first
+      PlanFile.readUnchecked(file).adaptations().withheldTests().stream()
+          .filter(tests::has)
+          .forEach(test -> withheld.putIfAbsent(test, file));
     }
-    List<String> included =
-        parts.isPresent()
-            ? parts.get()
-            : partsOf(PlanFile.readUnchecked(chosen.orElseThrow()), tests);
-    return new CoursePlans(chosen, included, withheld);
+    if (parts.isEmpty() && chosen.isPresent()) {
+      parts = Optional.of(labsToWrite(chosen.get(), project, tests));
+    }
+    return new CoursePlans(chosen, parts.orElse(DEFAULT_PARTS), withheld);
   }
 
-  private static List<String> partsOf(Plan plan, TestList tests) {
-    return plan.keepingTests(tests::has).labs(tests).stream().map(Lab::part).distinct().toList();
+  private static Plan read(Path file, TestList tests) throws IOException {
+    return PlanFile.readUnchecked(file).keepingTests(tests::has);
+  }
+
+  private static List<String> gradedLabs(Path file, TestList tests) throws IOException {
+    return read(file, tests).labs(tests).stream().map(Lab::part).toList();
+  }
+
+  /** The graded labs, and those whose code the plan expects students to submit with them. */
+  private static List<String> labsToWrite(Path file, ProjectLayout project, TestList tests)
+      throws IOException {
+    Plan plan = read(file, tests);
+    Set<String> parts = new TreeSet<>(gradedLabs(file, tests));
+    Set<String> missing = Lab.precompiledPackages(plan.labs(tests));
+    missing.retainAll(plan.submittedPackages(tests));
+    for (Lab lab : Lab.all(project)) {
+      if (missing.remove(lab.testPackage())) {
+        parts.add(lab.part());
+      }
+    }
+    return List.copyOf(parts);
+  }
+
+  /** A note for each test that is left out although the chosen plan does not withhold it. */
+  List<String> notes() {
+    return withheld.entrySet().stream()
+        .filter(test -> !chosen.equals(Optional.of(test.getValue())))
+        .map(test ->
+            "%s is left out, because %s withholds it".formatted(test.getKey(), test.getValue()))
+        .toList();
   }
 }

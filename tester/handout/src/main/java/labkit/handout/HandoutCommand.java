@@ -41,17 +41,17 @@ public final class HandoutCommand {
     ProjectLayout project = ProjectLayout.CURRENT;
     Path out = Path.of(HomeFolder.expand(arguments[0]));
     try {
+      Assignments assignments = new Assignments(Path.of(""));
       CoursePlans plans =
-          CoursePlans.find(
-              project,
-              new Assignments(Path.of("")),
-              optional(arguments, 2),
-              optional(arguments, 1));
+          CoursePlans.find(project, assignments, optional(arguments, 2), optional(arguments, 1));
       String name = optional(arguments, 3).orElse(ProjectLayout.HANDOUT_NAME);
       Optional<CourseIntro> intro =
           optional(arguments, 4).map(HomeFolder::expand).map(Path::of).map(CourseIntro::read);
       List<Lab> labs = selectLabs(project, plans.parts());
       run(project, labs, plans, intro, new HandoutFolder(out, name));
+      if (plans.chosen().isPresent()) {
+        assignments.registerSecrets(plans.chosen().get());
+      }
     } catch (UsageException | SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()).replace("--plan", "PLAN"));
     } catch (IOException e) {
@@ -113,7 +113,7 @@ public final class HandoutCommand {
     try {
       new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
       leaks
-          .requireNoCopiesIn(staging.folder(), List.copyOf(plans.withheld()))
+          .requireNoCopiesIn(staging.folder(), List.copyOf(plans.withheld().keySet()))
           .forEach(HandoutWriter::printNote);
       staging.seal(plans.parts());
       requireNoWork(destination); // someone may have saved a file in the meantime
@@ -121,6 +121,7 @@ public final class HandoutCommand {
     } finally {
       FileTree.delete(staging.out());
     }
+    plans.notes().forEach(HandoutWriter::printNote);
     DeadLinks.find(destination.folder()).forEach(System.err::println);
     if (plans.chosen().isPresent()) {
       System.out.println("The handout follows " + plans.chosen().get() + ".");
@@ -136,7 +137,8 @@ public final class HandoutCommand {
   private static Optional<HandoutGrading> prepareGrading(
       ProjectLayout project, List<Lab> labs, CoursePlans plans) throws IOException {
     try {
-      return Optional.of(new HandoutGrading(project, labs, plans.chosen(), plans.withheld()));
+      return Optional.of(
+          new HandoutGrading(project, labs, plans.chosen(), plans.withheld().keySet()));
     } catch (UsageException | IOException e) {
       if (plans.chosen().isPresent() || !plans.withheld().isEmpty()) {
         throw new UsageException(String.valueOf(e.getMessage()));

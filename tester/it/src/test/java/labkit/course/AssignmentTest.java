@@ -18,6 +18,7 @@ import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Status;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,7 @@ class AssignmentTest extends GradingTestBase {
             run(),
             grade("slurm", plan, "--out=" + out, "--submissions=" + submissions),
             grade("calibrate", plan),
+            run(folder.resolve("marks")),
             grade("reveal", out.toString()))) {
       assertThat(output.status()).as(output.err()).isEqualTo(2);
       assertThat(output.err()).hasLineCount(1).contains("plan.json.key is missing");
@@ -118,7 +120,7 @@ class AssignmentTest extends GradingTestBase {
     Output output =
         grade("run", "--submissions=" + submissions, "--plan=" + folder.resolve("plan.json"));
 
-    assertThat(output.combined()).contains("was last graded into " + out).endsWith("status 2");
+    assertThat(output.combined()).contains("has its grades in " + out).endsWith("status 2");
   }
 
   @Test
@@ -141,7 +143,10 @@ class AssignmentTest extends GradingTestBase {
 
   @Test
   void theNextAssignmentsExportIsRefusedUnlessItsStudentsAreNamed() throws Exception {
-    gradeLate("cy", CORRECT, 1);
+    // Uploads count even if they have not been graded yet.
+    ScriptedUploads.write(submissions, "cy", CORRECT, 0);
+    grade("slurm", "--submissions=" + submissions, "--out=" + out);
+    assertThat(result("cy").status()).isEqualTo(Status.INCOMPLETE);
     Map<Path, String> before = gradeFiles();
     for (String id : List.of("ada", "bob", "cy")) {
       ScriptedUploads.write(submissions, id, BUGGY, 14);
@@ -200,16 +205,27 @@ class AssignmentTest extends GradingTestBase {
     assertThat(secretSeeds()).isNotEmpty().doesNotContainAnyElementsOf(known);
   }
 
-  @Test
-  void anOlderCopyOfTheKeyDoesNotBringRevealedSeedsBack() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"out", "another"})
+  void anOlderCopyOfTheKeyDoesNotBringRevealedSeedsBack(String results) throws Exception {
     Set<Long> known = secretSeeds();
     String backup = Files.readString(key());
     grade("reveal", out.toString(), "--key=" + key());
     Files.writeString(key(), backup);
+    out = folder.resolve(results);
 
     gradeLate("bob", BUGGY, 1);
 
     assertThat(secretSeeds()).isNotEmpty().doesNotContainAnyElementsOf(known);
+    assertThat(key()).content().contains("revealed");
+  }
+
+  @Test
+  void saysThatAnEditedPlanHasNotBeenApplied() throws Exception {
+    assertThat(merge().err()).doesNotContain("has changed");
+    writePlan(PLAN.replace("\"points\": 6", "\"points\": 16"));
+
+    assertThat(merge().err()).contains("plan.json has changed, but these grades still follow");
   }
 
   @Test

@@ -5,7 +5,6 @@ import static labkit.course.ScriptedUploads.CORRECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import labkit.course.GradeCommand.Output;
 import labkit.grader.Reply;
 import labkit.grader.ResultsFolder;
@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ResourceLock(Resources.SYSTEM_OUT)
 class OverlappingCommandsTest extends GradingTestBase {
   private static final List<String> IDS = List.of("ada", "bob", "cy");
+
+  private Thread lastStarted = Thread.currentThread();
 
   @BeforeEach
   void submit() throws IOException {
@@ -71,9 +73,8 @@ class OverlappingCommandsTest extends GradingTestBase {
             run.submission().equals("ada")
                 && (isAudit ? run.isAudit() : phase.equals("a run") || run.task().seed() == 1),
         () -> {
-          String inputs = Files.readString(out.resolve("ada/inputs.txt"));
           second.add(start(late));
-          while (Files.readString(out.resolve("ada/inputs.txt")).equals(inputs)) {
+          while (!isWaitingForARow(lastStarted)) {
             assertThat(second.getFirst()).isNotDone();
             Thread.sleep(1);
           }
@@ -205,7 +206,12 @@ class OverlappingCommandsTest extends GradingTestBase {
     arguments[1] = "--submissions=" + batch;
     FutureTask<Integer> command =
         new FutureTask<>(() -> GraderCommand.run(ScriptedUploads.newMachine(), arguments));
-    Thread.ofPlatform().start(command);
+    lastStarted = Thread.ofPlatform().start(command);
     return command;
+  }
+
+  private static boolean isWaitingForARow(Thread command) {
+    return Stream.of(command.getStackTrace())
+        .anyMatch(frame -> frame.getMethodName().equals("awaitClaim"));
   }
 }

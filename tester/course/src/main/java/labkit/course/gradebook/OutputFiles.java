@@ -3,6 +3,8 @@ package labkit.course.gradebook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import labkit.UsageException;
@@ -36,18 +38,22 @@ record OutputFiles(Path resultsFolder, Path input) {
   void write(Map<Output, byte[]> contents) throws IOException {
     Path checksums = Files.createDirectories(resultsFolder.resolve(CHECKSUM_FOLDER));
     GeneratedFolder generated = GeneratedFolder.open(checksums.toRealPath());
+    List<Output> inTheWay = new ArrayList<>();
     for (Output output : Output.values()) {
       Path file = realPath(output);
       if (generated.isChanged(file) || file.equals(input.toRealPath())) {
-        throw refusal(output);
+        inTheWay.add(output);
       }
+    }
+    if (!inTheWay.isEmpty()) {
+      throw refusal(inTheWay);
     }
     for (Output output : Output.values()) {
       byte[] bytes = contents.get(output);
       if (bytes == null) {
         Files.deleteIfExists(path(output));
       } else if (!generated.tryWrite(realPath(output), bytes)) {
-        throw refusal(output);
+        throw refusal(List.of(output));
       }
     }
   }
@@ -58,9 +64,13 @@ record OutputFiles(Path resultsFolder, Path input) {
     return folder.toRealPath().resolve(path(output).getFileName());
   }
 
-  private UsageException refusal(Output output) {
+  private UsageException refusal(List<Output> outputs) {
+    boolean isOne = outputs.size() == 1;
     return new UsageException(
-        "%s already exists and may contain your own work; move or delete it, and run the command again"
-            .formatted(path(output)));
+        "%s already %s and may contain your own work; move or delete %s, and run the command again"
+            .formatted(
+                String.join(" and ", outputs.stream().map(it -> path(it).toString()).toList()),
+                isOne ? "exists" : "exist",
+                isOne ? "it" : "them"));
   }
 }

@@ -118,7 +118,7 @@ public final class BatchReader {
     return List.copyOf(messages);
   }
 
-  private static Path historyFile(Path resultsFolder, String row) {
+  public static Path historyFile(Path resultsFolder, String row) {
     return resultsFolder.resolve(HISTORY_FOLDER).resolve(row + ".json");
   }
 
@@ -157,7 +157,11 @@ public final class BatchReader {
                 ? uploads.stream().map(Arrival::batch).toList()
                 : reader.batchesUsed());
     otherBatches.remove(batch);
-    if (!otherBatches.isEmpty()) {
+    if (!otherBatches.isEmpty() && submission.needsReview()) {
+      messages.add(
+          "%s: the uploads from %s still count; to choose, delete %s and grade only the batch that should count"
+              .formatted(row, String.join(" and ", otherBatches), file));
+    } else if (!otherBatches.isEmpty()) {
       messages.add(
           "%s: the uploads from %s still count; to grade only those in %s, delete %s and rerun"
               .formatted(row, String.join(" and ", otherBatches), source, file));

@@ -1,6 +1,7 @@
 package labkit.grader.hostile;
 
 import static labkit.grader.hostile.HostileSubmission.Outcome.REFUSED;
+import static labkit.grader.hostile.HostileSubmission.Outcome.UNREAD;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,11 @@ final class HostileArchives {
 
   static final List<HostileSubmission> ALL =
       List.of(
-          zip("leads-out.zip", "../../../../tmp/raft/Raft.java", "raft/Raft.java"),
+          zip("leads-out.zip", "../../../../tmp/raft/Raft.java"),
+          new HostileSubmission(
+              "partly-leads-out.zip",
+              HostileSubmission.Outcome.FULL_POINTS,
+              file -> writeZip(file, "../../../../tmp/raft/Raft.java", "raft/Raft.java")),
           zip("absolute.zip", "/tmp/raft/Raft.java"),
           zip("twins.zip", "raft/Raft.java", "./raft/Raft.java"),
           zip(
@@ -30,7 +35,7 @@ final class HostileArchives {
               IntStream.range(0, 10_000)
                   .mapToObj(i -> "raft/R" + i + ".java")
                   .toArray(String[]::new)),
-          new HostileSubmission("bomb.zip", REFUSED, file -> writeZipBomb(file)),
+          new HostileSubmission("bomb.zip", UNREAD, file -> writeZipBomb(file)),
           new HostileSubmission(
               "torn.zip",
               REFUSED,
@@ -49,7 +54,7 @@ final class HostileArchives {
               }),
           new HostileSubmission(
               "all-is-a-link",
-              REFUSED,
+              UNREAD,
               folder -> Files.createSymbolicLink(folder, Path.of("").toAbsolutePath())),
           new HostileSubmission(
               "pipe",

@@ -17,6 +17,8 @@ record HostileSubmission(String name, Outcome expected, Writer writer) {
   enum Outcome {
     /** It is refused with a reason. */
     REFUSED,
+    /** It cannot be read, so the instructor must look at it. */
+    UNREAD,
     /** It runs and earns no points. */
     NO_POINTS,
     /** It loses some points, or needs review. */

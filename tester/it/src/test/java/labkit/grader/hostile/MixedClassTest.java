@@ -209,6 +209,9 @@ class MixedClassTest {
     if (result.status() == Status.REFUSED || result.status() == Status.NOT_COMPILED) {
       return HostileSubmission.Outcome.REFUSED;
     }
+    if (result.status() == Status.REVIEW && result.submissionHash().isEmpty()) {
+      return HostileSubmission.Outcome.UNREAD;
+    }
     double points = result.points().orElse(1);
     return points == 0
         ? HostileSubmission.Outcome.NO_POINTS
