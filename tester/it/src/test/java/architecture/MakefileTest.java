@@ -28,8 +28,8 @@ class MakefileTest {
   }
 
   @Test
-  void buildsLabs3And4ByDefault() throws Exception {
-    assertThat(argumentsOf("make handout")).endsWith("target/handout", "3 4", "", "", "");
+  void leavesTheDefaultLabsToThePlan() throws Exception {
+    assertThat(argumentsOf("make handout")).endsWith("target/handout", "", "", "", "");
   }
 
   @Test

@@ -63,8 +63,8 @@ class OtherVersionTest {
     for (Path file : FileTree.files(course)) {
       hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
     }
-    hashes.remove(course.resolve(".gitignore")); // reading a key hides it from git
-    hashes.keySet().removeIf(file -> file.endsWith(".locks/.all"));
+    // Reading a key or taking a lock hides its file from git.
+    hashes.keySet().removeIf(file -> file.endsWith(".gitignore") || file.endsWith(".locks/.all"));
     return hashes;
   }
 

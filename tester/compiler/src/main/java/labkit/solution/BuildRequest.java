@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
+import labkit.GradedCode;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -70,9 +71,13 @@ record BuildRequest(
     }
     Map<String, Path> given = GivenPackages.usedBy(project, variables);
     Optional<Path> raft = raft(variables, Optional.ofNullable(given.remove(RAFT)));
-    GradedCode.requireConsent(solution, variables);
-    if (raft.isPresent()) {
-      GradedCode.requireConsent(raft.get(), variables);
+    if (!"none".equalsIgnoreCase(variables.get("ISOLATION"))) {
+      for (Path code : List.of(solution, raft.orElse(solution))) {
+        require(
+            !GradedCode.needsSandbox(code),
+            code
+                + " is a student's code, and make has no sandbox; use build/grade replay, or add ISOLATION=none to run it anyway");
+      }
     }
     return new BuildRequest(
         project, solution, raft, List.copyOf(given.values()), libraries(variables));

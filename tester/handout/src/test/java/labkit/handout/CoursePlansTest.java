@@ -25,6 +25,12 @@ class CoursePlansTest {
   @TempDir private Path home;
 
   @Test
+  void withoutAPlanAHandoutHasLabs3And4() throws IOException {
+    assertThat(find("", ""))
+        .isEqualTo(new CoursePlans(Optional.empty(), List.of("3", "4"), Map.of()));
+  }
+
+  @Test
   void aHandoutFollowsTheCoursesOnlyPlan() throws IOException {
     Path plan = writePlan("grading/plan.json", SECRET, SECRET);
 

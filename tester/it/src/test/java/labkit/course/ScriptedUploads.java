@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import labkit.files.FileTree;
 import labkit.grader.Reply;
 import labkit.grader.ScriptedMachine;
@@ -30,8 +31,12 @@ final class ScriptedUploads {
       String text =
           "package %s; class %s {} // %s %s %d"
               .formatted(name.split("/")[0], name.split("/")[1], id, quality, daysLate);
-      Path file = Files.writeString(FileTree.withParents(upload.resolve(name + ".java")), text);
-      Files.setLastModifiedTime(file, time);
+      Files.writeString(FileTree.withParents(upload.resolve(name + ".java")), text);
+    }
+    try (Stream<Path> paths = Files.walk(upload)) {
+      for (Path path : paths.toList()) {
+        Files.setLastModifiedTime(path, time);
+      }
     }
     return batch;
   }

@@ -176,7 +176,7 @@ class ClassReportTest {
   void picksAnExampleWhoseIdIsEasyToType() throws IOException {
     assertThat(view().bugs())
         .extracting(ClassView.Bug::replay)
-        .allMatch(line -> line.matches("[\\w/ .-]+ (ivy|bob|gus) Test\\w+  17"));
+        .allMatch(line -> line.matches("[\\w/ .-]+ (ivy|bob|gus) Test\\w+ 17"));
   }
 
   @Test

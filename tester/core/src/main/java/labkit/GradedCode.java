@@ -1,4 +1,4 @@
-package labkit.solution;
+package labkit;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -8,29 +8,13 @@ import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import labkit.TextFile;
 
-/**
- * Keeps an instructor from running a student's code with access to the key and the grades, which a
- * command that was copied from a page would otherwise do.
- */
-final class GradedCode {
+/** Recognizes a student's code in a results folder, where it is next to the key and the grades. */
+public final class GradedCode {
   private GradedCode() {}
 
-  /**
-   * Throws if the code is in a results folder whose plan needs a sandbox, unless that is waived.
-   */
-  static void requireConsent(Path code, Map<String, String> variables)
-      throws SolutionRejectedException {
-    if (!"none".equalsIgnoreCase(variables.get("ISOLATION")) && needsSandbox(code)) {
-      throw SolutionRejectedException.usageError(
-          code
-              + " is a student's code, and make has no sandbox; use build/grade replay, or add ISOLATION=none to run it anyway");
-    }
-  }
-
-  private static boolean needsSandbox(Path code) {
+  /** Whether this path is in a results folder whose plan asks for a sandbox. */
+  public static boolean needsSandbox(Path code) {
     try {
       for (Path folder = code.toRealPath(); folder != null; folder = folder.getParent()) {
         if (Files.exists(folder.resolve("grading.json"))
