@@ -3,6 +3,7 @@ package labkit.course;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.UsageException;
@@ -100,7 +101,7 @@ record ClassImport(
       throws IOException {
     ResultsFolder results = assignment.results();
     List<String> rows = results.ids();
-    List<String> inBatch = rows.stream().filter(batch.owners()::containsKey).toList();
+    List<String> inBatch = rows.stream().filter(Set.copyOf(batch.rows())::contains).toList();
     int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, rows.size() / 2 + 1);
     if (inBatch.size() >= tooMany
         && new BatchReader(source.folder, results.path(), settings.plan(), settings.labs())

@@ -140,7 +140,7 @@ public final class HandoutCommand {
       return Optional.of(
           new HandoutGrading(project, labs, plans.chosen(), plans.withheld().keySet()));
     } catch (UsageException | IOException e) {
-      if (plans.chosen().isPresent() || !plans.withheld().isEmpty()) {
+      if (plans.chosen().isPresent()) {
         throw new UsageException(String.valueOf(e.getMessage()));
       }
       HandoutWriter.printNote("make grade will not work in this handout: " + e.getMessage());

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A results folder belongs to one assignment and key, and no command loses a grade in it. */
@@ -43,10 +44,11 @@ class AssignmentTest extends GradingTestBase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"small>large", "TestBasic4A>TestBasic4B"})
-  void theNextAssignmentIsRefusedEvenIfItHasTheSameStudents(String edit) throws Exception {
+  @CsvSource({"small, large", "TestBasic4A, TestBasic4B"})
+  void theNextAssignmentIsRefusedEvenIfItHasTheSameStudents(String text, String edited)
+      throws Exception {
     Map<Path, String> before = gradeFiles();
-    writePlan(PLAN.replace(edit.split(">")[0], edit.split(">")[1]));
+    writePlan(PLAN.replace(text, edited));
 
     Output output = run();
 

@@ -13,6 +13,7 @@ import labkit.files.FileTree;
 import labkit.grader.Reply;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.ScriptedMachine.Run;
+import org.apache.commons.lang3.StringUtils;
 
 /** Uploads whose text says how a {@link ScriptedMachine} should answer their runs. */
 final class ScriptedUploads {
@@ -27,11 +28,11 @@ final class ScriptedUploads {
   static Path write(Path batch, String id, String quality, int daysLate) throws IOException {
     Path upload = batch.resolve(id);
     FileTime time = FileTime.from(DEADLINE.plus(Duration.ofDays(daysLate)));
-    for (String name : List.of("raft/Raft", "rsm/Rsm")) {
-      String text =
-          "package %s; class %s {} // %s %s %d"
-              .formatted(name.split("/")[0], name.split("/")[1], id, quality, daysLate);
-      Files.writeString(FileTree.withParents(upload.resolve(name + ".java")), text);
+    for (String name : List.of("raft", "rsm")) {
+      String type = StringUtils.capitalize(name);
+      Files.writeString(
+          FileTree.withParents(upload.resolve(name).resolve(type + ".java")),
+          "package %s; class %s {} // %s %s %d".formatted(name, type, id, quality, daysLate));
     }
     try (Stream<Path> paths = Files.walk(upload)) {
       for (Path path : paths.toList()) {

@@ -44,11 +44,6 @@ final class PageWriter {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
   private static final Pattern RUN_DATA = Pattern.compile("gzip\\+base64\">([A-Za-z0-9+/=]+)<");
   private static final Pattern CODE_DATA = Pattern.compile("data: '([A-Za-z0-9+/=]+)'");
-  private static final String CODE_FILE =
-      """
-      // Your solution's code, for the timeline that has the same name. Keep this file private.
-      window.timelineCode = { id: '%s', data: '%s' };
-      """;
 
   private static volatile @Nullable String linkedScript;
 
@@ -82,7 +77,13 @@ final class PageWriter {
     Files.createDirectories(folder);
     String codeId = data.code.isEmpty() ? "" : hash(data.code);
     if (!codeId.isEmpty()) {
-      AtomicFile.write(ProjectLayout.codeFileOf(file), CODE_FILE.formatted(codeId, data.code));
+      AtomicFile.write(
+          ProjectLayout.codeFileOf(file),
+          """
+          // Your solution's code, for the timeline that has the same name. Keep this file private.
+          window.timelineCode = { id: '%s', data: '%s' };
+          """
+              .formatted(codeId, data.code));
     }
     AtomicFile.write(file, html(data.run, codeId, /* origin= */ "", /* extraHtml= */ ""));
   }

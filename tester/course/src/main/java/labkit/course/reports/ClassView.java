@@ -167,7 +167,6 @@ public final class ClassView {
    *
    * @param violation the first invariant violation; empty if none was detected
    * @param replay the command that reproduces one of the failures
-   * @param replaysAnotherRun whether that is not the failure that is described
    */
   public record Bug(
       String violation,

@@ -153,10 +153,10 @@ class SandboxedCompilerTest {
 
   @Test
   void aFullDiskIsNoCompileError() throws IOException {
-    String error = "raft/Raft.java:2: error: error while writing Raft: /box/Raft.class: %s\n";
+    String error =
+        "raft/Raft.java:2: error: error while writing Raft: /box/Raft.class: No space left on device\n";
 
-    assertThatThrownBy(() ->
-            compileErrors(Sandboxes.rejectingWith(error.formatted("No space left on device")), ""))
+    assertThatThrownBy(() -> compileErrors(Sandboxes.rejectingWith(error), ""))
         .isInstanceOf(InconclusiveException.class)
         .hasMessageContaining("No space left");
     assertThat(compileErrors(Sandbox.forOwnCode(), "class " + "A".repeat(300) + " {}"))
