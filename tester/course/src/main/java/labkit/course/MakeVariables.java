@@ -82,15 +82,17 @@ final class MakeVariables {
 
   /** Rewrites a message to name make's variables instead of options, if the user ran make. */
   static String translateOptions(String message) {
-    if (!invokedByMake()) {
-      return message;
-    }
+    return invokedByMake() ? withVariables(message) : message;
+  }
+
+  static String withVariables(String message) {
     // Picocli's own messages say, for example, "option '--jobs' (N)".
     String translated = message;
     for (Map.Entry<String, String> each : VARIABLE_BY_OPTION.entrySet()) {
       translated =
           translated
               .replaceAll("option '" + each.getKey() + "'( \\(<?\\w+>?\\))?", each.getValue())
+              .replaceAll(each.getKey() + " (?=[A-Z]{2})", each.getValue() + "=")
               .replace(each.getKey(), each.getValue());
     }
     return translated;

@@ -44,4 +44,10 @@ class MakeVariablesTest {
     assertThat(output.status()).isEqualTo(2);
     GOLDEN_ENTRIES.assertMatches("KEY is exported", output.err()); // the entry's name
   }
+
+  @Test
+  void adviceNamesVariablesAsTheyAreTyped() {
+    assertThat(MakeVariables.withVariables("name it with --key, or add --plan NAME"))
+        .isEqualTo("name it with KEY, or add PLAN=NAME");
+  }
 }
