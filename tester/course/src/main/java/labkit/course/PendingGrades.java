@@ -110,7 +110,7 @@ record PendingGrades(GradingSettings settings) {
       return Optional.empty();
     }
     Path parent = row.resolve(REPLACED_FOLDER);
-    Path copy = parent.resolve(Integer.toString(1));
+    Path copy = parent.resolve("1");
     for (int number = 2; Files.exists(copy); number++) {
       copy = parent.resolve(Integer.toString(number));
     }

@@ -14,7 +14,7 @@ import org.apache.commons.lang3.math.NumberUtils;
  * Long#MAX_VALUE}.
  *
  * @param membership lists the process's groups, with lines such as {@code 0::/job_7/step_0}
- * @param mount the root of the version 2 hierarchy, or the parent of those of version 1
+ * @param mount the root of the cgroup v2 hierarchy, or the folder that holds the v1 hierarchies
  */
 public record ControlGroups(Path membership, Path mount) {
 

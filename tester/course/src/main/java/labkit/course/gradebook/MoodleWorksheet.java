@@ -245,7 +245,7 @@ final class MoodleWorksheet extends Layout {
 
   /**
    * In a group assignment, only a number that Moodle itself used for the group is safe. Some
-   * versions take it for a participant's, so it must not be that of anyone outside the group.
+   * versions mistake it for a participant number, so nobody outside the group may have it.
    */
   @Override
   Optional<String> feedbackName(Row student, StoredSubmission submission) {

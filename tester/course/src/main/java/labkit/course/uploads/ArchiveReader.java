@@ -228,7 +228,7 @@ public final class ArchiveReader {
     return isOther ? Kind.OTHER : Kind.FILE;
   }
 
-  /** Charges a tar's bytes to the budget, including those of the entries that are skipped. */
+  /** Charges a tar's bytes to the budget, including skipped entries. */
   private static final class MeteredStream extends ProxyInputStream {
     private final UnpackingBudget budget;
     private long allowedBytes = MAX_TAR_HEADER_BYTES;
