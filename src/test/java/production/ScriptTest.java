@@ -1,5 +1,6 @@
 package production;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.cluster.Expect;
@@ -170,6 +171,11 @@ class ScriptTest {
     @Override
     public void agree() throws InterruptedException {
       calls.checkAgreement();
+    }
+
+    @Override
+    public void agreeAmong(List<Integer> majority) throws InterruptedException {
+      calls.checkReadsAndWrites(majority);
     }
   }
 }

@@ -113,6 +113,13 @@ public final class DirectCalls {
     clients.put("progress " + progressChecks, cluster.servers().connected());
   }
 
+  /** Checks that these servers complete a Put and a Get. */
+  public void checkReadsAndWrites(List<Integer> asked) throws InterruptedException {
+    String key = "progress " + ++progressChecks;
+    clients.put(key, asked);
+    clients.get(key, asked);
+  }
+
   /** Checks that the service works, has lost nothing, and has the members that it should have. */
   public void checkAgreement() throws InterruptedException {
     List<Integer> all = cluster.servers().all();

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.ServerId;
+import labkit.script.Grammar;
 import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
 
@@ -18,7 +19,7 @@ final class ScriptNames {
 
   static final int MAX_SERVERS = 9;
   private static final int MAX_GROUPS = 4;
-  private static final int MAX_CLIENTS = 10;
+
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]+");
 
   private final List<Integer> groups;
@@ -78,7 +79,7 @@ final class ScriptNames {
   }
 
   private Optional<Integer> findFreeNumber(long nanos) {
-    if (scriptNumberByClient.size() < MAX_CLIENTS) {
+    if (scriptNumberByClient.size() < Grammar.MAX_CLIENTS) {
       return Optional.of(scriptNumberByClient.size());
     }
     return scriptNumberByClient.entrySet().stream()

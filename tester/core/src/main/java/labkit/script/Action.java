@@ -240,6 +240,19 @@ public sealed interface Action {
   /** Ends all faults. Every call must then return a truthful result, and the servers must agree. */
   record ExpectRecovery() implements OfExploration {}
 
+  /**
+   * Ends all faults except those of these servers, which must be a minority. The others must then
+   * have a leader, and complete the clients' calls.
+   */
+  record ExpectRecoveryWithout(List<Integer> servers) implements OfExploration {
+    public ExpectRecoveryWithout {
+      servers = List.copyOf(servers);
+    }
+  }
+
+  /** Waits, for a few seconds at most, until the server has applied another entry. */
+  record WaitForApply(int server) implements OfExploration {}
+
   /** All of the client's operations have returned. */
   record ExpectFinished(int client) implements Action {}
 

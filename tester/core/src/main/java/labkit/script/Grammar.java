@@ -19,6 +19,9 @@ public record Grammar(String lab, List<Syntax> syntaxes) {
 
   public static final Grammar ALL_LABS = new Grammar("", Syntax.ALL);
 
+  /** Clients are C0 to C9. */
+  public static final int MAX_CLIENTS = 10;
+
   static final int DEFAULT_SERVERS = 3;
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.ExpectRecoveryWithout;
 import labkit.script.Script.Line;
 import labkit.script.Script.Role;
 import org.apache.commons.lang3.StringUtils;
@@ -76,10 +77,14 @@ record LineReader(Grammar grammar, int servers, int groups) {
     // Every expect form also works with await as its verb.
     Grammar forms = role == Role.AWAIT ? grammar.linesWithVerbRenamed(EXPECT, AWAIT) : grammar;
     Action action = forms.parse(words, servers, groups);
-    if ((action instanceof ExpectAgreement || action instanceof ExpectRecovery)
-        && !timeout.isZero()) {
+    boolean hasOwnLimit =
+        action instanceof ExpectAgreement
+            || action instanceof ExpectRecovery
+            || action instanceof ExpectRecoveryWithout;
+    if (hasOwnLimit && !timeout.isZero()) {
       throw new ScriptException(
-          "%1$s has its own time limit, so write just 'expect %1$s'".formatted(words.getLast()));
+          "%s has its own time limit, so write just 'expect %s'"
+              .formatted(words.get(1), String.join(" ", words.subList(1, words.size()))));
     }
     return new Line(lineNumber, text, action, mayFail, role, timeout);
   }

@@ -1,13 +1,7 @@
 package labkit.script;
 
-import static labkit.script.ArgumentReader.IDS_PER_GROUP;
-
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.script.ChoiceTable.Option;
 import org.apache.commons.lang3.Validate;
@@ -15,25 +9,30 @@ import org.apache.commons.lang3.Validate;
 /**
  * Varies what a table's script keeps constant although the assignment does not: which server plays
  * which role, and the {@code maxRaftState} with which a server restarts. Combining those with every
- * scenario would multiply the cost of a grade, so the scenarios take turns. Each gets the variant
- * that its options have met least often, which pairs every option with as many variants as it can.
+ * scenario would multiply the cost of a grade, so the scenarios take {@link Turns}.
  */
 final class Rotation {
 
   private static final String ROTATE_ROLES = "rotate roles";
   private static final String ROTATE_LIMITS = "rotate maxraftstate ";
+  private static final String ROTATE_ABSENCES = "rotate absences";
+
+  /** Sorts before the name of every part. */
+  private static final String ANY_PART = "";
 
   /**
    * What to vary.
    *
    * @param limits the values of {@code maxRaftState}, besides the scenario's own
+   * @param absences the steps of the {@link Absences}; empty if there are none
    */
-  record Settings(boolean rotatesRoles, List<Integer> limits) {
+  record Settings(boolean rotatesRoles, List<Integer> limits, List<List<Option>> absences) {
 
     /** Reads the rows before a file's first table. */
     static Settings parse(List<String> rows) {
       List<Integer> limits = new ArrayList<>();
-      for (String row : rows) {
+      List<String> own = rows.stream().takeWhile(row -> !row.equals(ROTATE_ABSENCES)).toList();
+      for (String row : own) {
         if (row.startsWith(ROTATE_LIMITS)) {
           Stream.of(row.substring(ROTATE_LIMITS.length()).split(" "))
               .map(Integer::valueOf)
@@ -42,27 +41,19 @@ final class Rotation {
           Validate.isTrue(row.equals(ROTATE_ROLES), "'%s' is not in a table", row);
         }
       }
-      return new Settings(rows.contains(ROTATE_ROLES), List.copyOf(limits));
+      return new Settings(
+          own.contains(ROTATE_ROLES),
+          List.copyOf(limits),
+          ChoiceTable.parseSteps(rows.stream().skip(own.size() + 1L).toList(), ANY_PART));
     }
 
     Settings keepingRoles() {
-      return new Settings(false, limits);
+      return new Settings(false, limits, absences);
     }
   }
-
-  /** Seats the servers around a table, starting anywhere and going either way. */
-  private record Roles(int first, boolean isReversed, int servers) {
-
-    int serverFor(int id) {
-      int role = id % IDS_PER_GROUP;
-      return id - role + Math.floorMod(isReversed ? first - role : first + role, servers);
-    }
-  }
-
-  private record Pairing(int step, Option option, Object variant) {}
 
   private final Settings settings;
-  private final Map<Pairing, Integer> pairings = new HashMap<>();
+  private final Turns turns = new Turns();
 
   /** Serves one table, whose scenarios must come in the same order every time. */
   Rotation(Settings settings) {
@@ -80,17 +71,9 @@ final class Rotation {
   }
 
   private Scenario rotateRoles(Scenario scenario, List<Option> chosen) {
-    if (!settings.rotatesRoles) {
-      return scenario;
-    }
-    int servers = scenario.setting("servers").orElse(Grammar.DEFAULT_SERVERS);
-    List<Roles> all =
-        IntStream.range(0, 2 * servers)
-            .mapToObj(i -> new Roles(i % servers, i >= servers, servers))
-            .toList();
-    Roles roles = next(all, scenario, chosen);
-    boolean hasStore = scenario.setting("groups").isPresent();
-    return scenario.withServers(id -> hasStore && id < IDS_PER_GROUP ? id : roles.serverFor(id));
+    return settings.rotatesRoles
+        ? turns.next(Roles.all(scenario.servers()), scenario.number(), chosen).cast(scenario)
+        : scenario;
   }
 
   private Scenario rotateLimit(Scenario scenario, List<Option> chosen) {
@@ -102,7 +85,7 @@ final class Rotation {
     }
     List<Integer> limits = new ArrayList<>(settings.limits);
     limits.add(own);
-    int limit = next(limits.stream().distinct().toList(), scenario, chosen);
+    int limit = turns.next(limits.stream().distinct().toList(), scenario.number(), chosen);
     if (limit != own) {
       lines.addAll(
           crash,
@@ -111,26 +94,5 @@ final class Rotation {
               "change maxraftstate to " + limit));
     }
     return scenario.withLines(lines);
-  }
-
-  private <T> T next(List<T> variants, Scenario scenario, List<Option> chosen) {
-    // The number breaks ties, so that small tables do not all start with the same variant.
-    T least =
-        IntStream.range(0, variants.size())
-            .mapToObj(i -> variants.get((scenario.number() + i) % variants.size()))
-            .min(Comparator.comparingInt(variant -> timesMet(chosen, variant)))
-            .orElseThrow();
-    pairingsOf(chosen, least).forEach(pairing -> pairings.merge(pairing, 1, Integer::sum));
-    return least;
-  }
-
-  private int timesMet(List<Option> chosen, Object variant) {
-    return pairingsOf(chosen, variant).stream().mapToInt(it -> pairings.getOrDefault(it, 0)).sum();
-  }
-
-  private static List<Pairing> pairingsOf(List<Option> chosen, Object variant) {
-    return IntStream.range(0, chosen.size())
-        .mapToObj(step -> new Pairing(step, chosen.get(step), variant))
-        .toList();
   }
 }

@@ -30,6 +30,7 @@ import labkit.script.Action.ExpectOneLeaderPerTerm;
 import labkit.script.Action.ExpectPersisted;
 import labkit.script.Action.ExpectProgress;
 import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.ExpectRecoveryWithout;
 import labkit.script.Action.ExpectReturned;
 import labkit.script.Action.ExpectSubmit;
 import labkit.script.Action.ExpectWaiting;
@@ -73,6 +74,7 @@ import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.Transfer;
 import labkit.script.Action.Voters;
 import labkit.script.Action.Wait;
+import labkit.script.Action.WaitForApply;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -263,6 +265,14 @@ public record Syntax(String form, String example, Parser parser) {
               "expect one leader per term",
               _ -> new ExpectOneLeaderPerTerm()),
           new Syntax("expect recovery", "expect recovery", _ -> new ExpectRecovery()),
+          new Syntax(
+              "expect recovery without SERVER...",
+              "expect recovery without S2",
+              args -> new ExpectRecoveryWithout(args.servers())),
+          new Syntax(
+              "wait for SERVER to apply more",
+              "wait for S2 to apply more",
+              args -> new WaitForApply(args.server())),
           new Syntax(
               "expect CLIENT has finished",
               "expect C0 has finished",

@@ -3,6 +3,7 @@ package labkit.cluster.raft;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import labkit.events.Caller;
 import labkit.events.Plurals;
 import labkit.script.Action;
 import labkit.script.Action.AllowStall;
+import labkit.script.Action.Connect;
 import labkit.script.Action.EndStall;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectAppliedAnywhere;
@@ -31,12 +33,16 @@ import labkit.script.Action.ExpectFinished;
 import labkit.script.Action.ExpectNotApplied;
 import labkit.script.Action.ExpectOneLeaderPerTerm;
 import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.ExpectRecoveryWithout;
+import labkit.script.Action.Groups;
 import labkit.script.Action.HoldAll;
 import labkit.script.Action.HoldRequests;
 import labkit.script.Action.Put;
 import labkit.script.Action.SetClock;
 import labkit.script.Action.StallPoint;
 import labkit.script.Action.StopHolding;
+import labkit.script.Action.WaitForApply;
+import labkit.script.Grammar;
 import labkit.script.Scenario;
 import labkit.script.Script;
 import labkit.simulator.ThreadStall;
@@ -57,6 +63,15 @@ public final class ExplorationActions implements ScriptPlay.Performer {
 
   /** A clerk with several requests in flight may return before it has sent the last one. */
   private static final Duration LATE_REQUEST_WAIT = Duration.ofMillis(100);
+
+  /** Long enough for an election, should the returning server depose the leader. */
+  private static final Duration APPLY_WAIT = Duration.ofSeconds(3);
+
+  /** Long enough for every connected server to hear from its leader. */
+  private static final Duration HEARTBEAT_WAIT = Duration.ofMillis(300);
+
+  /** The ID of a sharded service's store. */
+  private static final int STORE = 0;
 
   private record Term(int group, int number) {}
 
@@ -145,6 +160,13 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       case ExpectRecovery() -> {
         return recover();
       }
+      case ExpectRecoveryWithout(List<Integer> away) -> {
+        return recoverWithout(away);
+      }
+      case WaitForApply(int server) -> {
+        int before = servers.applied(server);
+        boolean _ = Await.until(APPLY_WAIT, () -> servers.applied(server) > before);
+      }
       default -> {
         return lab.perform(action);
       }
@@ -214,51 +236,102 @@ public final class ExplorationActions implements ScriptPlay.Performer {
 
   /** Calls must return before the final agreement, whose new operation could hide a stuck one. */
   private Optional<String> recover() throws InterruptedException {
-    endSlowness();
+    endSlowness(List.of());
     servers.endFaults();
     network.removeFaults();
     Optional<String> problem = lab.perform(new ExpectRecovery());
-    for (int client = 0;
-        problem.isEmpty() && clients != null && client < clients.clerks().size();
-        client++) {
-      problem = awaitClient(client);
+    if (problem.isEmpty()) {
+      problem = awaitClients("without faults");
     }
     checkLeaders();
     return problem.isPresent() ? problem : catchUpAndAgree();
   }
 
-  private void endSlowness() {
+  private Optional<String> recoverWithout(List<Integer> away) throws InterruptedException {
+    List<Majority> majorities =
+        servers.groups().stream().map(group -> Majority.without(group, away)).toList();
+    endSlowness(away);
+    majorities.forEach(it -> servers.endFaultsOf(it.group().servers(), it.present()));
+    network.removeFaults();
+    for (Majority majority : majorities) {
+      Optional<String> problem = majority.awaitLeader();
+      if (problem.isPresent()) {
+        return problem;
+      }
+    }
+    Thread.sleep(HEARTBEAT_WAIT);
+    if (clients != null) {
+      connectClients(majorities);
+    }
+    Optional<String> problem = awaitClients("with a connected majority");
+    checkLeaders();
+    if (problem.isEmpty()) {
+      for (Majority majority : majorities) {
+        majority.catchUpAndAgree();
+      }
+    }
+    return problem;
+  }
+
+  /** A clerk needs no timeout, so it must not reach a server that may keep it waiting forever. */
+  private void connectClients(List<Majority> majorities) throws InterruptedException {
+    List<Integer> reachable = new ArrayList<>();
+    if (script.has(Groups.class)) {
+      reachable.add(STORE);
+    }
+    majorities.forEach(it -> reachable.addAll(it.responsiveIds()));
+    for (int client = 0; client < Grammar.MAX_CLIENTS; client++) {
+      Optional<String> _ = lab.perform(new Connect(client, reachable));
+    }
+  }
+
+  private void endSlowness(List<Integer> except) {
     endStall();
-    for (int id : List.copyOf(slowServers)) {
+    for (int id : slowServers.stream().filter(it -> !except.contains(it)).toList()) {
       Optional<String> _ = setClockRate(id, 1); // a crashed server restarts with a normal clock
     }
   }
 
   /**
-   * Checks that Lab 3's servers make progress without those that the script has cut off or crashed,
-   * whose return could hide that a majority was stuck. In later labs, a clerk may rightly keep
-   * waiting for a leader in the minority.
+   * Checks that the servers make progress without those that the script has cut off or crashed,
+   * whose return could hide that a majority was stuck. After Lab 3, this applies only to a minority
+   * that the script means to keep away.
    */
   void checkProgressOfMajority(String failurePrefix) throws InterruptedException {
+    Optional<List<Integer>> away =
+        script.lines().stream()
+            .<List<Integer>>mapMulti((line, found) -> {
+              if (line.action() instanceof ExpectRecoveryWithout(List<Integer> ids)) {
+                found.accept(ids);
+              }
+            })
+            .filter(ids -> ids.stream().allMatch(servers::isAway))
+            .findFirst();
+    if (away.isPresent()) {
+      String names = Plurals.list(away.get().stream().map(id -> "S" + id).toList());
+      run.prefixFailures("%s; then, with only %s away, ".formatted(failurePrefix, names));
+      recoverWithout(away.get())
+          .ifPresent(problem -> {
+            throw new CheckFailedError(problem, new StackTraceElement[0]);
+          });
+      return;
+    }
     for (RaftGroup group : servers.groups()) {
-      List<Integer> majority = servers.connectedMajority(group.servers()).orElse(List.of());
+      List<Integer> present = servers.connectedMajority(group.servers()).orElse(List.of());
       if (group instanceof RaftCluster cluster
-          && !majority.isEmpty()
-          && majority.size() < cluster.size()) {
-        String names = Plurals.list(majority.stream().map(server -> "S" + server).toList());
-        run.step("checking that %s can make progress".formatted(names));
+          && !present.isEmpty()
+          && present.size() < cluster.size()) {
+        Majority majority = new Majority(group, present);
+        run.step("checking that %s can make progress".formatted(majority.names()));
         run.prefixFailures(
-            "%s; then, although %s are a connected majority, ".formatted(failurePrefix, names));
-        endSlowness();
-        majority.forEach(cluster.servers()::resume);
+            "%s; then, although %s are a connected majority, "
+                .formatted(failurePrefix, majority.names()));
+        endSlowness(List.of());
+        present.forEach(cluster.servers()::resume);
         cluster.servers().connected().stream()
-            .filter(it -> !majority.contains(it))
+            .filter(it -> !present.contains(it))
             .forEach(cluster::disconnect);
-        Optional<Guarantees> guarantees = Guarantees.of(cluster.servers());
-        if (guarantees.isPresent()) {
-          guarantees.get().checker.checkCatchUp(majority);
-        }
-        cluster.oneWithRetry(cluster.randomCommand(), majority.size());
+        majority.catchUpAndAgree();
       }
     }
   }
@@ -278,14 +351,22 @@ public final class ExplorationActions implements ScriptPlay.Performer {
     return lab.perform(new ExpectAgreement());
   }
 
+  private Optional<String> awaitClients(String circumstances) throws InterruptedException {
+    for (int client = 0; clients != null && client < clients.clerks().size(); client++) {
+      Optional<String> problem = awaitClient(client);
+      if (problem.isPresent()) {
+        return Optional.of(
+            "%s after %d s %s".formatted(problem.get(), operationLimit.toSeconds(), circumstances));
+      }
+    }
+    return NO_ERROR;
+  }
+
   private Optional<String> awaitClient(int client) throws InterruptedException {
     while (clients().unfinishedRequests(client) > 0) {
       int unfinished = clients().unfinishedRequests(client);
       if (!Await.until(operationLimit, () -> clients().unfinishedRequests(client) < unfinished)) {
-        return clients()
-            .expectFinished(client)
-            .map(found ->
-                "%s after %d s without faults".formatted(found, operationLimit.toSeconds()));
+        return clients().expectFinished(client);
       }
     }
     return NO_ERROR;

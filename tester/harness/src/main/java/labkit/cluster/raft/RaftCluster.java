@@ -289,4 +289,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public void agree() throws InterruptedException {
     oneWithRetry(randomCommand(), size());
   }
+
+  @Override
+  public void agreeAmong(List<Integer> majority) throws InterruptedException {
+    oneWithRetry(randomCommand(), majority.size());
+  }
 }

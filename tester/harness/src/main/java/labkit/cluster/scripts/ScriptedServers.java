@@ -181,6 +181,32 @@ public final class ScriptedServers {
     }
   }
 
+  /** Resumes, restarts and connects these servers. Any other that is away stays so. */
+  public void endFaultsOf(ServerGroup servers, List<Integer> present) {
+    present.forEach(servers::resume);
+    List<Integer> cutOff =
+        servers.all().stream()
+            .filter(it -> !present.contains(it) && !sideOf(servers, it).containsAll(present))
+            .toList();
+    List<Integer> rest = servers.all().stream().filter(it -> !cutOff.contains(it)).toList();
+    partitions.put(servers.number(), List.of(rest, cutOff));
+    present.stream().filter(it -> !servers.isRunning(it)).forEach(it -> servers.start(it, rest));
+    applyPartition(servers);
+  }
+
+  /** Whether a server is down, paused or on the minority's side of a partition. */
+  public boolean isAway(int id) {
+    RaftGroup group = groupOf(id);
+    int server = ServerId.numberOf(id);
+    return group.state(server).isEmpty()
+        || sideOf(group.servers(), server).size() <= group.servers().size() / 2;
+  }
+
+  /** The highest index that a server has applied. */
+  public int applied(int id) {
+    return groupOf(id).servers().applied(ServerId.numberOf(id));
+  }
+
   /** Such as {@code S0 is the leader of term 3}. */
   private static String describeLeaders(RaftGroup group) {
     List<String> leaders = new ArrayList<>();
