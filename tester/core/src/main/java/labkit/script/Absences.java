@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,7 +39,7 @@ import org.apache.commons.lang3.Validate;
  * </ul>
  *
  * <p>A sharded service gets another group, {@code $spare}, and {@code $groups} lists the numbers of
- * all groups.
+ * all groups. A setting in the script applies only if the scenario lacks it.
  */
 final class Absences {
 
@@ -83,13 +85,14 @@ final class Absences {
       if (voters < 3 || lines.size() > MAX_LINES) {
         return Optional.empty();
       }
+      boolean hasStore = scenario.setting("groups").isPresent();
       Set<Integer> down = new HashSet<>();
       Set<Integer> needed = new HashSet<>();
       double seconds = 0;
       for (String line : lines) {
         List<Integer> named =
             Scenario.serversIn(line)
-                .filter(id -> id >= IDS_PER_GROUP || scenario.setting("groups").isEmpty())
+                .filter(id -> !hasStore || id >= IDS_PER_GROUP)
                 .mapToObj(id -> id % IDS_PER_GROUP)
                 .toList();
         if (LOSES_SERVER.matcher(line).matches()) {
@@ -185,28 +188,39 @@ final class Absences {
       }
     }
     chosen.add(leavesFirst ? 1 : 0, shared(scenario, List.of(PLACEHOLDER)));
-    chosen.addFirst(shared(scenario, settingsAndVariables(original)));
+    chosen.addFirst(shared(scenario, variables(original)));
     Scenario absence =
         roles.cast(
             Scenario.of(scenario.table(), FIRST_NUMBER + scenario.number(), chosen).orElseThrow());
     return absence.withLines(
-        absence.lines().stream()
-            .flatMap(line ->
-                line.equals(PLACEHOLDER)
-                    ? original.lines.stream().filter(SETTING.asMatchPredicate().negate())
-                    : Stream.of(line))
-            .toList());
+        withSettingsFirst(
+            absence.lines().stream()
+                .flatMap(
+                    line -> line.equals(PLACEHOLDER) ? original.lines.stream() : Stream.of(line))
+                .toList()));
+  }
+
+  /** Of several lines for one setting, the first applies. */
+  private static List<String> withSettingsFirst(List<String> lines) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    List<String> actions = new ArrayList<>();
+    for (String line : lines) {
+      if (SETTING.matcher(line).matches()) {
+        settings.putIfAbsent(StringUtils.substringBefore(line, ' '), line);
+      } else {
+        actions.add(line);
+      }
+    }
+    return Stream.concat(settings.values().stream(), actions.stream()).toList();
   }
 
   private static Option shared(Scenario scenario, List<String> lines) {
     return new Option("", scenario.part(), /* allowsStalls= */ false, lines);
   }
 
-  private static List<String> settingsAndVariables(Original original) {
+  private static List<String> variables(Original original) {
     List<String> lines = new ArrayList<>();
-    original.lines.stream()
-        .filter(line -> SETTING.matcher(line).matches() && !line.startsWith("groups "))
-        .forEach(lines::add);
+
     List<Integer> groups = List.of(0);
     if (original.scenario.setting("groups").isPresent()) {
       int spare = original.scenario.setting("groups").orElseThrow() + 1;

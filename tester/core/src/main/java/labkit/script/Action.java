@@ -253,6 +253,9 @@ public sealed interface Action {
   /** Waits, for a few seconds at most, until the server has applied another entry. */
   record WaitForApply(int server) implements OfExploration {}
 
+  /** The server has applied as much as any other in its group. */
+  record ExpectCaughtUp(int server) implements OfExploration {}
+
   /** All of the client's operations have returned. */
   record ExpectFinished(int client) implements Action {}
 

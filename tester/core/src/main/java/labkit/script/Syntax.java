@@ -20,6 +20,7 @@ import labkit.script.Action.ExpectAnswer;
 import labkit.script.Action.ExpectApplied;
 import labkit.script.Action.ExpectAppliedAnywhere;
 import labkit.script.Action.ExpectCalled;
+import labkit.script.Action.ExpectCaughtUp;
 import labkit.script.Action.ExpectChangesCommitted;
 import labkit.script.Action.ExpectEitherAnswer;
 import labkit.script.Action.ExpectFinished;
@@ -273,6 +274,10 @@ public record Syntax(String form, String example, Parser parser) {
               "wait for SERVER to apply more",
               "wait for S2 to apply more",
               args -> new WaitForApply(args.server())),
+          new Syntax(
+              "expect SERVER has caught up",
+              "expect S2 has caught up",
+              args -> new ExpectCaughtUp(args.server())),
           new Syntax(
               "expect CLIENT has finished",
               "expect C0 has finished",

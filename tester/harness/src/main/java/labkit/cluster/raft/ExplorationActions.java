@@ -29,6 +29,7 @@ import labkit.script.Action.Connect;
 import labkit.script.Action.EndStall;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectAppliedAnywhere;
+import labkit.script.Action.ExpectCaughtUp;
 import labkit.script.Action.ExpectFinished;
 import labkit.script.Action.ExpectNotApplied;
 import labkit.script.Action.ExpectOneLeaderPerTerm;
@@ -162,6 +163,9 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       }
       case ExpectRecoveryWithout(List<Integer> away) -> {
         return recoverWithout(away);
+      }
+      case ExpectCaughtUp(int server) -> {
+        return servers.describeLag(server);
       }
       case WaitForApply(int server) -> {
         int before = servers.applied(server);

@@ -202,6 +202,15 @@ public final class ScriptedServers {
         || sideOf(group.servers(), server).size() <= group.servers().size() / 2;
   }
 
+  /** Empty if the server has applied as much as any other in its group. */
+  public Optional<String> describeLag(int id) {
+    ServerGroup servers = groupOf(id).servers();
+    int highest = servers.all().stream().mapToInt(servers::applied).max().orElseThrow();
+    return applied(id) >= highest
+        ? NO_ERROR
+        : Optional.of("S%d has applied %d of %d entries".formatted(id, applied(id), highest));
+  }
+
   /** The highest index that a server has applied. */
   public int applied(int id) {
     return groupOf(id).servers().applied(ServerId.numberOf(id));
