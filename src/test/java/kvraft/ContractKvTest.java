@@ -194,8 +194,7 @@ class ContractKvTest {
     if (!wasReplyLost) {
       kv.cluster()
           .run()
-          .markNotApplicable(
-              "no Put was executed while the clerk's replies were lost, as happens if a clerk asks a question before each Put");
+          .markNotApplicable("no Put was executed while the clerk's replies were lost");
     }
     kv.cluster().end();
   }

@@ -107,7 +107,7 @@ class ContractSnapshotsTest {
       cluster
           .run()
           .markNotApplicable(
-              "extra elections kept the snapshot from ending at the entry that the test had prepared");
+              "the entries were not committed at the indexes where the test needed a snapshot to end");
     } else if (term == 0) {
       cluster.run().markNotApplicable("the follower caught up without a snapshot");
     } else {
@@ -220,8 +220,7 @@ class ContractSnapshotsTest {
     if (!Await.until(Duration.ofSeconds(10), () -> cluster.termOfSnapshot(old) > 0)) {
       cluster
           .run()
-          .markNotApplicable(
-              "a follower whose replies were all lost got no snapshot, as happens if a leader probes first");
+          .markNotApplicable("a follower whose replies were all lost got no snapshot within 10 s");
     }
     int term = cluster.termOfSnapshot(old);
     boolean isAdopted = Await.until(Duration.ofSeconds(1), () -> cluster.term(old) >= term);

@@ -156,7 +156,7 @@ class TortureNumbersTest {
       }
       if (System.nanoTime() >= stallsAt && torture.highestTerm() > term) {
         return Optional.of(
-            "a new leader was elected before all servers had the old one's entries, and it need not commit those or backtrack quickly");
+            "a new term began before all servers had the old leader's entries, and a new leader need not commit those or backtrack quickly");
       }
       expect(
           System.nanoTime() < stallsAt,
