@@ -154,6 +154,8 @@ class SyntheticRunsTest {
           List.of(
               new EventFormatter(timeline)
                   .describe(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
+      case "how did S2's election go?" ->
+          List.of(synthetic.monitors().describeVoteRequests(2).orElse("unknown"));
       case "who waits?" ->
           List.of(synthetic.monitors().ask(Analysis::describeBlockedClient).orElse("nobody"));
       case "what is unread?" ->

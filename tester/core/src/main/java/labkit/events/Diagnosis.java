@@ -136,6 +136,11 @@ public final class Diagnosis {
     return listener.ask(Analysis::describeUnknownSenders);
   }
 
+  /** See {@link EventListener#describeVoteRequests}. */
+  public Optional<String> describeVoteRequests(int candidate) {
+    return listener.describeVoteRequests(candidate).filter(_ -> describeUnknownSenders().isEmpty());
+  }
+
   /** See {@link Analysis#notices}. */
   public List<Notice> notices() {
     return listener.ask(Analysis::notices);

@@ -46,6 +46,11 @@ public interface EventListener {
     return true;
   }
 
+  /** What a server claimed when it last requested votes, and how each of its peers replied. */
+  default Optional<String> describeVoteRequests(int candidate) {
+    return Optional.empty();
+  }
+
   /** Puts a question to the run's analysis, or to {@link Analysis#NONE} if there is none. */
   default <T> T ask(Function<Analysis, T> question) {
     return question.apply(Analysis.NONE);

@@ -11,6 +11,7 @@ public record RuleId(String name) {
   public static final RuleId ONE_LEADER = new RuleId("OneLeader");
   public static final RuleId TERMS_GROW = new RuleId("TermsGrow");
   public static final RuleId UP_TO_DATE_VOTES = new RuleId("UpToDateVotes");
+  public static final RuleId LOG_CLAIMS = new RuleId("LogClaims");
   public static final RuleId LEADER_APPEND_ONLY = new RuleId("LeaderAppendOnly");
   public static final RuleId COMMIT_RULE = new RuleId("CommitRule");
   public static final RuleId LEADER_COMPLETENESS = new RuleId("LeaderCompleteness");

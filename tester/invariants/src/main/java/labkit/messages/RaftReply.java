@@ -64,6 +64,11 @@ public record RaftReply(
     return fields.isFalse(name) ? Result.NO : Result.UNKNOWN;
   }
 
+  /** Negative if the reply has no field of that name. */
+  public int matchIndex() {
+    return MessageFields.of(json).unwrapped().number("matchindex");
+  }
+
   public boolean hasResult() {
     return result != Result.UNKNOWN;
   }

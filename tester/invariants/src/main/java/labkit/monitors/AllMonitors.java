@@ -57,6 +57,7 @@ final class AllMonitors {
         new VoteRules.UpToDateVotes().reading(ENTRIES),
         new LogRules.LogMatching().reading(PURPOSE, ENTRIES),
         new LogRules.AcknowledgedEntries().reading(ENTRIES),
+        new LogClaims().reading(PURPOSE, ENTRIES),
         new LogRules.LeaderAppendOnly(),
         new LogRules.CommitRule().reading(ENTRIES).assuming(FIXED_MEMBERSHIP),
         new LogRules.LeaderCompleteness(),

@@ -66,9 +66,25 @@ final class ApplyRules {
    */
   static final class StateMachineSafety extends Monitor {
 
-    /** {@code wrongCommit} is present if the server had no right to apply the command. */
+    /**
+     * @param leaderTerm the highest term of any leader that the server had heard from
+     * @param wrongCommit present if the server had no right to apply the command
+     */
     private record Application(
-        LogCommand command, int server, RecordedEvent event, Optional<Evidence> wrongCommit) {}
+        LogCommand command,
+        int server,
+        int leaderTerm,
+        RecordedEvent event,
+        Optional<Evidence> wrongCommit) {
+
+      Application(
+          LogCommand command,
+          ServerFacts server,
+          RecordedEvent event,
+          Optional<Evidence> wrongCommit) {
+        this(command, server.id, server.maxTermFromLeaders(), event, wrongCommit);
+      }
+    }
 
     private final List<Application> firstAppliedByIndex = new ArrayList<>();
 
@@ -88,7 +104,7 @@ final class ApplyRules {
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (index == firstAppliedByIndex.size() + 1) {
         firstAppliedByIndex.add(
-            new Application(command, server.id, facts.event(), blameCommit(server, index)));
+            new Application(command, server, facts.event(), blameCommit(server, index)));
         return;
       }
       if (index < 1 || index > firstAppliedByIndex.size()) {
@@ -98,7 +114,7 @@ final class ApplyRules {
       if (first.command.isReadable()
           && command.isReadable()
           && !first.command.text().equals(command.text())) {
-        Application second = new Application(command, server.id, facts.event(), Optional.empty());
+        Application second = new Application(command, server, facts.event(), Optional.empty());
         Evidence mismatch =
             diagnoseMismatch(first, server, index)
                 .because(
@@ -189,7 +205,11 @@ final class ApplyRules {
       }
 
       boolean wasFirstReplaced = first.log.holdsReplacementAt(index);
-      if (wasFirstReplaced != second.log.holdsReplacementAt(index)
+      // The first server is not to blame if a later leader overwrote what it had already applied.
+      boolean wasReplacedLater =
+          wasFirstReplaced && first.log.firstSeenInTerm(index) > earlier.leaderTerm;
+      if (!wasReplacedLater
+          && wasFirstReplaced != second.log.holdsReplacementAt(index)
           && first.log.termAt(index) == second.log.termAt(index)) {
         int culprit = wasFirstReplaced ? first.id : second.id;
         return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, culprit, index)

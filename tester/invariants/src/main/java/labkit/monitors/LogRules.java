@@ -24,32 +24,12 @@ final class LogRules {
 
   /**
    * A server accepts entries only if its log has prevLogTerm at prevLogIndex (Figure 2), which
-   * gives Log Matching (Figure 3). A log is also never longer than what leaders have sent.
+   * gives Log Matching (Figure 3). If its reply has a matchIndex, the logs match that far too.
    *
    * <p>Misses a wrong acceptance if the receiver's log is unknown, as it is after leading, or if it
    * is handling two requests from leaders at once.
    */
   static final class LogMatching extends Monitor {
-
-    /** Skips a RequestVote for a term that is over or decided, since it describes an older log. */
-    @Override
-    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      boolean isCurrent = rpc.term >= from.maxTermSent() && rpc.term > from.maxTermFromLeaders();
-      // A server whose votes arrive as RPCs of their own can lead, and append, unnoticed.
-      boolean areWinsVisible = facts.canReadVoteGranted() || !facts.hasUnrecognizedRpcs();
-      if (rpc.isRequestVote()
-          && isCurrent
-          && areWinsVisible
-          && from.isLogLengthBounded()
-          && rpc.lastIndex > from.logLengthBound()) {
-        reportViolation(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
-            .involvingEntries(rpc.lastIndex)
-            .because(
-                "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
-                    + " entries only through index %d",
-                rpc.term, rpc.lastIndex, from.logLengthBound());
-      }
-    }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
@@ -63,6 +43,28 @@ final class LogRules {
             .because(
                 "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
                 rpc.from, rpc.term, rpc.prevLogIndex, rpc.prevLogTerm, rpc.reasonToReject());
+      } else if (rpc.hasKnownEntries() && rpc.isAccepted()) {
+        checkMatchIndex(rpc, receiver);
+      }
+    }
+
+    private void checkMatchIndex(RaftExchange rpc, ServerFacts follower) {
+      int index = rpc.matchIndexBeyondRequest();
+      if (index <= follower.maxCompactableIndex()
+          || !follower.log.hadEntryBefore(index, rpc.deliveryEventNumber())) {
+        return;
+      }
+      ServerFacts leader = facts.server(rpc.from);
+      int term = follower.log.termAt(index);
+      int leadersTerm =
+          leader.leadership().term == rpc.term
+              ? leader.leadership().termAt(index)
+              : KnownLog.UNKNOWN;
+      if (leadersTerm > 0 ? leadersTerm != term : facts.cannotHaveEntry(leader, index, term)) {
+        reportViolation(follower, ViolationKind.WRONG_MATCH_INDEX, index)
+            .because(
+                "that entry is from term %d, and S%d's AppendEntries for term %d ended at index %d",
+                term, rpc.from, rpc.term, rpc.lastCoveredIndex());
       }
     }
   }

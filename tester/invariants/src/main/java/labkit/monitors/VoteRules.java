@@ -338,6 +338,21 @@ final class VoteRules {
                             lastTerm,
                             doubt));
         reportViolation(evidence).involvingEntries(lastIndex, rpc.lastIndex);
+      } else if (facts.areIndicesOneBased()) {
+        checkAppliedEntries(rpc, receiver);
+      }
+    }
+
+    /** Covers the entries that reached the voter in a snapshot, which its known log lacks. */
+    private void checkAppliedEntries(RaftExchange rpc, ServerFacts voter) {
+      int index = rpc.firstVoteRequest().receiverLastApplied();
+      int term = facts.committed.termAt(index);
+      if (term > 0 && rpc.isCandidateBehind(index, term)) {
+        reportViolation(voter, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term)
+            .involvingEntries(index, rpc.lastIndex)
+            .because(
+                "S%d's last entry is at index %d in term %d, but %s has applied entry %d, from term %d",
+                rpc.from, rpc.lastIndex, rpc.lastTerm, voter, index, term);
       }
     }
 

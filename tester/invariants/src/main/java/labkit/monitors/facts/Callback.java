@@ -10,6 +10,7 @@ import java.util.Set;
  */
 enum Callback {
   REQUEST_SENT("onRequestSent"),
+  PRE_VOTE_SENT("onPreVoteSent"),
   REQUEST_DELIVERED("onRequestDelivered"),
   REPLY_SENT("onReplySent"),
   REPLY_RECEIVED("onReplyReceived"),

@@ -68,6 +68,9 @@ public abstract class Monitor {
   /** If a leader sent the request, its {@link Leadership} already reflects it. */
   public void onRequestSent(RaftExchange rpc, ServerFacts from) {}
 
+  /** Also gets a RequestVote that may be a pre-vote. No other callback for RPCs gets either. */
+  public void onPreVoteSent(RaftExchange rpc, ServerFacts from) {}
+
   public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {}
 
   public void onReplySent(RaftExchange rpc, ServerFacts receiver) {}

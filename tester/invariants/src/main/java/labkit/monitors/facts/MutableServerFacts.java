@@ -59,6 +59,8 @@ abstract class MutableServerFacts {
   /** The first RequestVote received from each candidate in each term. Survives restarts. */
   final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
 
+  final VoteRequests ownVoteRequests = new VoteRequests();
+
   /** The last term in which it got enough votes to lead, even if it then sent nothing. */
   int lastWonTerm;
 
@@ -92,6 +94,7 @@ abstract class MutableServerFacts {
   // ---- Log
 
   public final KnownLog log = new KnownLog();
+  final DeliveredEntries deliveredEntries = new DeliveredEntries();
 
   final Set<RaftExchange> unansweredLeaderRpcs = new LinkedHashSet<>();
   final Deque<RaftExchange> recentAppends = new ArrayDeque<>();
