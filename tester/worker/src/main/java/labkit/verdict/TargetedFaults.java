@@ -13,11 +13,14 @@ import labkit.events.Notice;
 import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.Violation;
+import labkit.usercode.RemoteThrowable;
+import labkit.usercode.UserCode;
 
 /**
- * Targeted fault injection (an "attack"): reruns a test that passed despite an invariant violation,
- * with a fault injected at the violating server at that moment. The test fails only if safety is
- * then visibly violated, because a correct solution may work differently than the monitor expects.
+ * Targeted fault injection (an "attack"): reruns a test that did not fail despite an invariant
+ * violation, with a fault injected at the violating server at that moment. The test fails only if
+ * safety is then visibly violated or Raft throws, because a correct solution may work differently
+ * than the monitor expects.
  */
 public final class TargetedFaults {
 
@@ -29,16 +32,16 @@ public final class TargetedFaults {
   private TargetedFaults() {}
 
   /**
-   * The invariant violations in a passing run that justify an attack. Attacks crash servers, so
-   * they spare a solution that does not persist its state and need not yet. Attacks target Raft, so
+   * The invariant violations in a run that justify an attack. Most attacks crash servers, so they
+   * spare a solution that does not persist its state and need not yet. Attacks target Raft, so
    * Rsm's contract violations do not count.
    */
   static List<Violation> attackableViolations(List<Violation> violations, boolean mustPersist) {
-    return !mustPersist && violations.stream().anyMatch(Violation::isAboutPersistence)
-        ? List.of()
-        : violations.stream()
-            .filter(it -> it.isSure() && !it.rule().equals(RuleId.CONTRACTS))
-            .toList();
+    boolean mayCrash = mustPersist || violations.stream().noneMatch(Violation::isAboutPersistence);
+    return violations.stream()
+        .filter(it -> it.isSure() && !it.rule().equals(RuleId.CONTRACTS))
+        .filter(it -> mayCrash || it.rule().equals(RuleId.LOG_CLAIMS))
+        .toList();
   }
 
   /** Returns the verdict on a run that has passed so far, with a note about the attacks. */
@@ -48,12 +51,12 @@ public final class TargetedFaults {
     Verdict survived = pass;
     for (AttackPlan attack : attacks(violations)) {
       Reruns.Attempt run = reruns.attempt(settings.with(attack), reruns.options());
-      if (run.thrown().orElse(null) instanceof CheckFailedError check
-          && check.isSafetyViolation()) {
+      if (run.thrown().filter(TargetedFaults::showsDamage).isPresent()) {
         String note =
             String.format(
                 Locale.ROOT,
-                "the test passed, but failed when rerun with extra faults at %.3f s, when S%d %s an invariant",
+                "the test %s, but failed when rerun with extra faults at %.3f s, when S%d %s an invariant",
+                pass.execution().skipReason() == null ? "passed" : "was skipped",
                 attack.violation().nanos() / 1e9,
                 attack.violation().servers().getFirst(),
                 founded.contains(attack.violation()) ? "had violated" : "might have violated");
@@ -72,6 +75,15 @@ public final class TargetedFaults {
             it -> Notice.note(it.headline() + ", but " + NO_DAMAGE).about(Notice.Subject.VIOLATION))
         .map(survived::withAttackNote)
         .orElse(survived);
+  }
+
+  /** A Raft may notice the damage first, for example by asserting that a committed entry stays. */
+  private static boolean showsDamage(Throwable thrown) {
+    return thrown instanceof CheckFailedError check
+        ? check.isSafetyViolation()
+        : UserCode.solutionFrames(RemoteThrowable.safeToPrint(thrown).getStackTrace()).stream()
+            .limit(1)
+            .anyMatch(UserCode::isRaftFrame);
   }
 
   /**

@@ -33,6 +33,15 @@ class TargetedFaultsTest {
     assertThat(TargetedFaults.attackableViolations(both, /* mustPersist= */ true)).isEqualTo(both);
   }
 
+  @Test
+  void attacksAFalseClaimEvenIfStateIsNotPersisted() {
+    Violation claim = violation("LogClaims", Certainty.SURE);
+    List<Violation> both = List.of(violation("SavedFirst", Certainty.SURE), claim);
+
+    assertThat(TargetedFaults.attackableViolations(both, /* mustPersist= */ false))
+        .containsExactly(claim);
+  }
+
   @ParameterizedTest
   @CsvSource({"TestTortureStarts3B, false", "TestScriptLateVote3C, true", "TestTortureVotes, true"})
   void aTestsPartDecidesWhetherStateMustBePersisted(String test, boolean mustPersist) {

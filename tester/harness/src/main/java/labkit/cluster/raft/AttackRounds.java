@@ -4,17 +4,21 @@ import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import labkit.cluster.clients.Await;
+import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.environment.CrashPoints;
 import labkit.cluster.environment.CrashPoints.Moment;
+import labkit.cluster.scripts.ScriptedNetwork;
+import labkit.cluster.scripts.ScriptedServers;
 import org.apiguardian.api.API;
 import raft.RaftState;
 
 /**
  * Fault-injection scenarios in which safety depends on one server keeping a promise: its vote, its
- * acknowledgment of entries, or stepping down as leader. If it breaks the promise, a term gets two
- * leaders or the servers disagree.
+ * acknowledgment of entries, its description of its log, or stepping down as leader. If it breaks
+ * the promise, a term gets two leaders or the servers disagree.
  */
 @API(status = MAINTAINED)
 public class AttackRounds extends ClusterActions {
@@ -28,6 +32,20 @@ public class AttackRounds extends ClusterActions {
 
   private static final Duration CLOCK_STEP = Duration.ofMillis(20);
   private static final int MAX_CAMPAIGNS = 5;
+
+  /** More entries than most leaders send at once. */
+  private static final int BACKLOG = 300;
+
+  /** Long enough to back up over the {@link #BACKLOG} one entry at a time. */
+  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(40);
+
+  /** How a server's log comes to lack committed entries, although it has only just changed. */
+  enum Lag {
+    /** A new leader sends it only the first of many entries from an earlier term. */
+    PARTIAL,
+    /** A leader replaces several of its entries with one, and then commits more without it. */
+    TRUNCATED
+  }
 
   public AttackRounds(AttackTarget target, Duration timeBudget) {
     super(target, timeBudget);
@@ -154,6 +172,72 @@ public class AttackRounds extends ClusterActions {
     allBut(majority.toArray(Integer[]::new)).forEach(servers()::crash);
     servers().connectAll();
     submitAndWait(awaitLeaderAmong(majority), 2, majority.size());
+  }
+
+  /**
+   * The server campaigns while it lacks committed entries, so it can win only by overstating its
+   * log. Nothing crashes, because a restart would rebuild whatever the server has cached.
+   */
+  final void attackClaim(int server, Lag lag) throws InterruptedException {
+    try (CalmPeriod _ = CalmPeriod.begin()) { // a random fault would spoil the sequence
+      int leader = awaitLeaderOtherThan(server);
+      submitAndWait(leader, 1, servers().size());
+      switch (lag) {
+        case PARTIAL -> catchUpPartly(server, leader);
+        case TRUNCATED -> truncateLog(server);
+      }
+      leadWithOwnLog(server);
+    }
+  }
+
+  private void catchUpPartly(int server, int leader) throws InterruptedException {
+    List<Integer> others = allBut(server);
+    servers().disconnect(server);
+    target.execute(leader, BACKLOG, others.size(), ELECTION_TIME);
+    electUnopposed(allBut(server, leader).getFirst());
+    int applied = servers().applied(server);
+    holdReplies(others, server, VOTE_DELAY); // leaves time to cut it off between two batches
+    servers().connect(server);
+    Await.until(CATCH_UP_TIME, () -> servers().applied(server) > applied);
+    servers().disconnect(server);
+    holdReplies(others, server, Duration.ZERO);
+  }
+
+  private void truncateLog(int server) throws InterruptedException {
+    List<Integer> others = allBut(server);
+    electUnopposed(server);
+    servers().disconnect(server);
+    submitInBackground(server, 10);
+    submitAndWait(awaitLeaderAmong(others), 1, others.size());
+    int applied = servers().applied(server);
+    servers().connect(server);
+    Await.until(ELECTION_TIME, () -> servers().applied(server) > applied);
+    servers().disconnect(server);
+    submitAndWait(awaitLeaderAmong(others), 2, others.size());
+  }
+
+  /**
+   * Tries to elect the server with the log that it has now. If it wins, it commits new entries with
+   * the servers that have applied the least, before those that know better can object.
+   */
+  final void leadWithOwnLog(int server) throws InterruptedException {
+    servers().connectAll();
+    if (electUnopposed(server)) {
+      List<Integer> followers =
+          allBut(server).stream()
+              .sorted(Comparator.comparingInt(servers()::applied))
+              .limit(servers().size() / 2)
+              .toList();
+      servers().star(server, followers);
+      submitInBackground(server, 3);
+      checkLeadersFor(AGREEMENT_TIME);
+    }
+  }
+
+  /** Also ends the faults of a running script, whose watcher of requests this replaces. */
+  private boolean electUnopposed(int server) throws InterruptedException {
+    return new ScriptedServers(List.of(target), new ScriptedNetwork(target.cluster()))
+        .electUnopposed(servers().id(server));
   }
 
   /** Tries to elect a server, and cuts all links while its votes are on their way. */

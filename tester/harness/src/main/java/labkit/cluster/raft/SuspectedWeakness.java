@@ -16,6 +16,9 @@ enum SuspectedWeakness {
       RuleId.LEADER_COMPLETENESS),
   /** To commit nothing that can be lost. */
   COMMITMENT(RuleId.COMMIT_RULE),
+  /** To describe its log truthfully. */
+  CLAIMS(RuleId.LOG_CLAIMS),
+
   /** To keep the entries that it acknowledged. Also the default for all other invariants. */
   ENTRIES;
 

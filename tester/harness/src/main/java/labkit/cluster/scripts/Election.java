@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.RaftGroup;
+import labkit.events.Plurals;
 import labkit.events.ServerId;
 import labkit.simulator.ThreadStall;
 import raft.RaftState;
@@ -96,9 +97,16 @@ record Election(RaftGroup group, ScriptedNetwork network, int serverId) {
       }
     }
     return Optional.of(
-        ("S%d has not started an election, although it has not heard from a leader for"
-                + " %d s by its own clock")
+        "S%d has not started an election, although its clock was advanced by %d s"
             .formatted(serverId, CLOCK_STEP.multipliedBy(MAX_STEPS).toSeconds()));
+  }
+
+  /**
+   * Like {@link #elect}, but drops all the other servers' requests, so no log changes meanwhile.
+   */
+  Optional<String> electUnopposed() throws InterruptedException {
+    network.silenceAllBut(serverId);
+    return elect();
   }
 
   /** Makes the server the leader, or returns an error message. */
@@ -109,9 +117,8 @@ record Election(RaftGroup group, ScriptedNetwork network, int serverId) {
       while (!isLeader()) {
         if (System.nanoTime() > deadline) {
           return Optional.of(
-              ("S%d is not the leader after %d elections; either its log is behind or"
-                      + " it cannot reach enough servers")
-                  .formatted(serverId, elections));
+              "S%d is not the leader after %s"
+                  .formatted(serverId, Plurals.of(elections, "attempt", "attempts")));
         }
         if (elections == ELECTIONS_BEFORE_SILENCING) {
           network.silenceAllBut(serverId);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import labkit.cluster.RaftGroup;
@@ -58,6 +59,11 @@ public final class MessageKinds {
 
   public boolean hasRaftGroups() {
     return !groups.isEmpty();
+  }
+
+  /** The group of the server with this {@link ServerId}. */
+  public Optional<RaftGroup> groupOf(int server) {
+    return Optional.ofNullable(groups.get(ServerId.groupOf(server)));
   }
 
   boolean pollIsLeader(RaftGroup group, int server) {

@@ -92,6 +92,11 @@ public final class ScriptedServers {
     return ids.stream().map(ServerId::numberOf).toList();
   }
 
+  /** Tries to elect a server while no other can send requests. Returns whether it has won. */
+  public boolean electUnopposed(int id) throws InterruptedException {
+    return election(id).electUnopposed().isEmpty();
+  }
+
   private Election election(int id) {
     return new Election(groupOf(id), network, id);
   }
