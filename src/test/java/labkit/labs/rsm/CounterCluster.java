@@ -2,7 +2,6 @@ package labkit.labs.rsm;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -16,7 +15,6 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
-import labkit.cluster.environment.OperationRecorder;
 import labkit.labs.rsm.Counter.Inc;
 import labkit.labs.rsm.Counter.IncRep;
 import labkit.labs.rsm.Counter.Null;
@@ -39,8 +37,6 @@ public final class CounterCluster {
 
   private static final long SUBMIT_LIMIT_MS = Requirement.EXECUTION.limit().toMillis(); // 10 s
   private static final long PAUSE_AFTER_ROUND_MS = 50;
-  private static final int ELECTION_POLLS = 500;
-  private static final long ELECTION_POLL_MS = 10;
   private static final int POLLS = 30;
   private static final long FIRST_POLL_MS = 10;
   private static final long LONGEST_POLL_MS = 1280;
@@ -56,7 +52,6 @@ public final class CounterCluster {
   private final AtomicReferenceArray<@Nullable Member> members =
       new AtomicReferenceArray<>(SERVERS);
 
-  /** The server that most recently executed a submitted operation. */
   private volatile int believedLeader;
 
   public CounterCluster(RsmPeer.Factory factory, int maxRaftState) {
@@ -84,19 +79,16 @@ public final class CounterCluster {
 
   // ---- operations
 
-  /** Submits an operation to any connected server. */
-  Optional<Done> submitAny(Object req) throws InterruptedException {
-    return submitAny(cluster.servers().all(), req);
-  }
-
   /**
    * Submits an operation to the presumed leader, then to each other server in turn, until one
    * executes it.
    *
    * @param among the servers to try
+   * @param submit submits the operation to one server
    * @return the result, or empty if no submit() returned Done within 10 s
    */
-  Optional<Done> submitAny(Collection<Integer> among, Object req) throws InterruptedException {
+  private Optional<Done> submitAny(Collection<Integer> among, IntFunction<SubmitResult> submit)
+      throws InterruptedException {
     long deadline = System.nanoTime() + SUBMIT_LIMIT_MS * 1_000_000;
     while (System.nanoTime() < deadline) {
       int first = believedLeader;
@@ -104,7 +96,7 @@ public final class CounterCluster {
         int server = (first + i) % SERVERS;
         if (among.contains(server)
             && cluster.servers().isConnected(server)
-            && submitTo(server, req) instanceof Done done) {
+            && submit.apply(server) instanceof Done done) {
           believedLeader = server;
           cluster.countOperation();
           return Optional.of(done);
@@ -117,19 +109,21 @@ public final class CounterCluster {
 
   /** Submits an operation to one server. */
   public SubmitResult submitTo(int server, Object req) {
-    OperationRecorder.Running running = cluster.operations().callSubmit(server, req);
-    RsmPeer rsm = member(server).rsm;
-    SubmitResult result =
-        CheckFailedError.answered(
-            cluster.servers().callAsService(server, () -> rsm.submit(req)),
-            "submit(%s) to server %d",
-            req,
-            server);
-    switch (result) {
-      case Done(Object value) -> running.doneWith(printable(value));
-      case SubmitResult.WrongLeader _ -> running.refusedAsWrongLeader();
-    }
-    return result;
+    RecordedSubmit recorded = RecordedSubmit.call(cluster, server, req);
+    SubmitResult result = cluster.servers().callAsService(server, () -> callSubmit(server, req));
+    return recorded.returned(Optional.of(result)).orElseThrow();
+  }
+
+  /** Like {@link #submitTo}, but the call is lost if the server crashes meanwhile. */
+  private SubmitResult submitUnlessCrashed(int server, Object req) {
+    return RecordedSubmit.call(cluster, server, req)
+        .returned(cluster.servers().ask(server, () -> callSubmit(server, req)))
+        .orElseGet(SubmitResult.WrongLeader::new);
+  }
+
+  private SubmitResult callSubmit(int server, Object req) {
+    return CheckFailedError.answered(
+        member(server).rsm.submit(req), "submit(%s) to server %d", req, server);
   }
 
   /** Increments the counter, and returns its new value. */
@@ -139,7 +133,7 @@ public final class CounterCluster {
 
   /** Like {@link #inc()}, but tries only the given servers. */
   public int inc(Collection<Integer> among) throws InterruptedException {
-    Optional<Done> done = submitAny(among, new Inc());
+    Optional<Done> done = submitAny(among, server -> submitTo(server, new Inc()));
     if (done.isEmpty()) {
       CheckFailedError.fatal("no submit(Inc) returned Done within %d s", SUBMIT_LIMIT_MS / 1000);
     }
@@ -149,7 +143,8 @@ public final class CounterCluster {
 
   /** Submits an operation that does nothing, if any server will accept it. */
   public void submitNull() throws InterruptedException {
-    Optional<Done> done = submitAny(new Null());
+    Optional<Done> done =
+        submitAny(cluster.servers().all(), server -> submitUnlessCrashed(server, new Null()));
     if (done.isPresent() && !(done.get().value() instanceof NullRep)) {
       wrongReply("Null", done.get().value());
     }
@@ -192,7 +187,7 @@ public final class CounterCluster {
    * Like {@link #inc()}, but leaves it to the caller to report a wrong result or a 10 s timeout.
    */
   public Increment tryInc() throws InterruptedException {
-    Optional<Done> done = submitAny(new Inc());
+    Optional<Done> done = submitAny(cluster.servers().all(), server -> submitTo(server, new Inc()));
     if (done.isEmpty()) {
       return new Increment(
           0, "\nno submit(Inc) returned Done within %d s".formatted(SUBMIT_LIMIT_MS / 1000));
@@ -216,19 +211,9 @@ public final class CounterCluster {
 
   // ---- servers
 
-  /** Waits for an election to finish, and returns the connected leader with the highest term. */
-  public int leader() throws InterruptedException {
-    for (int poll = 0; poll < ELECTION_POLLS; poll++) {
-      Optional<Integer> leader =
-          cluster.servers().connected().stream()
-              .filter(i -> state(i).isLeader())
-              .max(Comparator.comparingInt(i -> state(i).term()));
-      if (leader.isPresent()) {
-        return leader.get();
-      }
-      Thread.sleep(ELECTION_POLL_MS);
-    }
-    throw CheckFailedError.fatal("expected one leader, got none");
+  /** The server that most recently executed a submitted operation. */
+  public int leader() {
+    return believedLeader;
   }
 
   /** Whether a server claims to be the leader. */
@@ -239,11 +224,6 @@ public final class CounterCluster {
   private RaftState state(int server) {
     return CheckFailedError.answered(
         member(server).raft.getState(), "getState() on server %d", server);
-  }
-
-  /** Like crashing every server, but always calls kill(), so waiting submit() calls must return. */
-  public void shutDownAll() {
-    cluster.servers().killAll();
   }
 
   public void crashAll() {

@@ -105,8 +105,18 @@ final class LedgerSubmits {
                 .run()
                 .fork(
                     "submit-" + number,
-                    () -> ServerGroup.askTheDead(() -> submitTo(server, number))),
+                    () -> ServerGroup.askTheDead(() -> submitToKilled(server, number))),
             new Aftermath()));
+  }
+
+  private SubmitResult submitToKilled(int server, int number) {
+    SubmitResult answer = submitTo(server, number);
+    if (answer instanceof Done) {
+      throw CheckFailedError.fatal(
+          "submit(%d) to server %d returned Done, although that server had been killed",
+          number, server);
+    }
+    return answer;
   }
 
   /** Runs on a thread of the server's current incarnation, so it reaches that incarnation's Rsm. */
@@ -232,8 +242,7 @@ final class LedgerSubmits {
                   ? Requirement.SUBMIT_RETURNS // 5 s by default
                   : Requirement.KILLED_SUBMIT) // 5 s by default
               .limit();
-      if (!returns(submit, deadline)
-          && !(ledgers.servers().interruptKilled() && returns(submit, deadline))) {
+      if (!returns(submit, deadline)) {
         CheckFailedError.fatal(
             "submit(%d) to server %d still has not returned %d s after %s; %s",
             submit.number,

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.raft.Stalls;
@@ -41,6 +42,9 @@ final class RefusalChecks {
   /** Enough operations for a few snapshots. */
   private static final int RETRIES = 20;
 
+  /** More calls than any scenario makes at once. */
+  private static final int BURST = 100;
+
   private final LedgerCluster ledgers;
   private final AtomicBoolean hasNote = new AtomicBoolean();
   private final AtomicBoolean hasLossNote = new AtomicBoolean();
@@ -51,7 +55,8 @@ final class RefusalChecks {
   /** Such a refusal, if only a timeout could explain it. */
   private volatile Optional<Refusal> lateRefusal = Optional.empty();
 
-  private volatile boolean isResolvingDoubt;
+  /** Which refusals of an executed operation count as lost results at once. */
+  private volatile Predicate<Refusal> isConclusive = _ -> false;
 
   RefusalChecks(LedgerCluster ledgers) {
     this.ledgers = ledgers;
@@ -70,7 +75,7 @@ final class RefusalChecks {
       Duration executed = sinceExecution.get();
       boolean keptWaiting =
           executed.compareTo(HANDOVER) > 0 && sinceStall.orElse(executed).compareTo(HANDOVER) > 0;
-      if (keptWaiting || isResolvingDoubt) {
+      if (keptWaiting || isConclusive.test(refusal)) {
         throw refusal.failAsLost(executed);
       }
       hasDoubt.set(true);
@@ -86,8 +91,9 @@ final class RefusalChecks {
 
   /**
    * A call may have given up just before its operation was executed, or it may have lost the
-   * result. To find out, this retries on a quiet cluster, with a thread stalled at the same place.
-   * Nothing prompts an Rsm to give up there, but one that loses results does so again.
+   * result. To find out, this retries on a quiet cluster, with a thread stalled at the same place,
+   * and then with many calls at once. Nothing prompts an Rsm to give up there, but one that loses
+   * results does so again.
    */
   void resolveDoubt() throws InterruptedException {
     if (!hasDoubt.get()) {
@@ -101,13 +107,18 @@ final class RefusalChecks {
       ruleOutTimeout(leader, lateRefusal.get());
     }
     if (ledgers.newestTerm() == term) {
-      isResolvingDoubt = true;
+      isConclusive = _ -> true;
       Stalls.repeat(SHORT_STALL);
       for (int i = 0; i < RETRIES; i++) {
         ledgers.submit(leader);
         ledgers.checkAllReturn();
       }
-      isResolvingDoubt = false;
+      isConclusive = refusal -> !refusal.mayBeTimeout(); // a burst can outlast a timeout
+      for (int i = 0; i < BURST; i++) {
+        ledgers.submit(leader);
+      }
+      ledgers.checkAllReturn();
+      isConclusive = _ -> false;
     }
   }
 

@@ -29,7 +29,7 @@ public record AdaptableRequirement(
               Requirement.SILENCE_AFTER_KILL,
               Optional.of(Duration.ofSeconds(5)),
               /* canBeNote= */ true,
-              ".*\\.TestContractKill3A"),
+              ".*\\.TestContractKill3[AB]"),
           relaxable(Requirement.DEPOSED_SUBMIT, 4, RSM + "|.*\\.TestLeaderPartition4A"),
           relaxable(Requirement.FOLLOWER_SUBMIT, 3, RSM),
           relaxable(Requirement.SUBMIT_RETURNS, 9, RSM),

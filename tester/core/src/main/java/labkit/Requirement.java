@@ -97,11 +97,7 @@ public enum Requirement {
       "every replica catches up with a stable leader",
       ofSeconds(10)),
   KILLED_SUBMIT(
-      4,
-      KIT,
-      "`kill` is called (MIT allows 11 s)",
-      "waiting submits return",
-      SUBMIT_RETURNS.standardLimit()),
+      4, KIT, "`kill` is called", "waiting submits return", SUBMIT_RETURNS.standardLimit()),
   PUT_SPEED(
       4,
       MIT,
@@ -112,7 +108,7 @@ public enum Requirement {
       4,
       MIT,
       "a partition heals while the clerk is waiting (TestOnePartition4B)",
-      "the operation returns",
+      "a Put returns",
       ofSeconds(4)),
   CLERK_RETURNS(
       4,

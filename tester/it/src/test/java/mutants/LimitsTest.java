@@ -87,9 +87,7 @@ class LimitsTest {
   @MethodSource("limits")
   @Sampled("=deposed-submit,")
   void aSolutionClearlyOutsideFailsOrGetsItsNote(Limit limit) throws IOException {
-    // That deadline starts over once the server's threads have been interrupted.
-    PatchedSolution solution =
-        using(limit, limit.equals(Limit.of(Requirement.KILLED_SUBMIT)) ? 1 + OUTSIDE : OUTSIDE);
+    PatchedSolution solution = using(limit, OUTSIDE);
     Detector detector = solution.detector();
     TaskResult result = run(solution);
 

@@ -54,7 +54,7 @@ class MitOnlyTest {
           Dagger.of(Requirement.SUBMIT_RETURNS, "slow-first-result"),
           Dagger.of(Requirement.REPLICAS_EXECUTE, ""),
           Dagger.of(Requirement.REPLICAS_CATCH_UP, ""),
-          Dagger.of(Requirement.KILLED_SUBMIT, "submits-return-late-after-kill"),
+          Dagger.of(Requirement.KILLED_SUBMIT, "no-shutdown-code"),
           Dagger.of(Requirement.CLERK_RETURNS, ""),
           Dagger.of(Requirement.COVERED_SUBMIT, "waiter-lost-in-snapshot"),
           Dagger.of(Requirement.RESULT_KEPT, "overtaken-submit-gives-up"),

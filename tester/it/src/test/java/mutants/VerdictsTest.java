@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import labkit.MoreOf;
 import labkit.ProjectLayout;
-import labkit.Sampled;
 import labkit.script.ScriptFile;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.Kind;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The verdicts of checks that leave the reference's runs as they are, so that {@link RunHashesTest}
@@ -125,11 +123,9 @@ class VerdictsTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"killed-by-its-own-thread", "killed-by-an-interrupt"})
-  @Sampled(oneIn = 2)
-  void aShutdownPassesWithOrWithoutAnInterrupt(String variant) {
-    Path classes = PatchedSolution.named(variant, Catalog.variants()).compile();
+  @Test
+  void aThreadMayFinishTheShutdown() {
+    Path classes = PatchedSolution.named("killed-by-its-own-thread", Catalog.variants()).compile();
 
     try (SimulationWorker worker = new SimulationWorker(Optional.of(classes), "raft.RaftTest")) {
       assertThat(worker.run("TestContractKill3A", 1).kind()).isEqualTo(Kind.PASSED);

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import labkit.Requirement;
-import labkit.Sampled;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
@@ -20,8 +19,6 @@ import labkit.processes.NodePool;
 import org.apache.commons.lang3.ThreadUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import raft.RaftPeer;
 
 /** A server in its own process has the same time to shut down as one in the test's JVM. */
@@ -60,11 +57,6 @@ class ProcessShutdownTest {
     }
   }
 
-  static final class Never extends Solution {
-    @Override
-    void afterKill(Runnable release) {}
-  }
-
   /** Blocks every submit() until its solution releases it. */
   private record Holder(RsmPeer rsm, Solution solution, CompletableFuture<SubmitResult> released)
       implements RsmPeer {
@@ -87,16 +79,14 @@ class ProcessShutdownTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(classes = {JustInTime.class, OnceInterrupted.class})
-  @Sampled(oneIn = 2)
-  void passesASubmitThatReturns(Class<?> solution) {
-    assertThatCode(() -> killDuringASubmit(solution)).doesNotThrowAnyException();
+  @Test
+  void passesASubmitThatReturns() {
+    assertThatCode(() -> killDuringASubmit(JustInTime.class)).doesNotThrowAnyException();
   }
 
   @Test
-  void failsASubmitThatStaysBlocked() {
-    assertThatThrownBy(() -> killDuringASubmit(Never.class))
+  void failsASubmitThatNeedsAnInterrupt() {
+    assertThatThrownBy(() -> killDuringASubmit(OnceInterrupted.class))
         .hasMessageContaining("1 submit() call was still blocked 5 s after kill() of server-0-0");
   }
 

@@ -1,17 +1,20 @@
 package rsm;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import labkit.cluster.Outcome;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import raft.RaftPeer;
 import rsm.SubmitResult.WrongLeader;
 
-/** The shutdown tests pass whether an interrupt would hinder a solution or help it. */
+/** MIT's shutdown test needs no kill(). Ours neither hinders nor helps it with an interrupt. */
 @Tag("simulated")
 @Tag("long")
 @SuppressWarnings("JUnitMethodInvoked") // the lab's tests are what is being tested
@@ -40,16 +43,24 @@ class ShutdownTest {
         }.TestShutdown4A());
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void passesTheContractTest(Releaser releaser) {
-    Outcome.passes(() ->
-        new ContractRsmTest() {
-          @Override
-          RsmPeer.Factory rsm() {
-            return solution(releaser);
-          }
-        }.TestContractKill4A());
+  @Test
+  void theContractTestLetsAThreadFinishTheShutdown() {
+    Outcome.passes(() -> runContractTest(Releaser.POLLS_UNLESS_INTERRUPTED));
+  }
+
+  @Test
+  void theContractTestFailsASubmitThatNeedsAnInterrupt() {
+    assertThat(Outcome.of(() -> runContractTest(Releaser.WAITS_FOR_AN_INTERRUPT)).message())
+        .contains("5 s after that server was killed");
+  }
+
+  private static void runContractTest(Releaser releaser) throws InterruptedException {
+    new ContractRsmTest() {
+      @Override
+      RsmPeer.Factory rsm() {
+        return solution(releaser);
+      }
+    }.TestContractKill4A();
   }
 
   private static RsmPeer.Factory solution(Releaser releaser) {

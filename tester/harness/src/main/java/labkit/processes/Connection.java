@@ -221,20 +221,11 @@ public abstract class Connection {
     } else if (incomingCalls.incrementAndGet() > maxIncomingCalls) {
       throw new BadFrameException("more than %,d calls at once".formatted(maxIncomingCalls));
     } else {
-      String threadName = signature.method().getName() + callThreadSuffix();
+      String threadName = signature.method().getName() + "() of " + this;
       (signature.needsPlatformThread() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
           .name(threadName)
           .start(() -> executeAndReply(frame, target.object, signature));
     }
-  }
-
-  private String callThreadSuffix() {
-    return "() of " + this;
-  }
-
-  /** Whether the thread was started for a call from the other end. */
-  final boolean isRunningCall(Thread thread) {
-    return thread.getName().endsWith(callThreadSuffix());
   }
 
   private void executeOneWay(Frame call, Object object, Signature signature) {

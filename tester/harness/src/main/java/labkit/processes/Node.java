@@ -35,9 +35,6 @@ public interface Node {
   /** Describes the source location of each thread of the code under test. */
   String describeThreads();
 
-  /** Interrupts the code under test, but not the test's calls. Returns whether it had threads. */
-  boolean interruptThreads();
-
   /** The size of the live heap, in bytes. */
   long usedMemory() throws InterruptedException;
 

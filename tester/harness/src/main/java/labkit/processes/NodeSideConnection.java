@@ -8,7 +8,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -145,13 +144,6 @@ final class NodeSideConnection extends Connection implements Node {
   @Override
   public String describeThreads() {
     return AllThreads.summary(threadsUnderTest().toList());
-  }
-
-  @Override
-  public boolean interruptThreads() {
-    List<Thread> threads = threadsUnderTest().filter(thread -> !isRunningCall(thread)).toList();
-    threads.forEach(Thread::interrupt);
-    return !threads.isEmpty();
   }
 
   private static Stream<Thread> threadsUnderTest() {

@@ -227,16 +227,23 @@ class CrashTest {
 
   @Tag("long")
   @Test
-  void killThatHangsFailsTheTest() {
+  void killThatHangsFailsAShutdown() {
     Outcome outcome =
         Outcome.of(() -> {
           try {
-            startWithKill(this::hang).servers().crash(0);
+            startWithKill(this::hang).servers().killAll();
           } finally {
             release();
           }
         });
     assertThat(outcome.message()).startsWith("kill() of server-0-0 ").endsWith(" 2 s");
+  }
+
+  @Test
+  void aCrashNeedsNoHelpFromKill() {
+    Runnable kill = () -> raise(new UnsupportedOperationException());
+    assertThat(Outcome.passes(() -> startWithKill(kill).servers().crash(0)))
+        .contains("note: kill() of server-0-0 failed");
   }
 
   @Test

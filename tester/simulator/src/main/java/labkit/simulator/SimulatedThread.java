@@ -51,6 +51,9 @@ final class SimulatedThread extends RunQueue.Entry
   /** Whether the thread is doing {@link UntimedWork}. */
   boolean isUntimed;
 
+  /** Whether it has returned from Raft's start(), and called no collection since. */
+  boolean hasJustCalledStart;
+
   /** The thread that it is joining without a timeout, if any. */
   @Nullable SimulatedThread joined;
 

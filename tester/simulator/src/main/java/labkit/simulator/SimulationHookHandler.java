@@ -157,8 +157,13 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void maybeYieldBeforeCollection(@Nullable Object collection) {
     SimulatedThread me = scheduler.runningOrNull();
-    if (scheduler.stall != null && me != null && collection != null && isThreadSafe(collection)) {
-      scheduler.stall.before(Step.COLLECTION_CALL, me);
+    if (scheduler.stall != null && me != null) {
+      if (me.hasJustCalledStart) {
+        me.hasJustCalledStart = false;
+        scheduler.stall.before(Step.CALL_AFTER_START, me);
+      } else if (collection != null && isThreadSafe(collection)) {
+        scheduler.stall.before(Step.COLLECTION_CALL, me);
+      }
     }
     maybeYieldIfUnlocked();
   }
@@ -386,6 +391,11 @@ final class SimulationHookHandler extends HookHandler {
       scheduler.stall.before(Step.KIT_CALL, scheduler.running());
     }
     scheduler.running().kitCalls.onEnter(method, argument);
+  }
+
+  @Override
+  public void onStartReturned() {
+    scheduler.running().hasJustCalledStart = true;
   }
 
   @Override

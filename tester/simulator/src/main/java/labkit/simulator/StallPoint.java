@@ -18,7 +18,11 @@ public record StallPoint(int number, Kind kind, String place) {
   public static final int FIRST_SIBLING = 2001;
 
   public enum Kind {
-    /** Before synchronization, either outside any critical section or in a layer below. */
+    /**
+     * Before synchronization, either outside any critical section or in a layer below. Every
+     * scenario tries these points. So that none is left to chance, the extra points within submit()
+     * and kill(), and the one after start(), are of this kind too, but keep their numbers.
+     */
     BASIC,
     /** Numbered with the basic points, but a stall at the thread's next point does as much. */
     REDUNDANT,

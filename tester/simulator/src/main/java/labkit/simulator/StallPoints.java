@@ -35,6 +35,9 @@ final class StallPoints {
   private static final Set<String> KIT_ENTRY_CLASSES =
       Set.of(KitMethod.CALL.owner.replace('/', '.'), KitMethod.SAVE.owner.replace('/', '.'));
 
+  /** A kill() or a step-down must be able to fall at every point of these calls. */
+  private static final Set<String> EXHAUSTIVE_CALLS = Set.of("submit", "kill");
+
   /** What a thread is about to do. */
   enum Step {
     /** Takes a lock, or uses a queue, a future, an atomic or a volatile field. */
@@ -43,6 +46,8 @@ final class StallPoints {
     INERT_SYNC,
     /** Calls a concurrent collection through an ordinary interface, such as Map. */
     COLLECTION_CALL,
+    /** Calls any collection, for the first time since Raft's start() returned to this thread. */
+    CALL_AFTER_START,
     /** Calls the network or the Persister. */
     KIT_CALL,
     START_THREAD
@@ -110,15 +115,14 @@ final class StallPoints {
     if (arrival.place.startsThread
         && visitors.contains(thread.number())
         && placesWithSibling.add(arrival.place)) {
-      found.add(new StallPoint(nextSibling++, arrival.kind, arrival.describe()));
+      found.add(new StallPoint(nextSibling++, Kind.EXTRA, arrival.describe()));
       return Optional.of(found.getLast());
     }
     if (visitors.size() == THREADS_PER_PLACE || !visitors.add(thread.number())) {
       return Optional.empty();
     }
-    Kind kind = arrival.kind;
-    found.add(
-        new StallPoint(kind == Kind.EXTRA ? nextExtra++ : nextBasic++, kind, arrival.describe()));
+    int number = arrival.place.isExtra ? nextExtra++ : nextBasic++;
+    found.add(new StallPoint(number, arrival.kind, arrival.describe()));
     return Optional.of(found.getLast());
   }
 
@@ -169,7 +173,8 @@ final class StallPoints {
                 .filter(frame -> isOwn(frame.getClassName()))
                 .toList());
     // The script itself calls getState(), and could not go on without the result.
-    if (own.getLast().getMethodName().equals("getState")) {
+    String call = own.getLast().getMethodName();
+    if (call.equals("getState")) {
       return Optional.empty();
     }
     List<StackFrame> frames = own.subList(0, Math.min(own.size(), FRAMES_PER_PLACE));
@@ -179,7 +184,9 @@ final class StallPoints {
                 it -> new Instruction(it.getClassName(), it.getMethodName(), it.getByteCodeIndex()))
             .toList();
     Place place = new Place(kind == Kind.EXTRA, step == Step.START_THREAD, instructions);
-    return Optional.of(new Arrival(kind, place, frames));
+    boolean isPromoted =
+        kind == Kind.EXTRA && (step == Step.CALL_AFTER_START || EXHAUSTIVE_CALLS.contains(call));
+    return Optional.of(new Arrival(isPromoted ? Kind.BASIC : kind, place, frames));
   }
 
   private static boolean isSimulator(String type) {

@@ -54,6 +54,12 @@ public final class EdgeCases {
   /** Snapshots are turned off, and on again, from both ends of the assignment's range. */
   private static final List<Integer> LIMITS = List.of(300, -1, 20_000, -1, 1000);
 
+  /** A limit that is large enough for any service to stay within twice its size. */
+  private static final int ROOMY_LIMIT = 4000;
+
+  /** Enough to exceed twice ROOMY_LIMIT, even with entries of 70 bytes. */
+  private static final int GETS_TO_OVERSHOOT = 120;
+
   private static final int GETS_TO_FILL_LOG = 30;
   private static final Duration TRIM_TIME = Duration.ofSeconds(5);
 
@@ -117,17 +123,34 @@ public final class EdgeCases {
       }
     }
     run.prefixFailures("");
+    servers.crashAll();
+    changeLimit.accept(ROOMY_LIMIT);
+    servers.startAll();
+    checkOvershoot(servers);
+  }
+
+  /** A single check could come just after a snapshot, and miss how far the log had grown. */
+  private void checkOvershoot(ServerGroup servers) throws InterruptedException {
+    for (int i = 0; i < GETS_TO_OVERSHOOT; i++) {
+      clerk.get("no such key");
+      expectTrimmed(servers, 2, ROOMY_LIMIT);
+    }
   }
 
   private void checkLogsTrimmed(ServerGroup servers, int limit) throws InterruptedException {
     for (int i = 0; i < GETS_TO_FILL_LOG; i++) {
       clerk.get("no such key");
     }
+    expectTrimmed(servers, ALLOWED_FACTOR, limit);
+  }
+
+  private static void expectTrimmed(ServerGroup servers, int factor, int limit)
+      throws InterruptedException {
     expect(
-        Await.until(TRIM_TIME, () -> servers.raftStateSize() <= ALLOWED_FACTOR * limit),
+        Await.until(TRIM_TIME, () -> servers.raftStateSize() <= factor * limit),
         "logs were not trimmed (%d > %d * %d)",
         servers.raftStateSize(),
-        ALLOWED_FACTOR,
+        factor,
         limit);
   }
 }

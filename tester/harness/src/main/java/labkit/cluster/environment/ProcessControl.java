@@ -21,11 +21,7 @@ public interface ProcessControl {
    */
   Optional<String> threadLocations(Duration limit) throws InterruptedException, TimeoutException;
 
-  /**
-   * After kill(), waits for the calls to submit(), and returns how many are still blocked. If any
-   * miss the limit, it interrupts the server's own threads and waits once more, as a test does with
-   * a server in its own JVM.
-   */
+  /** After kill(), waits for the calls to submit(), and returns how many are still blocked. */
   int awaitSubmits(Duration limit);
 
   /** Kills the process. Everything that it persisted is on its disk when this returns. */

@@ -23,7 +23,6 @@ import raft.Persister;
 public final class RealTimeInstance extends ServerInstance {
 
   private static final Duration RETURN_LIMIT = Requirement.KILLED_SUBMIT.limit();
-  private static final Duration RETURN_LIMIT_IN_MIT_TESTS = Duration.ofSeconds(11);
 
   /** The test's calls into this instance. Each completes when its call has returned. */
   private final List<CompletableFuture<Boolean>> pendingCalls = new CopyOnWriteArrayList<>();
@@ -76,7 +75,7 @@ public final class RealTimeInstance extends ServerInstance {
     ProcessControl control = process;
     // Unless it is a crash, call the solution's kill() now, while its process still exists.
     if (control != null) {
-      killFailure = mode == StopMode.CRASH ? Optional.empty() : callKill(mode);
+      killFailure = mode == StopMode.CRASH ? Optional.empty() : callKill();
       if (mode == StopMode.SHUT_DOWN) {
         killFailure = killFailure.or(() -> checkSubmitsReturn(control));
       }
@@ -88,22 +87,21 @@ public final class RealTimeInstance extends ServerInstance {
 
   /** The test cannot check this itself, because the end of the process releases every call. */
   private Optional<CheckFailedError> checkSubmitsReturn(ProcessControl control) {
-    Duration limit = isInMitTest() ? RETURN_LIMIT_IN_MIT_TESTS : RETURN_LIMIT;
-    return Optional.of(control.awaitSubmits(limit))
+    return Optional.of(control.awaitSubmits(RETURN_LIMIT))
         .filter(blocked -> blocked > 0)
         .map(blocked ->
             new CheckFailedError(
                 "%s still blocked %s after kill() of %s"
                     .formatted(
                         Plurals.of(blocked, "submit() call was", "submit() calls were"),
-                        Requirement.describe(limit),
+                        Requirement.describe(RETURN_LIMIT),
                         this)));
   }
 
   @Override
   public Optional<CheckFailedError> stop(StopMode mode) {
     leaveCrashPoint();
-    Optional<CheckFailedError> failure = killFailure.or(() -> callKill(mode));
+    Optional<CheckFailedError> failure = killFailure.or(this::callKill);
     if (mode == StopMode.CRASH) {
       interruptAfterPendingCalls();
     } else if (mode == StopMode.TEST_OVER) {

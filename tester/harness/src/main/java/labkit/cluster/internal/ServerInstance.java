@@ -9,10 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import labkit.TestName;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessGoneException;
-import labkit.cluster.RunSettings;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Program;
 import labkit.cluster.ServerObserver;
@@ -49,9 +47,6 @@ public abstract sealed class ServerInstance extends ThreadOwner
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
-
-  /** MIT has no limit, but with three servers, a slower kill() would use up the test's time. */
-  private static final Duration KILL_LIMIT_IN_MIT_TESTS = RunSettings.LIMIT.dividedBy(3);
 
   private static final Duration RECHECK_INTERVAL = Duration.ofMillis(500);
 
@@ -234,9 +229,9 @@ public abstract sealed class ServerInstance extends ThreadOwner
     }
   }
 
-  /** Interrupts the threads of a stopped instance, and returns whether any were still running. */
-  public final boolean interruptThreads() {
-    return ServerThreads.interrupt(this);
+  /** Interrupts the threads of a stopped instance. */
+  public final void interruptThreads() {
+    ServerThreads.interrupt(this);
   }
 
   /** Call this before kill(), which may need a lock that the waiting thread holds. */
@@ -244,16 +239,9 @@ public abstract sealed class ServerInstance extends ThreadOwner
     run.crashPoints().onServerStopped(server);
   }
 
-  final boolean isInMitTest() {
-    return TestName.of(run.name()).isMitTest();
-  }
-
-  final Optional<CheckFailedError> callKill(StopMode mode) {
-    // The other modes cost no points: a graded crash calls no kill(), and the end only warns.
-    Duration limit =
-        mode == StopMode.SHUT_DOWN && isInMitTest() ? KILL_LIMIT_IN_MIT_TESTS : KILL_LIMIT;
+  final Optional<CheckFailedError> callKill() {
     try {
-      callWithLimit("kill " + name, "kill() of " + name, kill, limit);
+      callWithLimit("kill " + name, "kill() of " + name, kill, KILL_LIMIT);
       return Optional.empty();
     } catch (CheckFailedError timeout) {
       return Optional.of(timeout);

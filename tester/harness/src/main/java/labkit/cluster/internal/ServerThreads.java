@@ -58,19 +58,13 @@ public final class ServerThreads {
 
   private ServerThreads() {}
 
-  /**
-   * Interrupts an instance's threads, but not test threads that are calling into it.
-   *
-   * @return whether it had any
-   */
-  static boolean interrupt(ServerInstance instance) {
-    List<Thread> threads =
-        find(owner -> owner == instance).stream()
-            .map(OwnedThread::thread)
-            .filter(thread -> !instance.testRun().parts().threads().contains(thread))
-            .toList();
-    threads.forEach(Thread::interrupt);
-    return !threads.isEmpty();
+  /** Interrupts an instance's threads, but not test threads that are calling into it. */
+  static void interrupt(ServerInstance instance) {
+    find(owner -> owner == instance).stream()
+        .map(OwnedThread::thread)
+        .filter(thread -> !instance.testRun().parts().threads().contains(thread))
+        .toList()
+        .forEach(Thread::interrupt);
   }
 
   /** Waits briefly for killed servers' threads to end, then describes any that remain. */

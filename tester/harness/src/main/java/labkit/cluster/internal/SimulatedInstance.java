@@ -86,9 +86,9 @@ public final class SimulatedInstance extends ServerInstance {
       }
       case SHUT_DOWN -> {
         leaveCrashPoint();
-        yield callKill(mode);
+        yield callKill();
       }
-      case TEST_OVER -> callKill(mode);
+      case TEST_OVER -> callKill();
     };
   }
 

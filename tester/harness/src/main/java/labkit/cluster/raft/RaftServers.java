@@ -32,7 +32,6 @@ import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Network;
 import labrpc.Service;
-import org.apache.commons.lang3.ThreadUtils;
 import raft.Persister;
 import raft.RaftPeer;
 import raft.RaftState;
@@ -43,9 +42,6 @@ import raft.StartResult;
  * treats a server as not running if it is paused, or crashes during the call.
  */
 abstract class RaftServers {
-
-  /** How long a killed peer has to react to an interrupt. */
-  private static final Duration REACTION_TIME = Duration.ofMillis(2500);
 
   private final RaftPeer.Factory factory;
   private final SnapshotPlan snapshotPlan;
@@ -280,12 +276,7 @@ abstract class RaftServers {
       raft(server).kill();
       return server; // unused, but the call must return a value
     });
-    boolean accepts = acceptsAfterKill(server);
-    if (accepts && servers().interruptKilled()) {
-      ThreadUtils.sleepQuietly(REACTION_TIME);
-      accepts = acceptsAfterKill(server);
-    }
-    if (accepts) {
+    if (acceptsAfterKill(server)) {
       throw CheckFailedError.fatal(
           "server %d was killed, but its start() still accepted a command as leader", server);
     }
@@ -303,8 +294,7 @@ abstract class RaftServers {
     if (run().settings().processes().which() != ProcessMode.Which.NONE) {
       return; // the peer's end of the channel went away with its process
     }
-    if (!returnsFromReceive(server)
-        && !(servers().interruptKilled() && returnsFromReceive(server))) {
+    if (!returnsFromReceive(server)) {
       throw CheckFailedError.fatal(
           "server %d was killed, but receive() on its ApplyChannel still blocks; kill() must close the channel",
           server);

@@ -24,7 +24,6 @@ import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.ProcessControl;
 import labkit.cluster.environment.ServerMemory;
-import labkit.cluster.internal.ServerInstance;
 import labkit.events.TestOutput;
 import labkit.processes.BadFrameException;
 import labkit.processes.Connection;
@@ -211,19 +210,11 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   @Override
   public int awaitSubmits(Duration limit) {
-    if (doSubmitsReturn(limit)) {
-      return 0;
-    }
-    boolean mayReturn = ServerInstance.unlessProcessIsGone(node::interruptThreads).orElse(true);
-    return mayReturn && doSubmitsReturn(limit) ? 0 : pendingSubmits.get();
-  }
-
-  private boolean doSubmitsReturn(Duration limit) {
     long sinceNanos = System.nanoTime();
     while (pendingSubmits.get() > 0 && !hasRunFor(limit, sinceNanos)) {
       LockSupport.parkNanos(POLL_NANOS);
     }
-    return pendingSubmits.get() == 0;
+    return pendingSubmits.get();
   }
 
   @Override

@@ -26,6 +26,9 @@ public final class ContractHooks {
   }
 
   public static void onContractReturn(@Nullable Object result, ContractMethod method) {
+    if (method == ContractMethod.START) {
+      Hooks.active().onStartReturned();
+    }
     Observer current = observer;
     if (current != null && Hooks.isActive()) {
       current.onReturn(method, result);

@@ -150,6 +150,9 @@ public abstract class HookHandler {
    */
   public void onKitMethod(KitMethod method, Object argument) {}
 
+  /** As Raft's start() returns. */
+  public void onStartReturned() {}
+
   /** Under {@code @SimulatedTest}, keeps a weak, soft or phantom reference from being cleared. */
   public void retainReferent(@Nullable Object referent) {}
 
