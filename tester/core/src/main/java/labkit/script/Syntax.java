@@ -20,6 +20,7 @@ import labkit.script.Action.ExpectAnswer;
 import labkit.script.Action.ExpectApplied;
 import labkit.script.Action.ExpectAppliedAnywhere;
 import labkit.script.Action.ExpectCalled;
+import labkit.script.Action.ExpectCaughtUp;
 import labkit.script.Action.ExpectChangesCommitted;
 import labkit.script.Action.ExpectEitherAnswer;
 import labkit.script.Action.ExpectFinished;
@@ -30,6 +31,7 @@ import labkit.script.Action.ExpectOneLeaderPerTerm;
 import labkit.script.Action.ExpectPersisted;
 import labkit.script.Action.ExpectProgress;
 import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.ExpectRecoveryWithout;
 import labkit.script.Action.ExpectReturned;
 import labkit.script.Action.ExpectSubmit;
 import labkit.script.Action.ExpectWaiting;
@@ -73,6 +75,7 @@ import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.Transfer;
 import labkit.script.Action.Voters;
 import labkit.script.Action.Wait;
+import labkit.script.Action.WaitForApply;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -263,6 +266,18 @@ public record Syntax(String form, String example, Parser parser) {
               "expect one leader per term",
               _ -> new ExpectOneLeaderPerTerm()),
           new Syntax("expect recovery", "expect recovery", _ -> new ExpectRecovery()),
+          new Syntax(
+              "expect recovery without SERVER...",
+              "expect recovery without S2",
+              args -> new ExpectRecoveryWithout(args.servers())),
+          new Syntax(
+              "wait for SERVER to apply more",
+              "wait for S2 to apply more",
+              args -> new WaitForApply(args.server())),
+          new Syntax(
+              "expect SERVER has caught up",
+              "expect S2 has caught up",
+              args -> new ExpectCaughtUp(args.server())),
           new Syntax(
               "expect CLIENT has finished",
               "expect C0 has finished",
