@@ -70,7 +70,9 @@ public final class OverlappingClients {
     long version = 0;
     while (!stop.get()) {
       Thread.sleep(random.nextInt(MAX_PAUSE_MS));
-      version = clerk.putAtLeastOnce("k" + clerk.client(), VALUE, version);
+      // A clerk with a short timeout may return ErrMaybe every time. Nobody else writes this key,
+      // so its Put has been executed even then.
+      var _ = clerk.put("k" + clerk.client(), VALUE, version++);
       putsLeft.countDown();
     }
     return version;
