@@ -53,7 +53,7 @@ class ContractControllerTest extends AbstractShardTest {
 
   // Contract (initController): no matter at which request a controller stops, another one finishes
   // its change. Afterward all keys are present, no group keeps a stale copy, and the next change
-  // can start.
+  // can start. That controller may have been running since an earlier configuration.
   @Test
   void TestContractEachRequest5B() throws Exception {
     ShardSteps steps =
@@ -62,16 +62,21 @@ class ContractControllerTest extends AbstractShardTest {
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
     List<Integer> stops = drawStops(steps);
+    StepLog log = new StepLog();
+    ShardController successor = loggedController(cluster, log).controller();
     for (int round : Rounds.upTo(stops.size())) {
       int requests = stops.get(round);
-      StepLog log = new StepLog();
       ShardConfig before = steps.query();
       changePartway(cluster, before, SECOND, requests, log);
-      ClientConnections connections = cluster.makeConnections();
-      recover(cluster, connections, log.around(it -> it.sendBy(connections)));
+      successor.initController();
       ShardConfig after = steps.query();
       steps.checkShards();
       checkDeleted(steps, log, after);
+      log = new StepLog();
+      successor = loggedController(cluster, log).controller();
+      if (round % 2 == 0) {
+        ShardSteps.query(successor);
+      }
       joinOrLeave(steps.controller(), after, THIRD);
       expect(
           steps.query().num() == after.num() + 1,

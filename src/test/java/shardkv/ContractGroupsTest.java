@@ -4,7 +4,10 @@ import static labkit.labs.shardkv.ShardSteps.FIRST_GROUP;
 import static labkit.labs.shardkv.ShardSteps.PATIENCE_SECONDS;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import kvraft.rpc.Err;
 import labkit.cluster.ClientConnections;
@@ -114,7 +117,10 @@ class ContractGroupsTest extends AbstractShardTest {
 
   // Contract (ShardConfig): a group that has left may rejoin with empty disks. Its number may be
   // reused for other servers, and its servers may form another group. Clerks with a stale
-  // configuration must still find the right group.
+  // configuration must still find the right group, even if they were already waiting for one that
+  // leaves.
+  // Contract (changeConfigTo): the next configuration may move every shard, and its controller may
+  // have missed earlier changes.
   @Test
   void TestContractNames5A() throws Exception {
     ShardCluster cluster =
@@ -146,9 +152,44 @@ class ContractGroupsTest extends AbstractShardTest {
       check(!steps.query().isMember(guest.number), "group %d did not leave", guest.number);
       cluster.cluster().removeGroup(guest.servers);
     }
+    replaceAllGroups(steps);
     keys.writeAndRead();
     cluster.checkHistory();
     end(steps);
+  }
+
+  /** Adds group 2, and then has another controller replace both groups in a single change. */
+  private static void replaceAllGroups(ShardSteps steps) throws Exception {
+    ShardCluster cluster = steps.cluster();
+    ShardController other = cluster.makeController().controller();
+    ShardSteps.query(other);
+    List<String> servers = cluster.startGroup(THIRD);
+    check(steps.join(SECOND), "group 2 did not join");
+    ShardConfig before = steps.query();
+
+    ClientConnections connections = cluster.makeConnections();
+    connections.markRelayed();
+    before.serversOf(SECOND).forEach(server ->
+        connections.lose(server, /* areRequestsLost= */ true, /* areRepliesLost= */ false));
+    RecordedStore clerk = cluster.makeClerk(connections);
+    String key = MovingKeys.ONE_KEY_PER_SHARD.get(before.shards().indexOf(SECOND));
+    CompletableFuture<Err> get = cluster.cluster().run().fork("reader", () -> clerk.get(key).err());
+    Thread.sleep(SILENCE);
+
+    other.changeConfigTo(
+        new ShardConfig(
+            before.num() + 1,
+            Collections.nCopies(ShardConfig.SHARDS, THIRD),
+            new TreeMap<>(Map.of(THIRD, servers))));
+    check(steps.query().isMember(THIRD), "group 3 did not replace groups 1 and 2");
+    cluster.cluster().removeGroup(FIRST_GROUP);
+    cluster.cluster().removeGroup(SECOND);
+    steps.awaitServed(key, () -> cluster.makeClerk().get(key));
+    check(
+        isDoneWithin(get, PATIENCE_SECONDS),
+        "a Get that could not reach group 2 has not returned %d s after its shard moved to group 3;"
+            + " keep rereading the configuration while a group does not respond",
+        PATIENCE_SECONDS);
   }
 
   // Contract (ShardService.Factory): a new group other than group 1 serves no shards. Here a group
