@@ -169,8 +169,10 @@ class ContractGroupsTest extends AbstractShardTest {
 
     ClientConnections connections = cluster.makeConnections();
     connections.markRelayed();
-    before.serversOf(SECOND).forEach(server ->
-        connections.lose(server, /* areRequestsLost= */ true, /* areRepliesLost= */ false));
+    before
+        .serversOf(SECOND)
+        .forEach(server ->
+            connections.lose(server, /* areRequestsLost= */ true, /* areRepliesLost= */ false));
     RecordedStore clerk = cluster.makeClerk(connections);
     String key = MovingKeys.ONE_KEY_PER_SHARD.get(before.shards().indexOf(SECOND));
     CompletableFuture<Err> get = cluster.cluster().run().fork("reader", () -> clerk.get(key).err());
