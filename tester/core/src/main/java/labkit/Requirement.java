@@ -161,7 +161,7 @@ public enum Requirement {
   CALL_RETURNS(
       5,
       KIT,
-      "the groups that a clerk or controller needs are healthy",
+      "each group that a clerk or controller needs has a connected majority",
       "its call returns",
       ofSeconds(20)),
 
