@@ -47,14 +47,7 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-analysis</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-viewer</artifactId>
+      <artifactId>labkit-explain</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

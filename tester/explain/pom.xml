@@ -8,17 +8,12 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-explain</artifactId>
-  <description>Explains a verdict: reruns, minimization, suspect lines, and the data of the Code view.</description>
+  <description>Explains a verdict: hints, reruns, suspect lines, the log and the timeline. It cannot change one.</description>
 
   <dependencies>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-worker</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-viewer</artifactId>
+      <artifactId>labkit-engine</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -35,10 +30,44 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <!-- The Code view needs 11 KB of Prism's megabyte, so its jar stays off the class path. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>highlighter</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>prismjs</artifactId>
+                  <version>1.30.0</version>
+                  <includes>**/LICENSE,**/prism-core.min.js,**/prism-clike.min.js,**/prism-java.min.js</includes>
+                  <outputDirectory>${project.build.outputDirectory}/labkit/viewer/prism</outputDirectory>
+                  <overWrite>true</overWrite>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>

@@ -8,9 +8,14 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-harness</artifactId>
-  <description>The harness for the labs' tests: clusters of servers, in one JVM or as processes.</description>
+  <description>What the labs' tests are written with: clusters of servers, and the checks of requirements and invariants.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-checker</artifactId>
@@ -22,31 +27,12 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-invariants</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <!-- A project that depends only on this module and @SimulatedTest also gets timelines. -->
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-viewer</artifactId>
-      <version>${project.version}</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-core</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-analysis</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

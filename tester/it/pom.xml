@@ -64,7 +64,7 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-compiler</artifactId>
+      <artifactId>labkit-engine</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -85,14 +85,7 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-analysis</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-viewer</artifactId>
+      <artifactId>labkit-explain</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -106,28 +99,14 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-worker</artifactId>
+      <artifactId>labkit-cli</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-runner</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-grader</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>raftlab</groupId>
-      <artifactId>labkit-course</artifactId>
+      <artifactId>labkit-grading</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-runner</artifactId>
+      <artifactId>labkit-cli</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>

@@ -22,20 +22,25 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>${output}/labkit-worker/classes</directory>
+      <directory>${output}/labkit-engine/classes</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
-        <include>labkit/**</include>
+        <include>labkit/execution/**</include>
+        <include>labkit/verdict/**</include>
+        <include>labkit/workers/**</include>
       </includes>
     </fileSet>
     <fileSet>
       <directory>${output}/labkit-explain/classes</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
-        <include>labkit/explain/*</include>
-        <include>labkit/explain/minimize/**</include>
+        <include>labkit/**</include>
         <include>META-INF/services/labkit.execution.Advice</include>
       </includes>
+      <excludes>
+        <exclude>labkit/explain/code/**</exclude>
+        <exclude>labkit/explain/fields/**</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
 </assembly>

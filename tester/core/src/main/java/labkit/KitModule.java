@@ -14,19 +14,27 @@ public enum KitModule {
   CORE(Decides.RUNS),
   CHECKER(Decides.RUNS, "labkit/checker"),
   SIMULATOR(Decides.RUNS, "labkit/simulator"),
-  COMPILER(Decides.RUNS, "labkit/solution"),
-  INVARIANTS(Decides.RUNS, "labkit/messages", "labkit/monitors"),
-  HARNESS(Decides.RUNS, "labkit/cluster", "labkit/processes"),
-  WORKER(Decides.RUNS, "labkit/execution", "labkit/verdict", "labkit/workers"),
-  ANALYSIS(Decides.NOTHING, "labkit/advice", "labkit/report", "labkit/timeline"),
-  VIEWER(Decides.NOTHING, "labkit/viewer"),
-  EXPLAIN(Decides.NOTHING, "labkit/explain"),
+  HARNESS(Decides.RUNS, "labkit/messages", "labkit/monitors", "labkit/cluster", "labkit/processes"),
+  ENGINE(
+      Decides.RUNS,
+      "labkit/solution",
+      "labkit/execution",
+      "labkit/verdict",
+      "labkit/workers",
+      "labkit/sandbox",
+      "labkit/engine"),
+  EXPLAIN(
+      Decides.NOTHING,
+      "labkit/index",
+      "labkit/advice",
+      "labkit/report",
+      "labkit/timeline",
+      "labkit/viewer",
+      "labkit/explain"),
   SERVE(Decides.NOTHING, "labkit/serve"),
-  RUNNER(Decides.NOTHING, "labkit/runner", "labkit/command", "runner"),
+  CLI(Decides.NOTHING, "labkit/runner", "labkit/command", "runner"),
   JUNIT(Decides.NOTHING, "labkit/junit"),
-  GRADER(Decides.POINTS, "labkit/grader", "labkit/packaging"),
-  COURSE(Decides.POINTS, "labkit/course"),
-  HANDOUT(Decides.NOTHING, "labkit/handout");
+  GRADING(Decides.POINTS, "labkit/grader", "labkit/packaging", "labkit/course", "labkit/handout");
 
   public enum Decides {
     /** Whether a run passes. An edit needs a new version, and a class's runs are repeated. */

@@ -34,7 +34,7 @@ class BuildTest {
     kit = KitCopy.create(folder);
     Files.writeString(folder.resolve("src/main/java/raft/Log.java"), "package raft; class Log {");
     for (String module :
-        List.of("src/main/java/raft", "tester/grader/src/main/java/labkit/grader")) {
+        List.of("src/main/java/raft", "tester/grading/src/main/java/labkit/grader")) {
       Files.writeString(folder.resolve(module).resolve("._package-info.java"), "\0\5Mac OS X");
     }
     Files.delete(folder.resolve("target/kit.jar"));
@@ -75,7 +75,7 @@ class BuildTest {
   @Test
   void noticesFilesThatWereDeletedOrReplacedByOlderOnes() throws Exception {
     Path script = folder.resolve("scripts/raft/added.play");
-    Path source = folder.resolve("tester/grader/src/main/java/labkit/grader/Added.java");
+    Path source = folder.resolve("tester/grading/src/main/java/labkit/grader/Added.java");
     Files.writeString(script, "elect S0\n");
     Files.writeString(source, "package labkit.grader; class Added {}");
     build();

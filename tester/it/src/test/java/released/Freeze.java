@@ -71,9 +71,9 @@ final class Freeze {
   /** Lets later kits recognize this release's contracts, starter code and solutions. */
   private static void listFingerprints(String commit, Release programs) throws IOException {
     extend(
-        Path.of("tester/compiler/src/main/resources", ReleasedContracts.LIST),
+        Path.of("tester/engine/src/main/resources", ReleasedContracts.LIST),
         fingerprints(CURRENT.mainSources(), KitFiles::isContract));
-    Path copies = Path.of("tester/course/src/main/resources/labkit/course/copies");
+    Path copies = Path.of("tester/grading/src/main/resources/labkit/course/copies");
     extend(copies.resolve("released-skeletons.txt"), fingerprints(CURRENT.skeletons(), _ -> true));
     Path solutions = copies.resolve(ReleasedSolutions.LIST);
     extend(solutions, ReleasedSolutions.entries(commit, programs.file("java"), CURRENT));

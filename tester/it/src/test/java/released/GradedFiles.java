@@ -49,7 +49,7 @@ record GradedFiles(String version, List<String> fingerprints) {
       new TreeMap<>(
           Map.of(
               "build", "allowed|kit-files|labs|.*\\.args",
-              "tester/grader/src/main/resources", ".*\\.txt"));
+              "tester/grading/src/main/resources", ".*\\.txt"));
 
   private static final Pattern PLAYED_SCRIPT = Pattern.compile("@PlaysScript\\(\"([^\"]+)\"");
 

@@ -55,7 +55,7 @@ class MakeNamesTest {
     StringBuilder readers =
         new StringBuilder(
             Files.readString(
-                Path.of("tester/course/src/main/java/labkit/course/MakeVariables.java")));
+                Path.of("tester/grading/src/main/java/labkit/course/MakeVariables.java")));
     for (Path makefile : ChildProcess.MAKEFILES) {
       readers.append(Files.readString(makefile));
     }

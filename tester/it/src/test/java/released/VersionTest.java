@@ -45,13 +45,13 @@ class VersionTest {
     "src/test/java, labkit/labs/rsm/NewHelper.java",
     "tester/harness/src/main/java, B.java",
     "tester/checker/src/main/java, C.java",
-    "tester/invariants/src/main/java, NewMonitor.java",
+    "tester/harness/src/main/java, NewMonitor.java",
     "tester/simulator/src/main/java, NewStall.java",
     "src/main/java, labrpc/Network.java",
     "src/main/java, codec/Codec.java",
-    "tester/compiler/src/main/java, Verifier.java",
-    "tester/grader/src/main/java, labkit/grader/CrashPolicy.java",
-    "tester/grader/src/main/resources, labkit/grader/grades/audits.txt",
+    "tester/engine/src/main/java, Verifier.java",
+    "tester/grading/src/main/java, labkit/grader/CrashPolicy.java",
+    "tester/grading/src/main/resources, labkit/grader/grades/audits.txt",
     "build, allowed",
     "scripts, rsm/graded.play"
   })

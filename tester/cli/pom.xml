@@ -1,0 +1,55 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>raftlab</groupId>
+    <artifactId>raft-lab-kit</artifactId>
+    <version>2.0.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+  <artifactId>labkit-cli</artifactId>
+  <description>The program behind make and ./lab: the command line, sweeps and the playground.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-explain</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-engine</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-serve</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-harness</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
