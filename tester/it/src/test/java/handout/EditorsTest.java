@@ -35,7 +35,7 @@ class EditorsTest {
         "maven() { if command -v mvn; then mvn \"$@\"; else sh '%s' \"$@\"; fi; }; maven"
             .formatted(Path.of("mvnw").toAbsolutePath());
     HandoutCopy.Output output =
-        HANDOUT.withReference().run(maven + " -o -B test -Dtest='RsmTest#TestBasic4A'");
+        HANDOUT.withReference().run(maven + "  -B test -Dtest='RsmTest#TestBasic4A'");
     assertThat(output.out()).anyMatch(line -> line.contains("Tests run: 1, Failures: 0"));
     assertThat(output.status()).isZero();
   }

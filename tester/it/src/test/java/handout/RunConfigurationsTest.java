@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.workers.WorkerCommand;
+import labkit.engine.WorkerJvm;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class RunConfigurationsTest {
 
     assertThat(output.out()).as(output.err()).contains("=== RUN   TestBasic4A", "PASS");
     assertThat(output.status()).isZero();
-    assertThat(options).contains(WorkerCommand.simulationOptionsWithoutCaches());
+    assertThat(options).contains(WorkerJvm.simulationOptionsWithoutCaches());
     assertThat(valueIn(INTELLIJ, "VM_PARAMETERS\" value=")).isEqualTo(options);
     assertThat(valueIn(INTELLIJ, "MAIN_CLASS_NAME\" value=")).isEqualTo(mainClass);
   }

@@ -89,11 +89,13 @@ class ExploreTest {
             .text();
 
     assertThat(found).contains("is held at Rsm.java:" + line, "FAIL\trsm");
+    // An ordinary preemption may expose the bug too, in another scenario.
+    String stalled = found.substring(found.lastIndexOf("Fatal: ", found.indexOf("is held at")));
     String replayed =
-        ShellCommand.run(StringUtils.substringBetween(found, "replay: ", "\n")).text();
+        ShellCommand.run(StringUtils.substringBetween(stalled, "replay: ", "\n")).text();
     assertThat(replayed)
         .contains(
-            StringUtils.substringBetween(found, "Fatal: ", ";"),
+            StringUtils.substringBetween(stalled, "Fatal: ", ";"),
             "is held at Rsm.java:" + line,
             ".html");
   }

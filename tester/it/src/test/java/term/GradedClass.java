@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.files.FileTree;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.sandbox.Sandboxes;
 import labkit.runner.ShellCommand;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandboxes;
 import mutants.SolutionSources;
 
 /**

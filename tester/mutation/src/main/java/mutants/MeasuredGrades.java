@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -22,6 +21,7 @@ import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
+import labkit.sandbox.Isolation;
 
 /**
  * A solution's grades, which the grader's own scorer computes from a few seeds of each test.

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.grader.RunResultConverter;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.sandbox.Isolation;
 import labkit.verdict.TaskResult;
 
 /**

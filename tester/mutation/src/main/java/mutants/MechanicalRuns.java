@@ -10,11 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import labkit.execution.Failure;
@@ -23,10 +21,8 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
 import labkit.mutation.MutantSwitch;
 import labkit.verdict.TaskResult;
-import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.verdict.WorkerSetup.SimulationSetup;
 import labkit.workers.Jit;
-import labkit.workers.WorkerCommand;
 
 /**
  * Runs tests on one lab's mechanical mutants, and journals each run so that a search can resume.
@@ -170,12 +166,9 @@ class MechanicalRuns implements AutoCloseable {
   }
 
   private SimulationWorker startWorker(String testClass) {
-    List<String> command =
-        new ArrayList<>(
-            WorkerCommand.withJit(Jit.LIGHT, SimulationWorker.command(classes, RaceDetection.OFF)));
-    command.removeLast(); // the usual main class
-    command.addAll(List.of(MutantSwitch.class.getName(), switchFile().toString()));
-    return new SimulationWorker(command, testClass, SimulationSetup.defaults(HANG_TIMEOUT));
+    return new SimulationWorker(classes, testClass, SimulationSetup.defaults(HANG_TIMEOUT))
+        .compilingWith(Jit.LIGHT)
+        .startingWith(MutantSwitch.class, switchFile().toString());
   }
 
   private Path switchFile() {

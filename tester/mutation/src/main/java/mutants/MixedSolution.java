@@ -14,8 +14,8 @@ import labkit.Lab;
 import labkit.mutation.CheckedRun;
 import labkit.mutation.InnocentLayer;
 import labkit.runner.ChildProcess;
-import labkit.verdict.WorkerSetup.RaceDetection;
-import labkit.workers.WorkerMain;
+import labkit.verdict.WorkerSetup;
+import labkit.workers.Jit;
 import org.apache.commons.lang3.Validate;
 
 /** A mutant whose other layer comes from a correct design, and the test to run it with. */
@@ -88,18 +88,21 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
     Path results = folder.resolve("runs.jsonl");
     Path output = folder.resolve("output.log");
     Gson gson = new Gson();
+    CheckedRun.Job job =
+        new CheckedRun.Job(
+            lab.testClassOf(test),
+            test,
+            innocent(),
+            seeds,
+            SolutionSources.sourcesIn(folder).toString(),
+            results.toString());
+    WorkerSetup setup = WorkerSetup.forSweep(job.testClass(), SimulationWorker.SIMULATION);
     List<String> command =
-        new ArrayList<>(SimulationWorker.command(Optional.of(classes), RaceDetection.OFF));
-    command.set(command.indexOf(WorkerMain.class.getName()), CheckedRun.class.getName());
-    command.add(
-        gson.toJson(
-            new CheckedRun.Job(
-                lab.testClassOf(test),
-                test,
-                innocent(),
-                seeds,
-                SolutionSources.sourcesIn(folder).toString(),
-                results.toString())));
+        SimulationWorker.command(
+            SimulationWorker.program(Optional.of(classes), setup),
+            Jit.QUICK,
+            CheckedRun.class,
+            gson.toJson(job));
     Process process =
         ChildProcess.of(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {

@@ -15,6 +15,7 @@ import labkit.Adaptations;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.UsageException;
+import labkit.engine.Machine;
 import labkit.processes.NodeCommand;
 import labkit.runner.Flags;
 import labkit.runner.Launch;
@@ -75,7 +76,8 @@ record LabRun(
             shell.isTerminal(),
             /* isRealTimeOnly= */ folder.isPresent(),
             serversAreProcesses ? port : 0,
-            workerOptions);
+            workerOptions,
+            Machine.LOCAL);
     Flags parsed = parseFlags(values, launch);
     parsed.ignoredSettings().forEach(System.err::println);
     parsed.debuggerInstructions().ifPresent(System.err::println);
@@ -135,7 +137,8 @@ record LabRun(
                 /* isTerminal= */ false,
                 /* isRealTimeOnly= */ false,
                 /* debugPort= */ 0,
-                /* workerOptions= */ List.of()));
+                /* workerOptions= */ List.of(),
+                Machine.LOCAL));
     if (!parsed.isSimulated()) {
       throw new UsageException("watch mode and the playground always simulate; remove -sim=false");
     }

@@ -1,27 +1,31 @@
 package labkit.runner;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CancellationException;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.cluster.ProcessMode.Which;
+import labkit.engine.Machine;
+import labkit.engine.Outcome;
+import labkit.engine.Program;
+import labkit.engine.RunRequest;
+import labkit.engine.Runner;
 import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.runner.RunList.Run;
+import labkit.sandbox.MachineException;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WantedFiles;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.Tracing;
-import labkit.workers.AwakeClock;
 import labkit.workers.Worker;
-import labkit.workers.WorkerCommand;
 import org.apache.commons.lang3.ObjectUtils;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +36,11 @@ final class FailureSimulator implements AutoCloseable {
 
   private static final int MAX_SEEDS = 20;
 
-  /** For one failure, including the start of the worker's JVM. */
+  /** For one failure. */
   private static final Duration MAX_CPU_TIME = Duration.ofSeconds(10);
 
   /** Reached first only on a busy machine. A test that ran for longer gets half its own time. */
   private static final Duration MAX_REAL_TIME = Duration.ofSeconds(20);
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** The diagnosis gets this many rows, even if the real-time report has filled the screen. */
   private static final int MIN_ROWS = 12;
@@ -52,7 +54,7 @@ final class FailureSimulator implements AutoCloseable {
   /** Only a failure that is shown in full is worth the wait. Guarded by this. */
   private final FailureAbbreviator abbreviator = new FailureAbbreviator();
 
-  private volatile @Nullable WorkerSlot slot;
+  private volatile @Nullable Runner runner;
   private volatile boolean isClosed;
 
   FailureSimulator(Reporter reporter) {
@@ -87,45 +89,39 @@ final class FailureSimulator implements AutoCloseable {
   private TaskResult simulate(String test, TaskResult real) {
     reporter.showProgress(test + " failed; simulating it for a diagnosis");
     Duration realTime = ObjectUtils.max(MAX_REAL_TIME, real.time().dividedBy(2));
-    AtomicBoolean isOver = new AtomicBoolean();
+    Machine machine = flags.launch.machine();
+    Duration deadline = machine.now().plus(realTime);
     WorkerSetup setup =
         flags
             .workerSetup()
             .forDiagnosis(flags.simulation.hangTimeout, Tracing.FOR_FAILURES, WantedFiles.NO_FILES);
-    List<String> command =
-        WorkerCommand.forSingleWorker(setup, flags.launch.classPath(), List.of());
-    try (WorkerSlot simulating = new WorkerSlot(flags, command, setup, Worker.Listener.NONE)) {
-      slot = simulating;
-      Thread.ofPlatform()
-          .daemon()
-          .name("simulation-limit")
-          .start(() -> limit(simulating, realTime, isOver));
-      for (int seed = 1; seed <= MAX_SEEDS && !isOver.get() && !isClosed; seed++) {
-        TaskResult simulated = simulating.run(new Run(test, seed));
+    Program program = flags.workers().alone(setup);
+    Requests requests = new Requests(flags, List.of());
+    Duration cpuLeft = MAX_CPU_TIME;
+    try (Runner simulating = Runner.alone(machine)) {
+      runner = simulating;
+      for (int seed = 1; seed <= MAX_SEEDS && cpuLeft.isPositive() && !isClosed; seed++) {
+        RunRequest request =
+            requests
+                .of(program, new Run(test, seed))
+                .within(deadline.minus(machine.now()))
+                .withinCpu(cpuLeft);
+        Outcome outcome = simulating.runOnce(request, Worker.Listener.NONE);
+        if (outcome.ending() != Outcome.Ending.REPORTED) {
+          break; // this test class or this JDK does not support simulation, or time ran out
+        }
+        cpuLeft = cpuLeft.minus(outcome.cpu());
+        TaskResult simulated = outcome.result();
         if (simulated.kind() == TaskResult.Kind.FAILED
             && isSameFailure(real.requireFailure(), simulated.requireFailure())) {
           String replay = new SuggestedCommands(flags).simulatedReplay(test, seed);
           return real.withSimulation(diagnosis(real, simulated, seed, replay));
         }
       }
-    } catch (Worker.NotStartedException _) {
-      // This test class or this JDK does not support simulation, or time ran out.
-    } finally {
-      isOver.set(true);
+    } catch (CancellationException | MachineException | IOException _) {
+      // The real-time report stands on its own.
     }
     return real;
-  }
-
-  /** Kills the worker when its time is up. */
-  private static void limit(WorkerSlot simulating, Duration realTime, AtomicBoolean isOver) {
-    Duration deadline = AwakeClock.SYSTEM.now().plus(realTime);
-    while (!isOver.get()
-        && !AwakeClock.SYSTEM.hasReached(deadline)
-        && simulating.cpuTime().compareTo(MAX_CPU_TIME) < 0) {
-      ThreadUtils.sleepQuietly(POLL_INTERVAL);
-    }
-    isOver.set(true);
-    simulating.close();
   }
 
   /** The two modes notice a lack of progress differently, so all such failures count as one. */
@@ -167,6 +163,6 @@ final class FailureSimulator implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    Optional.ofNullable(slot).ifPresent(WorkerSlot::close);
+    Optional.ofNullable(runner).ifPresent(Runner::stop);
   }
 }

@@ -240,7 +240,7 @@ public final class Flags {
   }
 
   WorkerPlan workers() {
-    return new WorkerPlan(this);
+    return new WorkerPlan(this, launch.machine());
   }
 
   WorkerSetup workerSetup() {

@@ -2,6 +2,7 @@ package labkit.runner;
 
 import java.util.List;
 import labkit.ProjectLayout;
+import labkit.engine.Machine;
 
 /**
  * The settings that come from how the runner was launched rather than from flags.
@@ -22,7 +23,8 @@ public record Launch(
     boolean isTerminal,
     boolean isRealTimeOnly,
     int debugPort,
-    List<String> workerOptions) {
+    List<String> workerOptions,
+    Machine machine) {
 
   /** For a runner that was started directly, as editors do. */
   static final Launch DIRECT =
@@ -37,6 +39,6 @@ public record Launch(
   }
 
   public static Launch of(ProjectLayout project, String classPath, List<String> workerOptions) {
-    return new Launch(project, "make", classPath, false, false, 0, workerOptions);
+    return new Launch(project, "make", classPath, false, false, 0, workerOptions, Machine.LOCAL);
   }
 }

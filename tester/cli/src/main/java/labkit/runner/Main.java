@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import labkit.UsageException;
 import labkit.execution.TestMethod;
-import labkit.simulator.Simulation;
+import labkit.sandbox.MachineException;
 import labkit.workers.Worker;
 
 /**
@@ -65,7 +65,7 @@ public final class Main {
   public static int run(Flags flags, Hooks hooks) throws IOException, InterruptedException {
     try {
       return runTests(flags, hooks);
-    } catch (Worker.NotStartedException e) {
+    } catch (Worker.NotStartedException | MachineException e) {
       System.err.println(e.getMessage());
       // A worker refuses when it cannot run the requested setup.
       return e instanceof Worker.RefusedException ? EXIT_USAGE : EXIT_FAILED;
@@ -80,25 +80,15 @@ public final class Main {
             flags.packageName(),
             flags.json ? Console.Format.JSON : Console.Format.TEXT);
     Reporter reporter = Reporter.of(flags, console);
-    TestPool pool =
-        reporter instanceof PerRunReport perRun && flags.workers().isParallel()
-            ? new ParallelPool(flags, perRun)
-            : new WorkerPool(flags, flags.workers().command(), reporter);
-    WorkerSlot firstWorker = pool.firstSlot();
-    RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
-    if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
-      // An IDE started this JVM with the simulator's options, so let its debugger see the tests.
-      shutdown.installHandlers();
-      firstWorker.startInThisProcess();
-    } else {
-      firstWorker.prestart();
-      int status = hooks.compile();
-      if (status != 0) {
-        return status;
-      }
-      shutdown.installHandlers();
+    CommandRuns runs = CommandRuns.of(reporter);
+    RunShutdown shutdown = new RunShutdown(reporter, runs, hooks::beforeExit);
+    runs.boot();
+    int status = hooks.compile();
+    if (status != 0) {
+      return status;
     }
-    Suite suite = Suite.inProject(flags, firstWorker.ensureWorker().tests());
+    shutdown.installHandlers();
+    Suite suite = runs.findTests();
     if (flags.listFilter != null) {
       reporter.printList(
           suite.selected().stream()
@@ -113,7 +103,7 @@ public final class Main {
     reporter.commandStarted(suite);
     flags.workers().whyNotParallel().ifPresent(reporter::println);
     shutdown.startTimeout(flags.timeout);
-    pool.runAll(suite);
+    runs.runAll(suite);
     return shutdown.finishNormally();
   }
 }

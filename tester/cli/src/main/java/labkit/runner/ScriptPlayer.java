@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import labkit.engine.Program;
+import labkit.engine.Runner;
 import labkit.execution.Failure;
 import labkit.execution.ScriptSupport;
 import labkit.runner.RunList.Run;
@@ -19,6 +21,7 @@ import labkit.verdict.WorkerSetup;
 import labkit.viewer.PlaygroundPage;
 import labkit.workers.Jvm;
 import labkit.workers.Worker;
+import org.apache.commons.io.IOUtils;
 
 /**
  * Runs scripts (scenarios of faults and client requests) on a compiled solution, for the playground
@@ -55,7 +58,9 @@ public final class ScriptPlayer implements AutoCloseable {
   private final Flags flags;
   private final Path timelineFile;
   private final List<String> printed = new ArrayList<>();
-  private final WorkerSlot slot; // holds the current worker, and replaces it when needed
+  private final Runner runner;
+  private final Program program;
+  private final Requests requests;
   private Grammar grammar = Grammar.ALL_LABS;
 
   /**
@@ -63,20 +68,22 @@ public final class ScriptPlayer implements AutoCloseable {
    *
    * @param flags must name the lab's test class for scripts, and put the solution on the class path
    */
-  public ScriptPlayer(Flags flags, Path tempFolder) throws Worker.NotStartedException {
+  public ScriptPlayer(Flags flags, Path tempFolder) {
     this.flags = flags;
     timelineFile =
         tempFolder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
     timelineFile.toFile().deleteOnExit();
     WorkerSetup setup = flags.workerSetup().forPlayground(timelineFile, HANG_TIMEOUT);
-    slot = WorkerSlot.interactive(flags, setup, new Output());
-    slot.prestart();
+    program = flags.workers().alone(setup);
+    requests = new Requests(flags, List.of());
+    runner = Runner.alone(flags.launch.machine());
+    runner.boot(program);
   }
 
   /** Prepares to run scripts. Call it once the solution has been compiled. */
   public void open() throws IOException, Worker.NotStartedException {
     grammar = loadGrammar();
-    slot.ensureWorker();
+    runner.tests(program, Worker.Listener.NONE);
   }
 
   /** The forms of script line that this lab supports. */
@@ -103,12 +110,17 @@ public final class ScriptPlayer implements AutoCloseable {
     } catch (ScriptException e) {
       return Result.notRun(List.of(String.valueOf(e.getMessage())));
     }
-    slot.ensureWorker(); // first, so that a new worker's startup output is discarded
+    runner.tests(
+        program, Worker.Listener.NONE); // first, so that a new worker's startup output is discarded
     synchronized (printed) {
       printed.clear();
     }
     Files.deleteIfExists(timelineFile);
-    Failure failure = slot.run(new Run(script.testName(), 1), script).failure();
+    Failure failure =
+        runner
+            .runOnce(requests.of(program, new Run(script.testName(), 1), script), new Output())
+            .result()
+            .failure();
     synchronized (printed) {
       return new Result(
           failure == null ? List.of() : failure.lines(),
@@ -119,7 +131,7 @@ public final class ScriptPlayer implements AutoCloseable {
 
   @Override
   public void close() {
-    slot.close();
+    IOUtils.closeQuietly(runner); // it has no files to delete
   }
 
   private final class Output implements Worker.Listener {

@@ -1,6 +1,7 @@
 package labkit.runner;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,10 +9,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import labkit.UsageException;
+import labkit.engine.InconclusiveException;
+import labkit.engine.Program;
+import labkit.engine.Runner;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
+import labkit.sandbox.MachineException;
 import labkit.verdict.TaskResult;
 import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +36,9 @@ public final class WatchRound {
   private final WatchScreen screen;
   private final Map<String, Long> failedNow = new LinkedHashMap<>();
   private final Set<String> passed = new HashSet<>();
-  private volatile WorkerSlot slot; // holds the JVM that runs the tests
-  private volatile boolean isStopped;
+  private final Runner runner;
+  private final Worker.Listener listener = new WorkerListener();
+  private Program program;
 
   /** Formats the running test's report into a buffer. */
   private @Nullable PerRunReport report;
@@ -45,8 +52,7 @@ public final class WatchRound {
    * @param seeds the range of seeds for each test, such as {@code 1-10}
    * @param failedBefore the failing seed of each test that failed in the last round
    */
-  public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen)
-      throws Worker.NotStartedException {
+  public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen) {
     this.flags = flags;
     try {
       this.seeds = SeedRange.parse(seeds);
@@ -55,39 +61,40 @@ public final class WatchRound {
     }
     this.failedBefore = new LinkedHashMap<>(failedBefore);
     this.screen = screen;
-    slot = WorkerSlot.interactive(flags, flags.workerSetup(), new WorkerListener());
-    slot.prestart();
+    program = flags.workers().alone(flags.workerSetup());
+    runner = Runner.alone(flags.launch.machine());
+    runner.boot(program);
   }
 
   /** Runs the tests, and shows the result unless the round was stopped. */
   public void run() {
-    try {
-      runAll(Suite.inProject(flags, slot.ensureWorker().tests()));
-    } catch (Worker.NotStartedException e) {
-      if (!isStopped) {
-        screen.showError(String.valueOf(e.getMessage()));
-      }
-    } finally {
-      stop();
+    try (runner) {
+      runAll(Suite.inProject(flags, runner.tests(program, listener)));
+    } catch (CancellationException _) {
+      // The student has saved again.
+    } catch (Worker.NotStartedException
+        | MachineException
+        | InconclusiveException
+        | IOException e) {
+      screen.showError(String.valueOf(e.getMessage()));
     }
   }
 
-  private void runAll(Suite suite) throws Worker.NotStartedException {
+  private void runAll(Suite suite) {
+    Requests requests = new Requests(flags, suite.all());
     List<Run> runs = List.copyOf(runs(suite));
     if (runs.isEmpty()) {
       screen.showError(suite.noTestsMessage(flags));
       return;
     }
-    for (int i = 0; i < runs.size() && !isStopped; i++) {
+    for (int i = 0; i < runs.size(); i++) {
       if (!failedNow.containsKey(runs.get(i).test())) {
-        run(runs.get(i));
+        run(runs.get(i), requests);
       }
       screen.showProgress(i + 1, runs.size());
     }
-    if (!isStopped) {
-      passed.removeAll(failedNow.keySet());
-      screen.showSummary(passed.size());
-    }
+    passed.removeAll(failedNow.keySet());
+    screen.showSummary(passed.size());
   }
 
   /** Earlier failures first, then every test with the first seed, then the second, and so on. */
@@ -108,25 +115,20 @@ public final class WatchRound {
     return runs;
   }
 
-  private void run(Run run) throws Worker.NotStartedException {
+  private void run(Run run, Requests requests) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     report = new PerRunReport(flags, new Console(text, flags.packageName(), Console.Format.TEXT));
     report.runStarted(run);
     runningTest = run.test();
     startNanos = System.nanoTime();
-    TaskResult result = slot.run(run);
-    if (isStopped) {
-      return;
-    }
+    TaskResult result = runner.run(requests.of(program, run), listener).result();
     report.runEnded(run, result);
     if (!result.isFailure()) {
       passed.add(run.test());
       return;
     }
-    if (failedNow.isEmpty()) { // explaining failures takes time, so later runs skip it
-      slot.close();
-      slot = WorkerSlot.interactive(flags, flags.workerSetup().resultsOnly(), new WorkerListener());
-    }
+    // Explaining a failure takes time, so later runs skip it.
+    program = program.with(flags.workerSetup().resultsOnly());
     failedNow.put(run.test(), run.seed());
     screen.showFailure(
         run.test(),
@@ -146,8 +148,7 @@ public final class WatchRound {
   }
 
   public void stop() {
-    isStopped = true;
-    slot.close();
+    runner.stop();
   }
 
   private final class WorkerListener implements Worker.Listener {

@@ -1,25 +1,60 @@
 package labkit.runner;
 
-import java.util.List;
 import java.util.Optional;
 import labkit.cluster.ProcessMode.Which;
+import labkit.engine.Machine;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Program;
+import labkit.engine.WorkerJvm;
+import labkit.engine.WorkerJvm.Role;
+import labkit.simulator.Simulation;
 import labkit.verdict.WorkerSetup;
-import labkit.workers.WorkerCommand;
 
-/** How many worker processes the flags call for on this machine, and how to start one. */
-record WorkerPlan(Flags flags) {
+/** How many workers the flags call for on a machine, and what they run. */
+record WorkerPlan(Flags flags, Machine machine) {
 
   private static final int REAL_TIME_TESTS_PER_CORE = 4;
 
-  List<String> command() {
-    Launch launch = flags.launch;
+  /** What a test's servers use together if they run as processes. */
+  private static final int SERVER_PROCESSES_MB = 512;
+
+  Program program() {
     if (flags.isSweep()) {
-      return WorkerCommand.forSweep(flags.simulation.raceDetection(), launch.classPath());
+      return program(flags.workerSetup(), WorkerJvm.of(Role.SWEEP).withHeap(memory().heapMb()));
     }
-    WorkerSetup setup = flags.workerSetup();
+    if (isParallel()) {
+      int shareMb = memory().heapShareMb(maxCount()) - serverProcessesMb();
+      int heapMb = Math.clamp(shareMb, Role.SIDE_BY_SIDE.heapMb(), Role.ALONE.heapMb());
+      return program(flags.workerSetup(), WorkerJvm.of(Role.SIDE_BY_SIDE).withHeap(heapMb));
+    }
+    WorkerJvm jvm = WorkerJvm.of(Role.ALONE).plus(flags.launch.workerOptions());
+    boolean isDebugged = flags.launch.isWorkerDebugged() || isInThisProcess();
+    return program(flags.workerSetup(), isDebugged ? jvm.debugged() : jvm);
+  }
+
+  /** For the only worker of watch mode, the playground or a diagnosis. */
+  Program alone(WorkerSetup setup) {
+    return program(setup, WorkerJvm.of(Role.ALONE));
+  }
+
+  private Program program(WorkerSetup setup, WorkerJvm jvm) {
+    return new Program(flags.launch.classPath(), setup, jvm);
+  }
+
+  /** Whether an IDE started this JVM with the simulator's options, for its debugger's sake. */
+  boolean isInThisProcess() {
+    return flags.sim && !flags.isSweep() && Simulation.isAvailable();
+  }
+
+  MemoryBudget memory() {
     return isParallel()
-        ? WorkerCommand.forParallelWorker(setup, launch.classPath(), maxCount())
-        : WorkerCommand.forSingleWorker(setup, launch.classPath(), launch.workerOptions());
+        ? MemoryBudget.reservingHeaps(
+            machine.memoryMb(), Role.SIDE_BY_SIDE.heapMb() + serverProcessesMb())
+        : MemoryBudget.forOwnCode(machine.memoryMb(), Role.SWEEP.heapMb());
+  }
+
+  private int serverProcessesMb() {
+    return flags.processes == Which.NONE ? 0 : SERVER_PROCESSES_MB;
   }
 
   /** Whether real-time tests run side by side. */
@@ -43,21 +78,17 @@ record WorkerPlan(Flags flags) {
 
   /** How many real-time tests can run at once: several per core if each is a single process. */
   int realTimeCapacity() {
-    int cores = Runtime.getRuntime().availableProcessors();
-    return flags.processes == Which.NONE ? REAL_TIME_TESTS_PER_CORE * cores : cores;
+    return (flags.processes == Which.NONE ? REAL_TIME_TESTS_PER_CORE : 1) * machine.cores();
   }
 
-  /** The most worker processes that may exist at once. */
+  /** The most runs that may be in progress at once. */
   int maxCount() {
-    int wanted = flags.jobs == null ? Runtime.getRuntime().availableProcessors() : flags.jobs;
+    int wanted = flags.jobs == null ? machine.cores() : flags.jobs;
     if (isParallel()) {
-      return Math.min(
-          Math.min(wanted, realTimeCapacity()), WorkerCommand.maxParallelTests(flags.processes));
+      return Math.min(Math.min(wanted, realTimeCapacity()), memory().maxWorkers());
     }
-    int jvmsPerWorker =
-        flags.simulation.twice ? 2 : 1; // -twice repeats each run in a second process
-    return flags.isSweep()
-        ? Math.clamp(WorkerCommand.maxSweepWorkers() / jvmsPerWorker, 1, wanted)
-        : 1;
+    // -twice repeats each run in a second process.
+    int fitting = flags.simulation.twice ? memory().maxWorkers() / 2 : memory().maxThreads();
+    return flags.isSweep() ? Math.clamp(fitting, 1, wanted) : 1;
   }
 }

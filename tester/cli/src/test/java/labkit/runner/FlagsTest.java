@@ -23,13 +23,12 @@ import java.util.stream.Stream;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.engine.Machine;
 import labkit.files.FileTree;
 import labkit.simulator.choices.Fault;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.MonitorMode;
-import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.workers.Jit;
-import labkit.workers.WorkerCommand;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class FlagsTest {
     assertThat(Jit.cost(70, "raft.TortureTest")).isGreaterThan(Jit.cost(70, "raft.RaftTest"));
     assertThat(Jit.forCost(Jit.cost(Long.MAX_VALUE / 2, "raft.TortureTest"))).isEqualTo(Jit.FULL);
 
-    assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")))
+    assertThat(parse("-seeds=1-9").workers().program().command(Jit.LIGHT))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");
   }
 
@@ -144,13 +143,33 @@ class FlagsTest {
 
   @Test
   void startsNoMoreWorkersThanTheMemoryHolds() {
-    assertThat(WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")).contains("-Xmx1024m");
+    assertThat(parse("-seeds=1-9").workers().program().command(Jit.QUICK)).contains("-Xmx1024m");
     assertThat(parse("-seeds=1-9 -j=1000000").workers().maxCount()).isBetween(1, 100_000);
   }
 
-  @Test
-  void capsTheHeapOfParallelWorkers() {
-    assertThat(parse("-j 2").workers().command()).anyMatch(option -> option.startsWith("-Xmx"));
+  @ParameterizedTest
+  @CsvSource({
+    "8192, -j 8, 512",
+    "8192, -j 4, 1280",
+    "8192, -j 4 -process all, 768",
+    "90000, -j 2, 3072"
+  })
+  void parallelWorkersShareTheMemory(long totalMb, String arguments, int heapMb) {
+    Machine machine =
+        new Machine() {
+          @Override
+          public int cores() {
+            return 8;
+          }
+
+          @Override
+          public long memoryMb() {
+            return totalMb;
+          }
+        };
+
+    assertThat(new WorkerPlan(parse(arguments), machine).program().jvm().heapMb())
+        .isEqualTo(heapMb);
   }
 
   @ParameterizedTest
@@ -208,7 +227,10 @@ class FlagsTest {
   @Test
   void saysWhyTestsCannotRunInParallel() {
     Flags debugged =
-        parse(new Launch(ProjectLayout.CURRENT, "make", "", false, false, 5005, List.of()), "-j=4");
+        parse(
+            new Launch(
+                ProjectLayout.CURRENT, "make", "", false, false, 5005, List.of(), Machine.LOCAL),
+            "-j=4");
     assertThat(debugged.workers().isParallel()).isFalse();
     assertThat(debugged.workers().whyNotParallel().orElseThrow()).contains("DEBUG");
     assertThat(parse("-j 4 -vis-file run.html").workers().whyNotParallel().orElseThrow())
@@ -219,7 +241,10 @@ class FlagsTest {
   @Test
   void refusesToSimulateTestsThatRunOnlyInRealTime() {
     assertThatThrownBy(() ->
-            parse(new Launch(ProjectLayout.CURRENT, "make", "", false, true, 0, List.of()), "-sim"))
+            parse(
+                new Launch(
+                    ProjectLayout.CURRENT, "make", "", false, true, 0, List.of(), Machine.LOCAL),
+                "-sim"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("FOLDER");
   }

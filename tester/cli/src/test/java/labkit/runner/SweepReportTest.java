@@ -73,8 +73,7 @@ class SweepReportTest {
     run("TestX", 1, PASSED);
     run("TestX", 2, PASSED);
     List<TestMethod> unknown = List.of(new TestMethod("some", "TestZ", null));
-    new WorkerPool(flags, List.of(), report)
-        .runAll(new Suite("some.Tests", unknown, unknown, List.of()));
+    new OrderedRuns(report).runAll(new Suite("some.Tests", unknown, unknown, List.of()));
 
     assertThat(end()).contains("panic: java.lang.NullPointerException").contains("\nFAIL\n");
   }

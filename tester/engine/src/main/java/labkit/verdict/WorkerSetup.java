@@ -237,9 +237,13 @@ public record WorkerSetup(
         List.of());
   }
 
-  /** For a second worker that repeats each run, so that the two runs can be compared. */
+  /**
+   * For a second worker that repeats a run. It records nothing if this one runs each seed twice.
+   */
   public WorkerSetup forDeterminismCheck() {
-    return withoutReports(Tracing.NONE, topics, Runs.ONCE_FOR_COMPARISON);
+    return Objects.requireNonNull(simulation).runs == Runs.TWICE
+        ? withoutReports(Tracing.NONE, topics, Runs.ONCE_FOR_COMPARISON)
+        : this;
   }
 
   private WorkerSetup withoutReports(Tracing newTracing, Set<String> newTopics, Runs runs) {

@@ -8,12 +8,12 @@ import java.nio.channels.Pipe;
 import java.util.concurrent.locks.LockSupport;
 
 /** Poses as a JVM that runs tests, but uses a thread, so that an IDE's debugger sees the tests. */
-final class InProcessWorker extends Process {
+public final class InProcessWorker extends Process {
 
   private final Pipe requests = Pipe.open();
   private final Pipe messages = Pipe.open();
 
-  InProcessWorker() throws IOException {
+  public InProcessWorker() throws IOException {
     Thread.ofPlatform().daemon().name("worker").start(this::serve);
   }
 

@@ -19,7 +19,7 @@ import labkit.workers.Jvm.Cache;
  */
 public final class SimulationArchive {
 
-  static final String NONE = "-Xshare:off";
+  public static final String NONE = "-Xshare:off";
 
   /** Indexes into constant pools, which are wrong for the classes that the agent has rewritten. */
   private static final String RESOLVED_CONSTANTS = "@cp ";
@@ -27,11 +27,11 @@ public final class SimulationArchive {
   private SimulationArchive() {}
 
   /** The JVM options that select this archive, or no archive until it has been recorded. */
-  static List<String> options() {
+  public static List<String> options() {
     return options(Cache.SIM.options());
   }
 
-  static List<String> options(List<String> archive) {
+  public static List<String> options(List<String> archive) {
     return archive.isEmpty()
         ? List.of(NONE)
         // build/sim.args would report an unusable archive as an error

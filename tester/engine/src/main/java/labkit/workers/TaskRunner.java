@@ -153,7 +153,7 @@ final class TaskRunner {
     running = new Running(task, System.nanoTime(), explanation);
     Verdict verdict = cost.during(() -> judge.judge(task));
     hasFailed = verdict.failure() != null;
-    if (hasFailed && setup.tracing() == WorkerSetup.Tracing.FOR_VERDICTS) {
+    if (hasFailed) {
       Explanation.Account none = new Explanation.Account(Optional.empty(), TaskResult.Details.NONE);
       toParent.accept(new WorkerMessage.Decided(verdict.toResult(task, none)));
     }

@@ -3,13 +3,13 @@ package labkit.workers;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.EarlyFailure;
@@ -101,7 +101,6 @@ public final class Worker implements AutoCloseable {
   static final int MAX_LINE_BYTES = 4 << 20;
   private static final int MAX_STRAY_LINES = 5;
   private static final int MAX_STRAY_LINE_LENGTH = 400;
-  private static final Duration NO_LIMIT = Duration.ofDays(365);
   private static final Duration EXIT_STATUS_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1);
 
@@ -115,7 +114,7 @@ public final class Worker implements AutoCloseable {
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
   private final Process process;
-  private final Listener listener;
+  private volatile List<Listener> listeners;
   private final BoundedLineReader lines;
   private final OutputCapture output;
   private final KeepAliveWatchdog watchdog;
@@ -130,6 +129,7 @@ public final class Worker implements AutoCloseable {
   private volatile Duration cpuTime = Duration.ZERO;
   private volatile long heapMb;
   private boolean hasEnded;
+  private volatile boolean wasAskedToStop;
   private @Nullable TaskResult unexplainedFailure;
 
   private volatile String activity = "";
@@ -142,9 +142,9 @@ public final class Worker implements AutoCloseable {
   public Worker(Process process, WorkerSetup setup, Listener listener, Duration timeout)
       throws NotStartedException {
     this.process = process;
-    this.listener = listener;
+    listeners = List.of(listener);
     token = RandomStringUtils.secure().nextAlphanumeric(TOKEN_LENGTH);
-    output = new OutputCapture(listener::printed);
+    output = new OutputCapture(line -> tell(it -> it.printed(line)));
     lines = new BoundedLineReader(process.getInputStream(), MAX_LINE_BYTES);
     watchdog = new KeepAliveWatchdog(timeout, process::destroyForcibly);
     watchdog.resume();
@@ -152,31 +152,6 @@ public final class Worker implements AutoCloseable {
     send(GSON.toJson(setup));
     tests = awaitReady();
     watchdog.pause();
-  }
-
-  public static Worker start(
-      List<String> command, WorkerSetup setup, Listener listener, Duration timeout)
-      throws NotStartedException {
-    return new Worker(startProcess(command), setup, listener, timeout);
-  }
-
-  /** Starts a worker process, which then waits for its setup. */
-  public static Process startProcess(List<String> command) throws NotStartedException {
-    try {
-      return Jvm.processBuilder(command).redirectErrorStream(true).start();
-    } catch (IOException e) {
-      throw new NotStartedException("could not start the test process: " + e.getMessage());
-    }
-  }
-
-  /** A worker in this process. It has no timeout, because a debugger may suspend it. */
-  public static Worker inThisProcess(WorkerSetup setup, Listener listener)
-      throws NotStartedException {
-    try {
-      return new Worker(new InProcessWorker(), setup, listener, NO_LIMIT);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private List<TestMethod> awaitReady() throws NotStartedException {
@@ -282,13 +257,14 @@ public final class Worker implements AutoCloseable {
     return awaitExitStatus() == OUT_OF_MEMORY_STATUS;
   }
 
-  /** Runs a task and waits for its result; empty if the worker has died without one. */
-  public Optional<TaskResult> run(Task task) {
-    return run(task, NO_LIMIT);
-  }
-
-  /** The same, but kills the worker once its {@link #cpuTime} has passed the deadline. */
-  public Optional<TaskResult> run(Task task, Duration cpuDeadline) {
+  /**
+   * Runs a task and waits for its result; empty if the worker has died without one. If the worker
+   * is lost while it explains a failure, the result is that failure.
+   *
+   * @param cpuDeadline the worker is killed once its {@link #cpuTime} has passed this
+   */
+  public Optional<TaskResult> run(Task task, Duration cpuDeadline, List<Listener> newListeners) {
+    listeners = newListeners;
     strayLines.clear();
     unexplainedFailure = null;
     activity = "";
@@ -296,6 +272,13 @@ public final class Worker implements AutoCloseable {
     output.resetLimit();
     watchdog.resume();
     send(GSON.toJson(new Request(task, null, null, null)));
+    Optional<TaskResult> result = awaitResult(task, cpuDeadline);
+    return hasEnded && !(wasAskedToStop && result.isPresent())
+        ? Optional.ofNullable(unexplainedFailure).or(() -> result)
+        : result;
+  }
+
+  private Optional<TaskResult> awaitResult(Task task, Duration cpuDeadline) {
     for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
       if (message instanceof WorkerMessage.Finished(TaskResult result)) {
         watchdog.pause();
@@ -308,11 +291,6 @@ public final class Worker implements AutoCloseable {
     }
     hasEnded = true;
     return Optional.empty();
-  }
-
-  /** The latest task's result, if it failed. It is known even if explaining it ended the worker. */
-  public Optional<TaskResult> unexplainedFailure() {
-    return Optional.ofNullable(unexplainedFailure);
   }
 
   private TaskResult validate(Task task, TaskResult result) {
@@ -329,6 +307,7 @@ public final class Worker implements AutoCloseable {
 
   /** Asks the worker to stop its task, and to report the current state as the result. */
   public void stop(Failure reason, boolean wantsThreadDump) {
+    wasAskedToStop = true;
     send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump), null, null)));
   }
 
@@ -373,24 +352,29 @@ public final class Worker implements AutoCloseable {
       heapMb = usage.heapMb();
     }
     switch (message) {
-      case WorkerMessage.Printed(String line) -> listener.printed(line);
+      case WorkerMessage.Printed(String line) -> tell(it -> it.printed(line));
       case WorkerMessage.FailedOutsideTests(Failure failure) ->
-          listener.failedOutsideTests(failure);
-      case WorkerMessage.Failed(EarlyFailure failure) -> listener.failed(failure);
+          tell(it -> it.failedOutsideTests(failure));
+      case WorkerMessage.Failed(EarlyFailure failure) -> tell(it -> it.failed(failure));
       case WorkerMessage.Decided(TaskResult verdict) -> unexplainedFailure = verdict;
-      case WorkerMessage.Slow(SlowRun run) -> listener.slowRun(run);
-      case WorkerMessage.KeepAlive _ -> listener.stillRunning(activity);
+      case WorkerMessage.Slow(SlowRun run) -> tell(it -> it.slowRun(run));
+      case WorkerMessage.KeepAlive _ -> tell(it -> it.stillRunning(activity));
       case WorkerMessage.Activity(String text) -> activity = text;
       case WorkerMessage.Explored(Exploration.Step step) -> {
+        unexplainedFailure = null; // a scenario has been explained, and the search may go on
         activity = step.activity();
         shareDone = step.shareDone();
-        listener.explored(step);
+        tell(it -> it.explored(step));
       }
       case WorkerMessage.Ready _,
           WorkerMessage.Refused _,
           WorkerMessage.Finished _,
           WorkerMessage.InitializerOrder _ -> {} // the caller awaits these
     }
+  }
+
+  private void tell(Consumer<Listener> news) {
+    listeners.forEach(news);
   }
 
   // Stray lines come from the JVM itself, a debugger, or code that writes to the file descriptor.
@@ -429,13 +413,15 @@ public final class Worker implements AutoCloseable {
   }
 
   /** Closes the worker's input, which makes it exit, and waits up to a minute for that. */
-  public void awaitExit() throws InterruptedException {
+  public void awaitExit() {
     try {
       process.getOutputStream().close();
+      AwakeClock.SYSTEM.waitFor(process, EXIT_TIMEOUT);
     } catch (IOException _) {
       // It has already exited.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
-    AwakeClock.SYSTEM.waitFor(process, EXIT_TIMEOUT);
   }
 
   @Override

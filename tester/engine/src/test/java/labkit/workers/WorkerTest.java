@@ -14,6 +14,7 @@ import labkit.verdict.Task;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.SimulationSetup;
+import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,10 @@ class WorkerTest {
   }
 
   private Worker worker(String script) throws Worker.NotStartedException {
-    return Worker.start(List.of("sh", "-c", script), SETUP, listener, Duration.ofSeconds(2));
+    Process process =
+        Failable.call(
+            Jvm.processBuilder(List.of("sh", "-c", script)).redirectErrorStream(true)::start);
+    return new Worker(process, SETUP, listener, Duration.ofSeconds(2));
   }
 
   private static Task task(long number) {
@@ -70,8 +74,8 @@ class WorkerTest {
     try (Worker worker =
         worker(READY + "say '{\"printed\":\"hello\"}'; " + passed(1) + passed(2))) {
       assertThat(worker.tests()).extracting(test -> test.name()).containsExactly("TestX");
-      assertThat(worker.run(task(1)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
-      assertThat(worker.run(task(2)).orElseThrow().time()).isEqualTo(Duration.ofNanos(5));
+      assertThat(run(worker, 1).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
+      assertThat(run(worker, 2).orElseThrow().time()).isEqualTo(Duration.ofNanos(5));
     }
     assertThat(printed).containsExactly("hello");
   }
@@ -80,7 +84,7 @@ class WorkerTest {
   void takesCpuTimeFromTheWorkersOwnReportsEvenIfItDies() throws Exception {
     String reports = "say '{\"cpuMs\":7000}'; say '{\"cpuMs\":6990}'; ";
     try (Worker worker = worker(READY + "read task; " + reports + "exit 1")) {
-      assertThat(worker.run(task(1))).isEmpty();
+      assertThat(run(worker, 1)).isEmpty();
       assertThat(worker.cpuTime()).isEqualTo(Duration.ofSeconds(7));
     }
   }
@@ -91,7 +95,7 @@ class WorkerTest {
         new WorkerMessage.Finished(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5))
             .toJson();
     try (Worker worker = worker(READY + "read task; echo '" + forged + "'; exit 0")) {
-      assertThat(worker.run(task(1))).isEmpty();
+      assertThat(run(worker, 1)).isEmpty();
       assertThat(worker.causeOfDeath().reason()).contains("exit status 0");
     }
     assertThat(printed).containsExactly(forged);
@@ -100,7 +104,7 @@ class WorkerTest {
   @Test
   void rejectsResultForAnotherTask() throws Exception {
     try (Worker worker = worker(READY + passed(7) + passed(2))) {
-      TaskResult result = worker.run(task(1)).orElseThrow();
+      TaskResult result = run(worker, 1).orElseThrow();
       assertThat(result.kind()).isEqualTo(TaskResult.Kind.WORKER_EXITED);
       assertThat(result.requireFailure().kind()).isEqualTo(Failure.Kind.PANIC);
       assertThat(worker.hasEnded()).isTrue();
@@ -110,15 +114,15 @@ class WorkerTest {
   @Test
   void rejectsResultSentInAdvance() throws Exception {
     try (Worker worker = worker(READY + passed(1) + sendResult(1) + "read task; sleep 100")) {
-      assertThat(worker.run(task(1)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
-      assertThat(worker.run(task(2)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.WORKER_EXITED);
+      assertThat(run(worker, 1).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
+      assertThat(run(worker, 2).orElseThrow().kind()).isEqualTo(TaskResult.Kind.WORKER_EXITED);
     }
   }
 
   @Test
   void reportsExitStatusAndLastOutput() throws Exception {
     try (Worker worker = worker(READY + "read task; echo '# a crash' >&2; exit 7")) {
-      assertThat(worker.run(task(1))).isEqualTo(Optional.empty());
+      assertThat(run(worker, 1)).isEqualTo(Optional.empty());
       assertThat(worker.causeOfDeath().lines())
           .singleElement()
           .asString()
@@ -131,7 +135,7 @@ class WorkerTest {
   @Tag("long")
   void killsUnresponsiveProcess() throws Exception {
     try (Worker worker = worker(READY + "read task; exec sleep 1000")) {
-      assertThat(worker.run(task(1))).isEmpty();
+      assertThat(run(worker, 1)).isEmpty();
       assertThat(worker.hasTimedOut()).isTrue();
       assertThat(worker.causeOfDeath().reason()).contains(" 2 s");
     }
@@ -141,9 +145,9 @@ class WorkerTest {
   @Test
   void idleWorkerDoesNotTimeOut() throws Exception {
     try (Worker worker = worker(READY + passed(1) + passed(2))) {
-      assertThat(worker.run(task(1))).isPresent();
+      assertThat(run(worker, 1)).isPresent();
       Thread.sleep(Duration.ofSeconds(3));
-      assertThat(worker.run(task(2))).isPresent();
+      assertThat(run(worker, 2)).isPresent();
     }
   }
 
@@ -172,7 +176,7 @@ class WorkerTest {
   void waitsWhileKeepAlivesArrive() throws Exception {
     String alive = "for i in 1 2 3 4 5; do sleep 1; say '{}'; done; ";
     try (Worker worker = worker(READY + alive + passed(1))) {
-      assertThat(worker.run(task(1)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
+      assertThat(run(worker, 1).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
     }
   }
 
@@ -180,7 +184,7 @@ class WorkerTest {
   void survivesEndlessLine() throws Exception {
     try (Worker worker =
         worker(READY + "read task; head -c 50000000 /dev/zero | tr '\\0' x; exit 1")) {
-      assertThat(worker.run(task(1))).isEmpty();
+      assertThat(run(worker, 1)).isEmpty();
       assertThat(worker.causeOfDeath().lines())
           .allSatisfy(line -> assertThat(line).hasSizeLessThan(500));
     }
@@ -191,14 +195,14 @@ class WorkerTest {
     String flood = "read task; yes 123456789 | head -n 300000; ";
     String next = "read task; echo hello; ";
     try (Worker worker = worker(READY + flood + sendResult(1) + next + sendResult(2))) {
-      assertThat(worker.run(task(1))).isPresent();
+      assertThat(run(worker, 1)).isPresent();
       assertThat(printed)
           .hasSizeBetween(100_000, 110_000)
           .last()
           .asString()
           .startsWith("note: ")
           .contains("1 MB");
-      assertThat(worker.run(task(2))).isPresent();
+      assertThat(run(worker, 2)).isPresent();
       assertThat(printed).endsWith("hello");
     }
   }
@@ -211,5 +215,9 @@ class WorkerTest {
     assertThatThrownBy(() -> worker(SAY + "say '{\"refusal\":\"no\"}'"))
         .isInstanceOf(Worker.RefusedException.class)
         .hasMessage("no");
+  }
+
+  private Optional<TaskResult> run(Worker worker, int number) {
+    return worker.run(task(number), Duration.ofDays(1), List.of(listener));
   }
 }

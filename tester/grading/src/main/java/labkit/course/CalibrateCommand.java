@@ -50,7 +50,9 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     GradingSettings settings =
         options.createSettings(project(), course, machine()).withResults(results);
     Map<String, Double> floors =
-        Calibration.measure(settings, options.chooseParallelRuns(settings.plan())).orElse(null);
+        Calibration.measure(
+                settings, options.chooseParallelRuns(settings.plan(), settings.machine()))
+            .orElse(null);
     if (floors == null) {
       return GraderCommand.EXIT_INCOMPLETE;
     }

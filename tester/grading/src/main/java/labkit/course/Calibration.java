@@ -14,14 +14,13 @@ import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.engine.MemoryBudget;
 import labkit.files.FileTree;
+import labkit.grader.GradingMachine;
 import labkit.grader.GradingSettings;
-import labkit.grader.Machine;
-import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SeedKey;
 import labkit.grader.grades.DefaultPlan;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
@@ -29,6 +28,7 @@ import labkit.grader.grades.TestResult;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Isolation;
 import labkit.simulator.rewriting.RewrittenClassCache;
 
 /**
@@ -45,7 +45,8 @@ final class Calibration {
    * Returns the plan with floors for its custom tests; the kit's own come with theirs. The skeleton
    * is the instructor's code, so this needs no sandbox and no key.
    */
-  static Plan ofCustomTests(Plan plan, TestList testList, ProjectLayout project, Machine machine)
+  static Plan ofCustomTests(
+      Plan plan, TestList testList, ProjectLayout project, GradingMachine machine)
       throws IOException, InterruptedException {
     if (plan.tests().noneMatch(test -> DefaultPlan.isCustom(test.name(), testList))) {
       return plan;
@@ -54,8 +55,8 @@ final class Calibration {
     Plan custom = plan.keepingTests(test -> DefaultPlan.isCustom(test, testList)).forStudents();
     int jobs =
         Math.min(
-            MemoryBudget.of(plan.limits()).maxParallelRuns(),
-            Runtime.getRuntime().availableProcessors());
+            MemoryBudget.reservingHeaps(machine.memoryMb(), plan.limits().heapMb()).maxThreads(),
+            machine.cores());
     RewrittenClassCache.ensureCached(); // or every worker would rewrite the same classes
     Path folder =
         Files.createTempDirectory(Files.createDirectories(project.graderTarget()), SKELETON);

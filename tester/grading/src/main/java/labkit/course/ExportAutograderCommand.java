@@ -11,16 +11,16 @@ import labkit.command.HandoutGrader;
 import labkit.course.reports.AutograderPackager;
 import labkit.course.reports.PrairieLearnQuestion;
 import labkit.course.reports.Visibility;
+import labkit.engine.MemoryBudget;
 import labkit.grader.Assignment;
-import labkit.grader.MemoryBudget;
 import labkit.grader.RunCosts;
 import labkit.grader.compilation.KitClasses;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
+import labkit.sandbox.Isolation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -139,7 +139,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
   }
 
   private void warnOfHostLimits(Plan plan, TestList testList, int seconds) {
-    int heapMb = new MemoryBudget(host.defaultMemoryMb, plan.limits()).effectiveLimits().heapMb();
+    int heapMb = MemoryBudget.reservingHeaps(host.defaultMemoryMb, plan.limits().heapMb()).heapMb();
     if (heapMb < plan.limits().heapMb()) {
       System.err.printf(
           "warning: with this host's default of %d MB, a submission that runs out of memory gets no grade unless the plan's \"heapMb\" is at most %d%n",

@@ -12,15 +12,15 @@ import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.reports.Exports;
 import labkit.course.reports.Visibility;
+import labkit.engine.InconclusiveException;
 import labkit.events.Plurals;
 import labkit.grader.Assignment;
-import labkit.grader.Machine;
+import labkit.grader.GradingMachine;
 import labkit.grader.ResultsFolder;
 import labkit.grader.Signals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.TestList;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.MachineException;
+import labkit.sandbox.MachineException;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -102,9 +102,9 @@ public final class GraderCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   private final ProjectLayout project;
-  private final Machine machine;
+  private final GradingMachine machine;
 
-  private GraderCommand(ProjectLayout project, Machine machine) {
+  private GraderCommand(ProjectLayout project, GradingMachine machine) {
     this.project = project;
     this.machine = machine;
   }
@@ -120,7 +120,7 @@ public final class GraderCommand {
       return parent.project;
     }
 
-    final Machine machine() {
+    final GradingMachine machine() {
       return parent.machine;
     }
   }
@@ -137,10 +137,10 @@ public final class GraderCommand {
   }
 
   static int run(String... arguments) {
-    return run(Machine.LOCAL, arguments);
+    return run(GradingMachine.LOCAL, arguments);
   }
 
-  static int run(Machine machine, String... arguments) {
+  static int run(GradingMachine machine, String... arguments) {
     CommandLine line =
         new CommandLine(new GraderCommand(ProjectLayout.CURRENT, machine))
             .registerConverter(Path.class, MakeVariables::resolvePath)

@@ -13,6 +13,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import labkit.engine.Pool;
+import labkit.engine.Pool.Job;
+import labkit.engine.Runner;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradingSettings;
 import labkit.grader.RowAccess;
@@ -20,10 +23,7 @@ import labkit.grader.RunOrder;
 import labkit.grader.Signals;
 import labkit.grader.SubmissionAudit;
 import labkit.grader.SubmissionGrader;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.TimeLimit;
-import labkit.grader.WorkQueue;
-import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.submissions.Submission;
@@ -47,7 +47,7 @@ final class Grading {
   private final Optional<TimeLimit> limit;
   private final Optional<RunOrder> order;
   private final GradingProgress progress;
-  private final WorkQueue queue;
+  private final Pool pool;
   private final GradingSummary summary = new GradingSummary();
 
   /** Prepared submissions whose runs have not all finished. */
@@ -67,12 +67,12 @@ final class Grading {
 
   private Grading(
       GradingSettings settings, int threads, Optional<TimeLimit> limit, GradingProgress progress) {
-    this.settings = settings;
+    this.settings = settings.within(limit);
     order = limit.map(_ -> RunOrder::mostInformativeFirst);
     this.limit = limit;
     this.threads = threads;
     this.progress = progress;
-    queue = new WorkQueue(() -> settings.newRunner().within(limit), this::abort);
+    pool = settings.newPool(this::abort);
   }
 
   /**
@@ -94,14 +94,14 @@ final class Grading {
       limit.ifPresent(grading::enforce);
       DuplicateSubmissions duplicates = new DuplicateSubmissions(settings, submissions);
       boolean completed =
-          Signals.runInterruptibly(grading.queue::stop, () -> grading.gradeAll(duplicates));
+          Signals.runInterruptibly(grading.pool::stop, () -> grading.gradeAll(duplicates));
       return completed ? Optional.of(grading.summary) : Optional.empty();
     }
   }
 
   private void gradeAll(DuplicateSubmissions duplicates) throws InterruptedException, IOException {
     grade(duplicates.originals());
-    if (!queue.isStopped() && !duplicates.copies().isEmpty()) {
+    if (!pool.isStopped() && !duplicates.copies().isEmpty()) {
       duplicates.shareRuns(); // identical submissions reuse the original's runs
       progress.startPhase("duplicate submissions", duplicates.copies().size());
       grade(duplicates.copies());
@@ -123,10 +123,10 @@ final class Grading {
     List<Job> jobs = submissions.stream().map(it -> preparationJob(it, threadsEach)).toList();
     try {
       while (!jobs.isEmpty()) {
-        queue.run(jobs, threads);
+        pool.run(jobs, threads);
         jobs = deferredJobs();
       }
-      if (!unaudited.isEmpty() && !queue.isStopped()) {
+      if (!unaudited.isEmpty() && !pool.isStopped()) {
         runAudits();
       }
     } finally {
@@ -143,12 +143,12 @@ final class Grading {
   }
 
   private void abort(Exception e) {
-    if (!queue.isStopped()) {
+    if (!pool.isStopped()) {
       String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       boolean isFileError = e instanceof IOException;
       fatalError.compareAndSet(null, (isFileError ? "cannot read or write a file: " : "") + text);
     }
-    queue.stop();
+    pool.stop();
   }
 
   // ---- Runs
@@ -161,7 +161,7 @@ final class Grading {
             runner);
   }
 
-  private void prepare(SubmissionGrader grader, SubmissionRunner runner) throws IOException {
+  private void prepare(SubmissionGrader grader, Runner runner) throws IOException {
     RowAccess row = grader.row();
     if (!row.tryClaim()) {
       deferred.add(grader); // waiting here could deadlock, since we hold other rows
@@ -178,7 +178,7 @@ final class Grading {
       }
       row.tryClaim(); // for the runs
       unfinished.add(grader);
-      queue.add(grader.runs(), _ -> finish(grader)); // finishes once all of its runs are done
+      pool.add(grader.runs(), _ -> finish(grader)); // finishes once all of its runs are done
     } finally {
       row.release();
     }
@@ -187,13 +187,13 @@ final class Grading {
   /** Waits until the first deferred row is free, and returns a job for each. */
   private List<Job> deferredJobs() throws IOException {
     SubmissionGrader first = deferred.peek();
-    if (first == null || !first.row().awaitClaim(queue)) {
+    if (first == null || !first.row().awaitClaim(pool)) {
       return List.of();
     }
     first.row().release();
     List<Job> jobs = deferred.stream().<Job>map(it -> runner -> prepare(it, runner)).toList();
     deferred.clear();
-    return queue.isStopped() ? List.of() : jobs;
+    return pool.isStopped() ? List.of() : jobs;
   }
 
   /** Checks all rows, because one with slow failures may get no thread for hours. */
@@ -257,10 +257,10 @@ final class Grading {
     Map<SubmissionAudit, RowAccess> rows = new LinkedHashMap<>(unaudited);
     new AuditRounds(
             List.copyOf(rows.keySet()),
-            (audit, job) -> requireNonNull(rows.get(audit)).onCompiledCode(job, queue),
+            (audit, job) -> requireNonNull(rows.get(audit)).onCompiledCode(job, pool),
             audit -> finishAudit(audit, requireNonNull(rows.get(audit))))
-        .run(queue, threads, List.of());
-    if (!queue.isStopped()) {
+        .run(pool, threads, List.of());
+    if (!pool.isStopped()) {
       for (RowAccess row : unaudited.values()) {
         reportSuperseded(row);
       }
@@ -291,6 +291,6 @@ final class Grading {
 
   private void runOutOfTime() {
     isOutOfTime = true;
-    queue.stop();
+    pool.stop();
   }
 }

@@ -20,13 +20,13 @@ import labkit.TestName;
 import labkit.course.reports.FeedbackView;
 import labkit.course.reports.MissingParts;
 import labkit.course.results.ClassResults;
+import labkit.engine.Pool;
+import labkit.engine.Pool.Job;
+import labkit.engine.Runner;
 import labkit.grader.GradingSettings;
 import labkit.grader.RowAccess;
 import labkit.grader.Signals;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.TimeLimit;
-import labkit.grader.WorkQueue;
-import labkit.grader.WorkQueue.Job;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.NoteGroup;
@@ -99,7 +99,7 @@ final class PublicSeedSearch {
       GradingProgress progress,
       SubmissionResult result,
       RowAccess row) {
-    this.settings = settings;
+    this.settings = settings.within(limits.time());
     this.row = row;
     lastSeed = limits.lastSeed();
     budget = new SearchBudget(limits.budgetMs(result.cost()));
@@ -118,9 +118,7 @@ final class PublicSeedSearch {
     Set<String> ids = byId.keySet();
     try (GradingProgress progress =
         new GradingProgress("submissions searched for public seeds", ids.size(), 0)) {
-      WorkQueue queue =
-          new WorkQueue(
-              () -> settings.newRunner().within(limits.time()), e -> reportAborted(e, progress));
+      Pool pool = settings.newPool(e -> reportAborted(e, progress));
       List<Job> jobs = new ArrayList<>();
       try {
         ClassResults all = ClassResults.read(settings.resultsFolder().path());
@@ -132,14 +130,14 @@ final class PublicSeedSearch {
             RowAccess row = new RowAccess(settings, submission);
             new PublicSeedSearch(settings, limits, progress, result, row)
                 .createJobs(missingParts, withheld)
-                .forEach(job -> jobs.add(row.onCompiledCode(job, queue)));
+                .forEach(job -> jobs.add(row.onCompiledCode(job, pool)));
           }
         }
       } catch (IOException e) {
         reportAborted(e, progress);
       }
-      limits.time().ifPresent(time -> time.atEnd(queue::stop));
-      Signals.runInterruptibly(queue::stop, () -> queue.run(jobs, threads));
+      limits.time().ifPresent(time -> time.atEnd(pool::stop));
+      Signals.runInterruptibly(pool::stop, () -> pool.run(jobs, threads));
     }
     duplicates.shareReplays();
   }
@@ -219,7 +217,7 @@ final class PublicSeedSearch {
   }
 
   /** Only for one bug, because tracing a run takes seconds. */
-  private synchronized void addSuspects(MissingParts missingParts, SubmissionRunner runner)
+  private synchronized void addSuspects(MissingParts missingParts, Runner runner)
       throws IOException {
     ReplaysFile found = new ReplaysFile(result.submissionHash(), replays).withoutRevealed();
     Replay first = FeedbackView.firstReplay(result, found, missingParts).orElse(null);
@@ -262,7 +260,7 @@ final class PublicSeedSearch {
    * or the test's share of the budget is spent. Returns a replay per group, with an empty command
    * if no seed reproduced it.
    */
-  private List<Replay> searchSeeds(TestResult test, SubmissionRunner runner) {
+  private List<Replay> searchSeeds(TestResult test, Runner runner) {
     Lab lab = settings.lab(test.name());
     String classPath = settings.kit().classPath(folder, raftFor(lab));
     GradingIdentity identity = settings.scorer().gradingIdentity(result.submissionHash());
@@ -302,7 +300,7 @@ final class PublicSeedSearch {
         seed++) {
       // The run is not stored, so the key's Raft is a placeholder. The class path selects the Raft.
       RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);
-      StoredRun run = runner.run(classPath, identity, lab, key, seed);
+      StoredRun run = settings.request(classPath, identity, key, seed).runOn(runner);
       share.charge(run.cpuMs());
       progress.countRun();
       for (String seen : groupingKeys(run)) {

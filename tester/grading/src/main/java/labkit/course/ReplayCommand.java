@@ -14,13 +14,13 @@ import labkit.TestName;
 import labkit.UsageException;
 import labkit.command.ShellWord;
 import labkit.course.HiddenSeedReplays.GradedRun;
+import labkit.engine.Runner;
 import labkit.execution.Failure;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SandboxedTimeline;
 import labkit.grader.SeedKey;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.AuditFile.Finding;
@@ -177,8 +177,8 @@ final class ReplayCommand extends GraderCommand.Subcommand {
     if (classPaths.isEmpty()) {
       throw notCompiled();
     }
-    try (SubmissionRunner runner = settings.newRunner()) {
-      Finding finding = runner.auditor().audit(lab, test, classPaths, seedNumber);
+    try (Runner runner = settings.newRunner()) {
+      Finding finding = settings.auditor(runner).audit(lab, test, classPaths, seedNumber);
       return finding.hasPassed()
           ? List.of(test + " passed in separate processes")
           : List.of(test + " failed in separate processes:", finding.failure());
@@ -194,9 +194,8 @@ final class ReplayCommand extends GraderCommand.Subcommand {
     Path page = project().timelines().resolve(name).toAbsolutePath().normalize();
     AtomicBoolean hasPage = new AtomicBoolean();
     TaskResult result =
-        new SandboxedTimeline(settings.plan(), settings.kit(), folder, run.raft())
+        new SandboxedTimeline(settings, folder, run.raft())
             .write(
-                settings.lab(test),
                 test,
                 run.seed(),
                 "make " + storedCodeVariables(folder, run).strip(),

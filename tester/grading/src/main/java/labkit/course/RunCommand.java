@@ -122,7 +122,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     if (!imported.unfinished().isEmpty()) {
       writeReports(settings); // in case this process is killed
     }
-    int jobs = options.chooseParallelRuns(settings.plan());
+    int jobs = options.chooseParallelRuns(settings.plan(), settings.machine());
 
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs, limit);
     try {

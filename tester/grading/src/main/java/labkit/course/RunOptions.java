@@ -4,25 +4,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.engine.Machine;
+import labkit.engine.MemoryBudget;
 import labkit.grader.Assignment;
 import labkit.grader.Assignments;
+import labkit.grader.GradingMachine;
 import labkit.grader.GradingSettings;
-import labkit.grader.Machine;
-import labkit.grader.MemoryBudget;
 import labkit.grader.SeedKey;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.DefaultPlan;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
-import labkit.grader.sandbox.InheritedLimits;
-import labkit.grader.sandbox.ProcessLimits;
-import labkit.grader.sandbox.Sandbox;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.ProcessLimits;
+import labkit.sandbox.Sandbox;
 import labkit.simulator.rewriting.RewrittenClassCache;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -38,7 +39,7 @@ final class RunOptions {
       paramLabel = "N",
       description =
           "The number of parallel runs; default: as many as the CPUs and memory allow (make: J).")
-  private int jobs = Runtime.getRuntime().availableProcessors();
+  private @Nullable Integer wantedJobs;
 
   @Option(
       names = "--isolation",
@@ -61,12 +62,13 @@ final class RunOptions {
    * The number of parallel runs. Tells the user if the machine's (or container's) CPUs or memory
    * force fewer runs or a smaller heap than requested.
    */
-  int chooseParallelRuns(Plan plan) {
-    MemoryBudget memory = MemoryBudget.of(plan.limits());
-    int heapMb = memory.effectiveLimits().heapMb();
-    int processors = Runtime.getRuntime().availableProcessors();
-    int permitted = InheritedLimits.CURRENT.maxParallelRuns();
-    int maxJobs = Math.min(Math.min(memory.maxParallelRuns(), permitted), processors);
+  int chooseParallelRuns(Plan plan, Machine machine) {
+    MemoryBudget memory = MemoryBudget.reservingHeaps(machine.memoryMb(), plan.limits().heapMb());
+    int heapMb = memory.heapMb();
+    int processors = machine.cores();
+    int jobs = Objects.requireNonNullElse(wantedJobs, processors);
+    int permitted = machine.limits().maxParallelRuns();
+    int maxJobs = Math.min(Math.min(memory.maxThreads(), permitted), processors);
     if (heapMb < plan.limits().heapMb()) {
       System.err.println(
           "limiting each run's heap to %d MB instead of %d MB, because this machine has only %d MB of memory"
@@ -90,7 +92,7 @@ final class RunOptions {
    * Reads the plan, the key and the kit's classes. Throws, with nothing changed, if the results
    * folder belongs to another assignment, version or key. For a machine that runs no submission.
    */
-  GradingSettings readSettings(ProjectLayout project, Assignment chosen, Machine machine)
+  GradingSettings readSettings(ProjectLayout project, Assignment chosen, GradingMachine machine)
       throws IOException {
     TestList testList = TestList.read(project);
     Plan plan = readOrCreatePlan(chosen, testList);
@@ -103,13 +105,13 @@ final class RunOptions {
   }
 
   /** Like {@link #readSettings}, but also fails early if the sandbox does not work. */
-  GradingSettings createSettings(ProjectLayout project, Assignment chosen, Machine machine)
+  GradingSettings createSettings(ProjectLayout project, Assignment chosen, GradingMachine machine)
       throws IOException {
-    if (jobs < 1) {
-      throw new UsageException("--jobs must be at least 1, not " + jobs);
+    if (wantedJobs != null && wantedJobs < 1) {
+      throw new UsageException("--jobs must be at least 1, not " + wantedJobs);
     }
     GradingSettings settings = readSettings(project, chosen, machine);
-    int heapMb = MemoryBudget.of(settings.plan().limits()).effectiveLimits().heapMb();
+    int heapMb = settings.rules().memory().heapMb();
     machine.limits().requireRoomFor(ProcessLimits.forWorker(heapMb));
     // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
     RewrittenClassCache.ensureCached();

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.engine.Runner;
 import labkit.events.Report.Role;
 import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.Plan.RaftImplementation;
@@ -29,7 +29,7 @@ import labkit.verdict.TaskResult;
 record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImplementation raft) {
 
   /** The seed must be public, because the lines show values from its run. */
-  Replay complete(Replay replay, int seed, SubmissionRunner runner) throws IOException {
+  Replay complete(Replay replay, int seed, Runner runner) throws IOException {
     String test = replay.test();
     Path folder = settings.resultsFolder().submissionFolder(result.id());
     Path classes = KitClasses.classesFolder(folder, raft);
@@ -39,12 +39,13 @@ record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImpl
       new StoredCode(folder)
           .writeOrigins(settings.kit().project(), raft, Files.createDirectories(origins));
       Optional<TaskResult> rerun =
-          runner.replay(
-              origins + File.pathSeparator + settings.kit().classPath(folder, raft),
-              settings.scorer().gradingIdentity(result.submissionHash()),
-              settings.lab(test),
-              new RunKey(test, raft, seed),
-              seed);
+          settings
+              .request(
+                  origins + File.pathSeparator + settings.kit().classPath(folder, raft),
+                  settings.scorer().gradingIdentity(result.submissionHash()),
+                  new RunKey(test, raft, seed),
+                  seed)
+              .replay(runner);
       if (rerun.isEmpty()) {
         settings
             .resultsFolder()

@@ -3,9 +3,11 @@ package labkit.grader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import labkit.engine.InconclusiveException;
+import labkit.engine.Machine;
+import labkit.engine.MachineWatch;
 import labkit.grader.grades.AuditFile.Finding;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import labkit.grader.grades.InvalidatesStoredRunsIfChanged;
 import org.apache.commons.io.function.IOFunction;
 
 /**

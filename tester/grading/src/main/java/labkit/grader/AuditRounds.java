@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
-import labkit.grader.WorkQueue.Job;
+import labkit.engine.Pool;
+import labkit.engine.Pool.Job;
 import org.apache.commons.lang3.function.FailableConsumer;
 
 /**
@@ -36,12 +37,12 @@ public final class AuditRounds {
   }
 
   /**
-   * Returns once every audit has finished or the queue has been stopped.
+   * Returns once every audit has finished or the pool has been stopped.
    *
    * @param meanwhile jobs that use the time for which the first attempts leave cores idle
    */
-  public void run(WorkQueue queue, int threads, List<Job> meanwhile) throws InterruptedException {
-    queue.run(
+  public void run(Pool pool, int threads, List<Job> meanwhile) throws InterruptedException {
+    pool.run(
         unfinished.stream().map(audit -> guard.apply(audit, audit::chooseTests)).toList(), threads);
     List<Job> firstTries = new ArrayList<>(meanwhile);
     for (SubmissionAudit audit : unfinished) {
@@ -49,9 +50,9 @@ public final class AuditRounds {
           .pendingTests()
           .forEach(test -> firstTries.add(guard.apply(audit, firstTry(audit, test))));
     }
-    queue.run(firstTries, AUDITS_PER_CORE * threads);
+    pool.run(firstTries, AUDITS_PER_CORE * threads);
     List<Job> retries = unfinished.stream().map(audit -> guard.apply(audit, retry(audit))).toList();
-    queue.run(retries, Math.max(1, threads / CORES_PER_RETRY));
+    pool.run(retries, Math.max(1, threads / CORES_PER_RETRY));
   }
 
   private Job firstTry(SubmissionAudit audit, String test) {

@@ -13,15 +13,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.grader.InitializerOrders.Program;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.PlannedTest;
-import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
@@ -66,7 +63,7 @@ final class BatchScheduler {
   }
 
   /** A thread's turn at a batch, which ends if the batch's rank changes. */
-  record Turn(SeedBatch batch, int rank, Jit jit, Jit laterJit) {}
+  record Turn(SeedBatch batch, int rank, Jit jit) {}
 
   // ---- What is left to run
 
@@ -89,13 +86,6 @@ final class BatchScheduler {
     double seconds =
         wanted(waiting).mapToDouble(it -> RunCosts.seconds(it.test(), labOf(it))).sum();
     dividesWork = RunCosts.isWorthDividing(seconds, expectedThreads);
-  }
-
-  /** For the programs that the waiting batches will load. */
-  InitializerOrders newInitializerOrders(Function<RaftImplementation, String> classPaths) {
-    return new InitializerOrders(
-        wanted(waiting).map(it -> new Program(classPaths.apply(it.raft()), testClass(it))).toList(),
-        expectedThreads);
   }
 
   /** Hands out no more batches, and ends each turn after its current run. */
@@ -207,12 +197,7 @@ final class BatchScheduler {
 
   Turn beginTurn(SeedBatch batch) {
     int rank = rank(batch);
-    Jit jit = jitFor(batch);
-    return new Turn(
-        batch,
-        rank,
-        rank < 0 || isForExplorers(batch) ? Jit.QUICK : jit,
-        dividesWork ? Jit.QUICK : jit);
+    return new Turn(batch, rank, rank < 0 || isForExplorers(batch) ? Jit.QUICK : jitFor(batch));
   }
 
   boolean isOver(Turn turn) {

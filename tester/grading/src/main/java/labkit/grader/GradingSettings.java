@@ -2,15 +2,21 @@ package labkit.grader;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import labkit.KitVersion;
 import labkit.Lab;
+import labkit.engine.Pool;
+import labkit.engine.Runner;
 import labkit.grader.compilation.KitClasses;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Scorer;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
+import labkit.sandbox.Isolation;
 
 /**
  * The settings shared by all submissions in a grading run.
@@ -23,12 +29,35 @@ public record GradingSettings(
     TestList testList,
     KitClasses kit,
     SeedKey seedKey,
-    Isolation isolation,
+    RunRules rules,
     ResultsFolder resultsFolder,
-    Machine machine) {
+    GradingMachine machine) {
 
   public GradingSettings {
     kit = kit.adaptedBy(plan.adaptations());
+  }
+
+  /** For a class. */
+  public GradingSettings(
+      Plan plan,
+      TestList testList,
+      KitClasses kit,
+      SeedKey seedKey,
+      Isolation isolation,
+      ResultsFolder resultsFolder,
+      GradingMachine machine) {
+    this(
+        plan,
+        testList,
+        kit,
+        seedKey,
+        RunRules.forClass(plan.limits(), machine, isolation),
+        resultsFolder,
+        machine);
+  }
+
+  public Isolation isolation() {
+    return rules.isolation();
   }
 
   public Scorer scorer() {
@@ -45,23 +74,38 @@ public record GradingSettings(
   }
 
   public GradingSettings withResults(ResultsFolder other) {
-    return new GradingSettings(plan, testList, kit, seedKey, isolation, other, machine);
+    return new GradingSettings(plan, testList, kit, seedKey, rules, other, machine);
   }
 
   /** The settings with the seeds that one submission gets. */
   GradingSettings forSubmission(String submissionHash) {
     SeedKey key = seedKey.forSubmission(submissionHash);
-    return new GradingSettings(plan, testList, kit, key, isolation, resultsFolder, machine);
+    return new GradingSettings(plan, testList, kit, key, rules, resultsFolder, machine);
   }
 
-  public SubmissionRunner newRunner() {
-    return newRunner(kit.referenceClassPath()).controlledBy(kit.referenceClassPath());
+  public GradingSettings within(Optional<TimeLimit> limit) {
+    RunRules limited = limit.map(rules::within).orElse(rules);
+    return new GradingSettings(plan, testList, kit, seedKey, limited, resultsFolder, machine);
   }
 
-  public SubmissionRunner newRunner(String referenceClassPath) {
-    return new SubmissionRunner(
-            machine, MemoryBudget.of(plan.limits()), isolation, referenceClassPath)
-        .dependingOn(kit.snapshot());
+  public Pool newPool(Consumer<Exception> onError) {
+    return new Pool(rules.memory(), this::newRunner, onError);
+  }
+
+  /** It throws instead of returning any run during which the kit's files have changed. */
+  public Runner newRunner() {
+    Runner runner =
+        new Runner(machine, rules.memory(), isolation())
+            .guardedBy(kit.snapshot()::requireUnchanged);
+    return kit.hasReference() ? runner.controlledBy(kit.referenceClassPath()) : runner;
+  }
+
+  public GradedRequest request(String classPath, GradingIdentity identity, RunKey key, long seed) {
+    return rules.request(classPath, identity, lab(key.test()), key, seed);
+  }
+
+  public Auditor auditor(Runner runner) {
+    return new Auditor(machine, runner, kit.referenceClassPath());
   }
 
   public Lab lab(String test) {

@@ -18,7 +18,6 @@ import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
@@ -32,6 +31,7 @@ import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestVersion;
+import labkit.sandbox.Isolation;
 import org.jspecify.annotations.Nullable;
 
 /**

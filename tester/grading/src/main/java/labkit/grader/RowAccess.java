@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import labkit.KitJar;
 import labkit.Lab;
-import labkit.grader.WorkQueue.Job;
+import labkit.engine.Pool;
+import labkit.engine.Pool.Job;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
@@ -119,17 +120,17 @@ public final class RowAccess {
     }
   }
 
-  /** Waits for the row, and claims it. False if the queue has been stopped first. */
-  public boolean awaitClaim(WorkQueue queue) throws IOException {
+  /** Waits for the row, and claims it. False if the pool has been stopped first. */
+  public boolean awaitClaim(Pool pool) throws IOException {
     return ProcessLock.await(
-        () -> tryClaim() ? Optional.of(true) : Optional.of(false).filter(_ -> queue.isStopped()),
+        () -> tryClaim() ? Optional.of(true) : Optional.of(false).filter(_ -> pool.isStopped()),
         "waiting for another command to finish grading " + id());
   }
 
   /** A job that runs the compiled code, and is skipped if that is no longer this upload's. */
-  public Job onCompiledCode(Job job, WorkQueue queue) {
+  public Job onCompiledCode(Job job, Pool pool) {
     return runner -> {
-      if (awaitClaim(queue)) {
+      if (awaitClaim(pool)) {
         try {
           if (isCurrent() && new SubmissionBuild(settings, submission).isCompiled()) {
             job.run(runner);

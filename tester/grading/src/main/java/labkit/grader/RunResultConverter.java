@@ -2,9 +2,10 @@ package labkit.grader;
 
 import java.time.Duration;
 import labkit.TestName;
+import labkit.engine.Outcome.Ending;
 import labkit.events.ViolationKind;
 import labkit.execution.Failure;
-import labkit.grader.grades.Isolation;
+import labkit.grader.grades.InvalidatesStoredRunsIfChanged;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.RunNote;
 import labkit.grader.grades.StoredRun;
@@ -12,7 +13,7 @@ import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StoredViolation;
-import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
+import labkit.sandbox.Isolation;
 import labkit.verdict.TaskResult;
 
 /**
@@ -24,6 +25,13 @@ public record RunResultConverter(
     GradingIdentity identity, Isolation isolation, RunKey key, long seed) {
 
   private static final int MAX_TEXT_LENGTH = 400;
+
+  public StoredRun convert(labkit.engine.Outcome outcome) {
+    StoredRun run = convert(outcome.result(), outcome.cpu());
+    return outcome.ending() == Ending.NOT_DETERMINISTIC
+        ? run.asNondeterministic(run.reason())
+        : run;
+  }
 
   public StoredRun convert(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
@@ -44,11 +52,6 @@ public record RunResultConverter(
     return TestName.of(key.test()).isScenario()
         ? storedRun(result, Outcome.SKIPPED, StoredRun.DOES_NOT_APPLY, reason, cpu)
         : storedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
-  }
-
-  /** For a worker that died or was killed before it could report. */
-  StoredRun convertDeadWorker(Failure failure, Duration cpu) {
-    return failed(TaskResult.workerExited(0, failure), Outcome.CRASHED, cpu);
   }
 
   private StoredRun failed(TaskResult result, Outcome outcome, Duration cpu) {

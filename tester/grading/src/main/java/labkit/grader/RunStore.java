@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.util.Optional;
+import labkit.engine.Runner;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
@@ -18,5 +19,5 @@ public interface RunStore {
    * Makes a run that {@link #read} lacked, and keeps it. Empty if it has made only a part of the
    * run, without a failure, and is to be asked again when the {@link RunOrder} says so.
    */
-  Optional<StoredRun> runAndAdd(RunRequest request, SubmissionRunner runner) throws IOException;
+  Optional<StoredRun> runAndAdd(GradedRequest request, Runner runner) throws IOException;
 }

@@ -15,9 +15,9 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import labkit.TextFile;
+import labkit.grader.grades.InvalidatesStoredRunsIfChanged;
 import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.ShortHash;
-import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import labkit.engine.InconclusiveException;
+import labkit.engine.Runner;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditFile.Finding;
@@ -17,7 +19,6 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.sandbox.InconclusiveException;
 import labkit.solution.SharedStatics;
 import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.lang3.function.FailableConsumer;
@@ -71,7 +72,7 @@ public final class SubmissionAudit {
   /**
    * Rules out tests until all pending ones are likely to pass, since real-time failures are slow.
    */
-  void chooseTests(SubmissionRunner runner) throws IOException {
+  void chooseTests(Runner runner) throws IOException {
     try {
       for (Optional<String> test = nextUnproven(); test.isPresent(); test = nextUnproven()) {
         runControl(runner, test.get());
@@ -88,7 +89,7 @@ public final class SubmissionAudit {
   }
 
   /** Audits a test once, without recording anything. */
-  public boolean passes(SubmissionRunner runner, String test) throws IOException {
+  public boolean passes(Runner runner, String test) throws IOException {
     return attempt(runner, test, classPaths(test)).apply(1).hasPassed();
   }
 
@@ -102,7 +103,7 @@ public final class SubmissionAudit {
   }
 
   /** Audits the remaining tests, with retries, unless the machine prevents a verdict. */
-  void complete(SubmissionRunner runner) throws IOException {
+  void complete(Runner runner) throws IOException {
     try {
       for (List<String> pending = pendingTests(); !pending.isEmpty(); pending = pendingTests()) {
         String test = pending.getFirst();
@@ -129,13 +130,12 @@ public final class SubmissionAudit {
   }
 
   private IOFunction<Integer, Finding> attempt(
-      SubmissionRunner runner, String test, List<String> classPaths) {
-    return number -> runner.auditor().audit(settings.lab(test), test, classPaths, number);
+      Runner runner, String test, List<String> classPaths) {
+    return number -> settings.auditor(runner).audit(settings.lab(test), test, classPaths, number);
   }
 
   /** The reference must pass in simulation, or a bug in it would excuse every submission. */
-  private Optional<IOFunction<Integer, Finding>> machineControl(
-      SubmissionRunner runner, String audited) {
+  private Optional<IOFunction<Integer, Finding>> machineControl(Runner runner, String audited) {
     if (!settings.kit().hasReference()) {
       return Optional.empty();
     }
@@ -149,7 +149,7 @@ public final class SubmissionAudit {
     return Optional.empty();
   }
 
-  private int maxFailures(SubmissionRunner runner, String test) throws IOException {
+  private int maxFailures(Runner runner, String test) throws IOException {
     RaftImplementation raft = settings.plan().rafts(settings.lab(test)).getLast();
     Path classes = KitClasses.classesFolder(folder(), raft);
     boolean isLikelySharing =
@@ -174,7 +174,7 @@ public final class SubmissionAudit {
     return result;
   }
 
-  private void runControl(SubmissionRunner runner, String test) throws IOException {
+  private void runControl(Runner runner, String test) throws IOException {
     for (RaftImplementation raft : settings.plan().rafts(settings.lab(test))) {
       if (passesInSimulation(runner, test, raft, CONTROL_PASSES, CONTROL_SEEDS)) {
         passedControls.add(test);
@@ -185,7 +185,7 @@ public final class SubmissionAudit {
   }
 
   private boolean passesInSimulation(
-      SubmissionRunner runner, String test, RaftImplementation raft, int passes, int seeds) {
+      Runner runner, String test, RaftImplementation raft, int passes, int seeds) {
 
     int passed = 0;
     int failed = 0;
@@ -200,10 +200,10 @@ public final class SubmissionAudit {
     return passed == passes;
   }
 
-  private boolean passesInSimulation(SubmissionRunner runner, String classPath, RunKey key) {
+  private boolean passesInSimulation(Runner runner, String classPath, RunKey key) {
     GradingIdentity identity = settings.scorer().gradingIdentity(intake.submissionHash());
     long seed = settings.seedKey().seed(settings.plan().name(), key.test(), key.seedNumber());
-    return runner.run(classPath, identity, settings.lab(key.test()), key, seed).hasPassed();
+    return settings.request(classPath, identity, key, seed).runOn(runner).hasPassed();
   }
 
   private List<String> classPaths(String test) {

@@ -10,8 +10,8 @@ import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Sandbox;
 
 /** Compiles and verifies a submission in its folder of the results, and knows when it need not. */
 public record SubmissionBuild(GradingSettings settings, Submission submission) {

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import labkit.engine.InconclusiveException;
+import labkit.engine.Runner;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JournalWriter;
@@ -17,9 +19,8 @@ import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Sandbox;
 import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public final class SubmissionGrader {
       GradingSettings settings,
       Submission submission,
       Optional<RunOrder> order,
-      IOConsumer<SubmissionRunner> onRunFinished,
+      IOConsumer<Runner> onRunFinished,
       int expectedThreads)
       throws IOException {
     this.settings = settings.forSubmission(submission.hash());
@@ -73,10 +74,9 @@ public final class SubmissionGrader {
     }
 
     @Override
-    public Optional<StoredRun> runAndAdd(RunRequest request, SubmissionRunner runner)
-        throws IOException {
+    public Optional<StoredRun> runAndAdd(GradedRequest request, Runner runner) throws IOException {
       try {
-        StoredRun run = runner.run(request);
+        StoredRun run = request.runOn(runner);
         Objects.requireNonNull(journalWriter).add(run);
         return Optional.of(run);
       } catch (InconclusiveException e) {
@@ -129,7 +129,7 @@ public final class SubmissionGrader {
     }
     if (compile(sandbox).isRunnable()) {
       journalWriter = JournalWriter.create(folder);
-      runs.allowSwitchingLabs();
+
       // Its replays are now stale.
       row.runIfCurrent(() -> Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)));
     } else {

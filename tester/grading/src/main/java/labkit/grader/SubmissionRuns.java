@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import labkit.engine.InitializerOrders;
+import labkit.engine.Pool;
+import labkit.engine.Pool.Job;
+import labkit.engine.RunSource;
+import labkit.engine.Runner;
 import labkit.grader.BatchScheduler.Turn;
-import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
@@ -23,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * Makes the runs that a submission still lacks, and adds them to a {@link RunStore}. Several
  * threads may claim its jobs and run them at once.
  */
-public final class SubmissionRuns implements WorkQueue.JobSource {
+public final class SubmissionRuns implements RunSource {
 
   private final GradingSettings settings;
   private final String id;
-  private final IOConsumer<SubmissionRunner> onRunFinished;
-  private volatile InitializerOrders initializerOrders = new InitializerOrders(List.of(), 1);
+  private final IOConsumer<Runner> onRunFinished;
+  private final InitializerOrders initializerOrders = new InitializerOrders();
   private volatile @Nullable RunStore store;
 
   // Guarded by this.
@@ -40,7 +44,7 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
       GradingSettings settings,
       String id,
       Optional<RunOrder> order,
-      IOConsumer<SubmissionRunner> onRunFinished,
+      IOConsumer<Runner> onRunFinished,
       int expectedThreads) {
     this.settings = settings;
     this.id = id;
@@ -57,11 +61,6 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
   /** Gives each thread its own labs, if that saves time. */
   public synchronized void divideWork() {
     scheduler.divideWorkIfWorthwhile();
-  }
-
-  /** Lets a worker go on to another lab's tests. Call this once the code has been compiled. */
-  synchronized void allowSwitchingLabs() {
-    initializerOrders = scheduler.newInitializerOrders(this::classPath);
   }
 
   /** Drops the runs that have not begun. */
@@ -117,19 +116,20 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
    * Runs a batch until it is done, until its rank changes, or until slow failures make it yield to
    * other submissions.
    */
-  private void runBatch(SeedBatch batch, SubmissionRunner runner) throws IOException {
+  private void runBatch(SeedBatch batch, Runner runner) throws IOException {
     Turn turn;
     OptionalInt seedNumber;
     synchronized (this) {
       turn = scheduler.beginTurn(batch);
       seedNumber = scheduler.claimSeedNumber(batch);
     }
-    runner.tune(turn.jit(), turn.laterJit(), initializerOrders);
-    Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
+    runner.compileWith(turn.jit());
+    runner.share(initializerOrders);
+    Duration yieldAtFailedTime = failedRunTime().plus(Pool.SLOW_FAILURE_THRESHOLD);
     while (seedNumber.isPresent()) {
       try {
         runSeed(batch, seedNumber.getAsInt(), runner);
-      } catch (WorkerTeam.RetiredException e) {
+      } catch (Pool.RetiredException e) {
         leaveToOtherThreads(batch, seedNumber.getAsInt());
         throw e;
       }
@@ -146,11 +146,10 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
     scheduler.leaveBatch(batch);
   }
 
-  private void runSeed(SeedBatch batch, int seedNumber, SubmissionRunner runner)
-      throws IOException {
+  private void runSeed(SeedBatch batch, int seedNumber, Runner runner) throws IOException {
     RunKey key = new RunKey(batch.test().name(), batch.raft(), seedNumber);
     Duration start = settings.machine().now();
-    Optional<StoredRun> run = store().runAndAdd(request(key, runner), runner);
+    Optional<StoredRun> run = store().runAndAdd(request(key), runner);
     synchronized (this) {
       if (run.filter(StoredRun::hasFailed).isPresent()) {
         failedRunNanos += settings.machine().now().minus(start).toNanos();
@@ -166,9 +165,8 @@ public final class SubmissionRuns implements WorkQueue.JobSource {
   }
 
   /** The request for a run, with which a caller can also repeat it. */
-  public RunRequest request(RunKey key, SubmissionRunner runner) {
-    return runner.request(
-        classPath(key.raft()), store().identityOf(key), settings.lab(key.test()), key, seed(key));
+  public GradedRequest request(RunKey key) {
+    return settings.request(classPath(key.raft()), store().identityOf(key), key, seed(key));
   }
 
   private long seed(RunKey key) {

@@ -3,6 +3,8 @@ package labkit.grader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import labkit.engine.Machine;
+import labkit.engine.MachineWatch;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.RunLimits;
 import org.apache.commons.lang3.ObjectUtils;

@@ -3,10 +3,10 @@
  * grades a class. It never loads a submission's classes.
  *
  * <p>Start with {@link labkit.grader.SubmissionRuns}, which puts its runs on a {@link
- * labkit.grader.WorkQueue} and keeps them in a {@link labkit.grader.RunStore}. {@link
- * labkit.grader.SubmissionRunner} runs each test in a sandboxed worker, and {@link
- * labkit.grader.Auditor} later checks that the servers share no memory. Both get their processes
- * from a {@link labkit.grader.Machine}.
+ * labkit.engine.Pool} and keeps them in a {@link labkit.grader.RunStore}. {@link
+ * labkit.engine.Runner} runs each test in a sandboxed worker, and {@link labkit.grader.Auditor}
+ * later checks that the servers share no memory. Both get their processes from a {@link
+ * labkit.engine.Machine}.
  */
 @NullMarked
 package labkit.grader;

@@ -18,6 +18,7 @@ import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
 import labkit.TextFile;
+import labkit.engine.WorkerJvm;
 import labkit.files.FileTree;
 import labkit.files.SourceText;
 import labkit.grader.grades.Plan;
@@ -26,7 +27,6 @@ import labkit.solution.KitFiles;
 import labkit.solution.PrivateTests;
 import labkit.solution.SolutionCommand;
 import labkit.solution.SolutionRejectedException;
-import labkit.workers.WorkerCommand;
 
 /** Writes the files of a handout for the chosen labs into a new folder. */
 final class HandoutWriter {
@@ -123,7 +123,7 @@ final class HandoutWriter {
     Map<String, String> replacements = new HashMap<>(texts.placeholders());
     replacements.put("@libraries", libraries.dependencies());
     replacements.put(
-        "@portable-options", String.join(" ", WorkerCommand.simulationOptionsWithoutCaches()));
+        "@portable-options", String.join(" ", WorkerJvm.simulationOptionsWithoutCaches()));
     for (Path file : templateFiles()) {
       fillPlaceholders(file, replacements);
     }

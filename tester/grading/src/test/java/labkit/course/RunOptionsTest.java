@@ -3,13 +3,13 @@ package labkit.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import labkit.grader.MemoryBudget;
-import labkit.grader.grades.Isolation;
+import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
+import labkit.sandbox.Isolation;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -18,7 +18,8 @@ class RunOptionsTest {
   /** Otherwise the operating system would kill workers, and correct code would get no grade. */
   @Test
   void runsOneAtATimeIfTheMemoryHoldsOnlyOneHeap() {
-    int halfOfMemoryMb = (int) (MemoryBudget.of(RunLimits.DEFAULT).totalMb() / 2);
+    ScriptedMachine machine = new ScriptedMachine();
+    int halfOfMemoryMb = (int) (machine.memoryMb() / 2);
     Plan plan =
         new Plan(
             "large heaps",
@@ -30,6 +31,6 @@ class RunOptionsTest {
             List.of());
     RunOptions options = CommandLine.populateCommand(new RunOptions(), "--jobs=2");
 
-    assertThat(options.chooseParallelRuns(plan)).isEqualTo(1);
+    assertThat(options.chooseParallelRuns(plan, machine)).isEqualTo(1);
   }
 }

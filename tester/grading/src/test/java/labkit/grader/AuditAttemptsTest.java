@@ -7,9 +7,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import labkit.engine.InconclusiveException;
+import labkit.engine.Machine;
 import labkit.grader.grades.AuditFile.Finding;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.InheritedLimits;
+import labkit.sandbox.InheritedLimits;
 import org.junit.jupiter.api.Test;
 
 /** An audit accuses a submission only on a machine that works. */

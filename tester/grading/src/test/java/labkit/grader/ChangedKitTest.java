@@ -10,9 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.ProjectLayout;
+import labkit.engine.Pool;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.KitSnapshot;
-import labkit.grader.sandbox.MachineException;
+import labkit.sandbox.MachineException;
 import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,8 @@ class ChangedKitTest extends ScriptedRunnerTestBase {
 
   @BeforeEach
   void buildKit() throws IOException {
-    runner.dependingOn(KitSnapshot.EMPTY.with(List.of(Files.writeString(jar(), "old"))));
+    runner.guardedBy(
+        KitSnapshot.EMPTY.with(List.of(Files.writeString(jar(), "old")))::requireUnchanged);
   }
 
   @Test
@@ -53,13 +55,13 @@ class ChangedKitTest extends ScriptedRunnerTestBase {
   @Test
   void aJobsErrorIsReplacedByItsCause() throws InterruptedException {
     List<Exception> errors = new ArrayList<>();
-    WorkQueue.Job job =
+    Pool.Job job =
         _ -> {
           Files.delete(jar());
           throw new NoSuchFileException("Raft.class");
         };
 
-    new WorkQueue(() -> runner, errors::add).run(List.of(job), 1);
+    new Pool(rules.memory(), () -> runner, errors::add).run(List.of(job), 1);
 
     assertThat(errors).singleElement().asString().contains(CAUSE);
   }

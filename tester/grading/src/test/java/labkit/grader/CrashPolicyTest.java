@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import labkit.engine.InconclusiveException;
 import labkit.execution.Failure;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
-import labkit.grader.sandbox.InconclusiveException;
 import org.junit.jupiter.api.Test;
 
 /** A lost worker counts against a submission only if the machine cannot be the cause. */
@@ -63,7 +63,6 @@ class CrashPolicyTest extends ScriptedRunnerTestBase {
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(run.reason()).contains("exit status 7");
     assertThat(submissionsRun()).containsExactly("ada", "ada", REFERENCE);
-    assertThat(runner.mayDependOnMachine(run)).isFalse();
     assertThat(machine.runningWorkers()).isZero();
   }
 
@@ -82,11 +81,11 @@ class CrashPolicyTest extends ScriptedRunnerTestBase {
   }
 
   @Test
-  void withoutAReferenceACrashCountsButMayBeTheMachines() throws Exception {
+  void withoutAReferenceACrashCountsIfItRecurs() throws Exception {
     runner = newRunner(16_384);
     machine.replyInTurn(CRASH);
 
-    assertThat(runner.mayDependOnMachine(run())).isTrue();
+    assertThat(run().outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(submissionsRun()).containsExactly("ada", "ada");
   }
 
@@ -110,7 +109,7 @@ class CrashPolicyTest extends ScriptedRunnerTestBase {
     runner = newRunner(SMALL_MACHINE_MB);
     machine.replyInTurn(OUT_OF_MEMORY);
 
-    assertNoVerdict("128 of the plan's 256 MB");
+    assertNoVerdict("128 of the usual 256 MB");
   }
 
   @Test

@@ -15,21 +15,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.engine.Program;
 import labkit.grader.compilation.KitClasses;
-import labkit.grader.grades.Isolation;
-import labkit.grader.grades.Plan.RunLimits;
-import labkit.grader.sandbox.InheritedLimits;
-import labkit.grader.sandbox.Sandbox;
-import labkit.grader.sandbox.Sandboxes;
+import labkit.sandbox.InheritedLimits;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
+import labkit.sandbox.Sandboxes;
 import labkit.verdict.Task;
-import labkit.verdict.WorkerSetup.RaceDetection;
+import labkit.workers.Jit;
 import org.apache.commons.lang3.function.FailableSupplier;
 
 /**
  * A machine that starts no process. Its workers do what a script says, and its clock moves only
  * while they do. Unless a test says otherwise, everything compiles and every run passes.
  */
-public final class ScriptedMachine implements Machine {
+public final class ScriptedMachine implements GradingMachine {
 
   /** The name that {@link Run#submission} has for the reference solution. */
   public static final String REFERENCE = "reference";
@@ -56,6 +56,8 @@ public final class ScriptedMachine implements Machine {
   private volatile Predicate<String> canStart = _ -> true;
   private volatile FailableSupplier<Sandbox, IOException> tools = Sandboxes::acceptingEverything;
   private volatile double shareOfCore = 1;
+  private volatile int cores = 2;
+  private volatile long memoryMb = 16_384;
 
   /** The script runs on the grader's threads. */
   public void replyWith(Function<Run, Reply> newScript) {
@@ -77,6 +79,11 @@ public final class ScriptedMachine implements Machine {
     tools = newTools;
   }
 
+  public void resize(int newCores, long newMemoryMb) {
+    cores = newCores;
+    memoryMb = newMemoryMb;
+  }
+
   public void overload() {
     shareOfCore = 0.01;
   }
@@ -96,18 +103,12 @@ public final class ScriptedMachine implements Machine {
   }
 
   @Override
-  public Process startWorker(
-      Sandbox sandbox,
-      String classPath,
-      RunLimits limits,
-      RaceDetection races,
-      List<String> options) {
-    return start(classPath, /* isAudit= */ false);
+  public Process startWorker(Sandbox sandbox, Program program, Jit jit) {
+    return start(program.classPath(), /* isAudit= */ false);
   }
 
   @Override
-  public Process startAudit(
-      Sandbox sandbox, String classPath, String kitClassPath, Path commandFile) {
+  public Process startAudit(Sandbox sandbox, Program tests, String classPath, Path commandFile) {
     return start(classPath, /* isAudit= */ true);
   }
 
@@ -148,6 +149,16 @@ public final class ScriptedMachine implements Machine {
   @Override
   public Sandbox openToolSandbox(Isolation isolation) throws IOException {
     return tools.get();
+  }
+
+  @Override
+  public int cores() {
+    return cores;
+  }
+
+  @Override
+  public long memoryMb() {
+    return memoryMb;
   }
 
   @Override

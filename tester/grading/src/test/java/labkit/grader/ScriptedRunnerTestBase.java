@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Set;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.engine.Runner;
 import labkit.grader.ScriptedMachine.Run;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.sandbox.Isolation;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base class for tests that run ada's submission on scripted workers. */
@@ -31,19 +32,15 @@ public abstract class ScriptedRunnerTestBase {
   private static final Lab LAB =
       new Lab(ProjectLayout.CURRENT, "dice", "dice", "dice.Test", Set.of("dice"), Set.of(), "");
 
-  static final InitializerOrders.Program PROGRAM =
-      new InitializerOrders.Program(ADA_CLASS_PATH, LAB.testClass());
-
   protected final ScriptedMachine machine = new ScriptedMachine();
 
-  protected SubmissionRunner runner = newRunner(16_384);
+  RunRules rules = RunRules.forClass(LIMITS, machine, Isolation.NONE);
+  protected Runner runner = new Runner(machine, rules.memory(), Isolation.NONE);
 
-  final SubmissionRunner newRunner(long totalMb) {
-    return newRunner(new MemoryBudget(totalMb, LIMITS));
-  }
-
-  final SubmissionRunner newRunner(MemoryBudget memory) {
-    return new SubmissionRunner(machine, memory, Isolation.NONE, REFERENCE_CLASS_PATH);
+  final Runner newRunner(long totalMb) {
+    machine.resize(machine.cores(), totalMb);
+    rules = RunRules.forClass(LIMITS, machine, Isolation.NONE);
+    return new Runner(machine, rules.memory(), Isolation.NONE);
   }
 
   @AfterEach
@@ -53,15 +50,23 @@ public abstract class ScriptedRunnerTestBase {
 
   /** Runs a seed that is not checked for determinism. */
   protected final StoredRun run() {
-    return run(checkedSeedNumber() + 1);
+    return request().runOn(runner);
+  }
+
+  protected final GradedRequest request() {
+    return request(checkedSeedNumber() + 1);
   }
 
   final StoredRun runChecked() {
-    return run(checkedSeedNumber());
+    return checkedRequest().runOn(runner);
   }
 
-  private StoredRun run(int seedNumber) {
-    return runner.run(ADA_CLASS_PATH, RunFixtures.IDENTITY, LAB, key(seedNumber), 123_456);
+  final GradedRequest checkedRequest() {
+    return request(checkedSeedNumber());
+  }
+
+  private GradedRequest request(int seedNumber) {
+    return rules.request(ADA_CLASS_PATH, RunFixtures.IDENTITY, LAB, key(seedNumber), 123_456);
   }
 
   /** Whose code each request so far was for. */
@@ -76,7 +81,7 @@ public abstract class ScriptedRunnerTestBase {
 
   private static int checkedSeedNumber() {
     int number = 1;
-    while (!SubmissionRunner.needsDeterminismCheck(key(number))) {
+    while (!RunRules.isSampled(key(number))) {
       number++;
     }
     return number;

@@ -9,13 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import labkit.engine.InconclusiveException;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.MachineException;
+import labkit.sandbox.MachineException;
 import org.junit.jupiter.api.Test;
 
 /** When a runner reuses, replaces and stops its workers. */
@@ -67,6 +66,7 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
 
   @Test
   void blamesASubmissionThatCannotStartIfTheReferenceCan() throws Exception {
+    runner.controlledBy(REFERENCE_CLASS_PATH);
     machine.startOnlyIf(REFERENCE::equals);
 
     StoredRun run = run();
@@ -78,6 +78,8 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
   @Test
   void blamesTheMachineIfNothingCanStart() {
     machine.startOnlyIf(_ -> false);
+    assertThatThrownBy(this::run).isInstanceOf(MachineException.class);
+    runner.controlledBy(REFERENCE_CLASS_PATH);
 
     assertThatThrownBy(this::run).isInstanceOf(MachineException.class);
   }
@@ -95,7 +97,7 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
 
   @Test
   void oneRunCannotUseUpATimeLimit() throws Exception {
-    runner.within(Optional.of(new TimeLimit(Duration.ofMinutes(10), machine)));
+    rules = rules.within(new TimeLimit(Duration.ofMinutes(10), machine));
     machine.replyInTurn(SPIN);
 
     assertThat(run().outcome()).isEqualTo(Outcome.CRASHED);
@@ -121,8 +123,8 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
   }
 
   @Test
-  void aResumedGradingFindsStateThatOutlivesARunEvenInItsFirstRun() throws Exception {
-    runner.resumingAnywhere();
+  void findsStateThatOutlivesARunEvenInItsFirstRun() throws Exception {
+
     machine.replyWith(run -> new Reply.Passes("run " + run.number()));
 
     assertThat(runChecked().kind()).isEqualTo(StoredRun.NOT_DETERMINISTIC);
@@ -139,6 +141,6 @@ class WorkerLifecycleTest extends ScriptedRunnerTestBase {
     assertThat(machine.runningWorkers()).isOne();
     assertThat(run().hasPassed()).isTrue();
     assertThat(machine.runningWorkers()).isOne();
-    assertThat(workersUsed()).as("the check gets a fresh one").containsExactly(1, 2, 3, 4, 4);
+    assertThat(workersUsed()).as("the check gets a fresh one").containsExactly(1, 2, 2, 3, 4, 4, 4);
   }
 }

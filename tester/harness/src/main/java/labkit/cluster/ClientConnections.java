@@ -1,6 +1,5 @@
 package labkit.cluster;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -111,7 +110,7 @@ public final class ClientConnections implements Servers {
   }
 
   /** Exempts the client from the deadlines, since the test may hold back its requests. */
-  @API(status = INTERNAL)
+  @API(status = MAINTAINED)
   public void markRelayed() {
     run.requirements().ifPresent(it -> it.onClientRelayed(client));
   }

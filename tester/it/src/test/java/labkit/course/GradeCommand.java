@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import labkit.grader.Machine;
-import labkit.grader.grades.Isolation;
-import labkit.grader.sandbox.Sandbox;
+import labkit.grader.GradingMachine;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
 import labkit.workers.Jvm;
 import labkit.workers.Jvm.Cache;
 import org.apache.commons.lang3.function.FailableSupplier;
@@ -38,8 +38,8 @@ public final class GradeCommand {
   private GradeCommand() {}
 
   /** Has real workers, but saves several JVMs per submission by compiling in this one. */
-  public static Machine compilingInProcess(FailableSupplier<Sandbox, IOException> tools) {
-    return new Machine() {
+  public static GradingMachine compilingInProcess(FailableSupplier<Sandbox, IOException> tools) {
+    return new GradingMachine() {
       @Override
       public Sandbox openToolSandbox(Isolation isolation) throws IOException {
         return tools.get();
@@ -89,10 +89,10 @@ public final class GradeCommand {
 
   /** The calling test must hold the resource locks for stdout and stderr. */
   public static Output runInProcess(String... arguments) throws Exception {
-    return runInProcess(Machine.LOCAL, arguments);
+    return runInProcess(GradingMachine.LOCAL, arguments);
   }
 
-  public static Output runInProcess(Machine machine, String... arguments) throws Exception {
+  public static Output runInProcess(GradingMachine machine, String... arguments) throws Exception {
     return onBuiltKit(() -> captureOutput(() -> GraderCommand.run(machine, arguments)));
   }
 

@@ -16,7 +16,7 @@ import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.sandbox.Sandbox;
+import labkit.sandbox.Sandbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
-import labkit.grader.Machine;
+import labkit.grader.GradingMachine;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
@@ -42,7 +42,7 @@ abstract class GradingTestBase {
   /** The number of grader threads. Each starts JVMs of its own, so most tests use one. */
   int jobs = 1;
 
-  Machine machine = Machine.LOCAL;
+  GradingMachine machine = GradingMachine.LOCAL;
 
   @BeforeEach
   void createFolders() throws IOException {

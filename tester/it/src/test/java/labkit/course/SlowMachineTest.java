@@ -9,7 +9,7 @@ import labkit.grader.Reply;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.sandbox.Sandboxes;
+import labkit.sandbox.Sandboxes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -198,7 +198,6 @@ class BatchSchedulerTest {
     order = Optional.of(_ -> Map.of(ELECTION, -1));
     Turn firstLook = firstTurn(scheduler(500, ELECTION));
     assertThat(firstLook.jit()).isEqualTo(Jit.QUICK);
-    assertThat(firstLook.laterJit()).isNotEqualTo(Jit.QUICK);
   }
 
   @Test

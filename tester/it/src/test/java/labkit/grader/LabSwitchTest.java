@@ -9,21 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.grader.InitializerOrders.Program;
-import labkit.grader.grades.Isolation;
+import labkit.engine.Machine;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Program;
+import labkit.engine.Runner;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.sandbox.Sandbox;
 import labkit.runner.BuiltKit;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
 import labkit.verdict.WorkerSetup;
-import labkit.verdict.WorkerSetup.RaceDetection;
 import labkit.workers.Jit;
 import labkit.workers.Worker;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,10 +68,11 @@ class LabSwitchTest {
 
   private static final RunLimits LIMITS = new RunLimits(20, 256, 50);
 
+  private static final RunRules RULES = RunRules.forClass(LIMITS, Machine.LOCAL, Isolation.NONE);
   private static final RunKey CHECKED =
       IntStream.iterate(1, number -> number + 1)
           .mapToObj(number -> new RunKey("test", RaftImplementation.OWN, number))
-          .filter(SubmissionRunner::needsDeterminismCheck)
+          .filter(RunRules::isSampled)
           .findFirst()
           .orElseThrow();
 
@@ -91,24 +93,22 @@ class LabSwitchTest {
   @Test
   void keepsTheWorkerAndRunsInitializersInAFreshJvmsOrder() throws Exception {
     assertThat(freshBlueFirst.reason()).containsPattern("\\d+ \\d+");
-    try (SubmissionRunner runner = runner()) {
+    try (Runner runner = runner()) {
       run(runner, "RedFirst");
       List<Long> before = workers();
 
       assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-      // The second JVM supplied the order, and stays on for the determinism checks.
-      List<Long> both = workers();
-      assertThat(both).hasSize(2).containsAll(before);
+      assertThat(workers()).as("the JVM that supplied the order has gone").isEqualTo(before);
 
       run(runner, "RedFirst");
       assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
-      assertThat(workers()).as("once the order is known").hasSameElementsAs(both);
+      assertThat(workers()).as("with the check's").hasSize(2).containsAll(before);
     }
   }
 
   @Test
   void theSameTwoJvmsRunAndCheckAllLabs() throws Exception {
-    try (SubmissionRunner runner = runnerExpecting("BlueFirst", "OnlyRed")) {
+    try (Runner runner = runner()) {
       assertThat(run(runner, "RedFirst", CHECKED).reason()).doesNotContain("not deterministic");
       List<Long> before = workers();
 
@@ -119,15 +119,8 @@ class LabSwitchTest {
   }
 
   @Test
-  void anUpcomingLabsFailedInitializerDoesNotAffectTheCurrentLab() throws Exception {
-    try (SubmissionRunner runner = runnerExpecting("FailsToInitialize")) {
-      assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
-    }
-  }
-
-  @Test
   void replacesAWorkerThatInitializedAClassLate() throws Exception {
-    try (SubmissionRunner runner = runner()) {
+    try (Runner runner = runner()) {
       run(runner, "InitializesLate");
       assertThatTheNextLabGetsANewWorker(runner);
     }
@@ -135,7 +128,7 @@ class LabSwitchTest {
 
   @Test
   void replacesAWorkerAfterAFailedInitializerAndReportsThatAsAFreshJvmDoes() throws Exception {
-    try (SubmissionRunner runner = runner()) {
+    try (Runner runner = runner()) {
       StoredRun fresh = run(runner, "FailsToInitialize");
       assertThat(fresh.reason()).contains("Broken");
       assertThatTheNextLabGetsANewWorker(runner);
@@ -144,30 +137,25 @@ class LabSwitchTest {
     }
   }
 
-  private static void assertThatTheNextLabGetsANewWorker(SubmissionRunner runner) throws Exception {
+  private static void assertThatTheNextLabGetsANewWorker(Runner runner) throws Exception {
     List<Long> before = workers();
 
     assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-    assertThat(workers()).hasSize(2).doesNotContainAnyElementsOf(before);
+    assertThat(workers()).hasSize(1).doesNotContainAnyElementsOf(before);
   }
 
   @Test
   void refusesTheOrderOfDifferentClasses() throws Exception {
+    Program program = RULES.program(classPath, "dice.RedFirst");
+    WorkerSetup sameLab = program.setup();
     try (Sandbox sandbox = Sandbox.open(Isolation.NONE);
-        SandboxedWorker started =
-            SandboxedWorker.connect(
-                sandbox,
-                SandboxedWorker.boot(
-                    sandbox, classPath, LIMITS, RaceDetection.OFF, Jit.QUICK.options()),
-                SandboxedWorker.setup(
-                    "dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS, RaceDetection.OFF),
-                LIMITS,
-                Worker.Listener.NONE)) {
-      Worker worker = started.worker();
+        Worker worker =
+            new Worker(
+                Machine.LOCAL.startWorker(sandbox, program, Jit.QUICK),
+                sameLab,
+                Worker.Listener.NONE,
+                LIMITS.maxSilence())) {
       List<String> order = new ArrayList<>(worker.initializerOrder());
-      WorkerSetup sameLab =
-          SandboxedWorker.setup(
-              "dice.RedFirst", LIMITS, WorkerSetup.Tracing.FOR_VERDICTS, RaceDetection.OFF);
       assertThat(worker.trySwitchTo(sameLab, order)).isTrue();
 
       assertThat(order.remove("dice.Blue")).isTrue();
@@ -180,33 +168,25 @@ class LabSwitchTest {
     assertThat(actual.hash()).isEqualTo(expected.hash());
   }
 
-  private static SubmissionRunner runner() {
-    return new SubmissionRunner(
-        Machine.LOCAL, new MemoryBudget(16_384, LIMITS), Isolation.NONE, classPath);
-  }
-
-  private static SubmissionRunner runnerExpecting(String... labs) {
-    SubmissionRunner runner = runner();
-    List<Program> programs =
-        Stream.of(labs).map(lab -> new Program(classPath, "dice." + lab)).toList();
-    runner.tune(Jit.QUICK, Jit.QUICK, new InitializerOrders(programs, 1));
-    return runner;
+  private static Runner runner() {
+    return new Runner(
+        Machine.LOCAL, MemoryBudget.reservingHeaps(16_384, LIMITS.heapMb()), Isolation.NONE);
   }
 
   private static StoredRun runInFreshJvm(String lab) throws Exception {
-    try (SubmissionRunner runner = runner()) {
+    try (Runner runner = runner()) {
       return run(runner, lab);
     }
   }
 
-  private static StoredRun run(SubmissionRunner runner, String name) throws Exception {
+  private static StoredRun run(Runner runner, String name) throws Exception {
     return run(runner, name, new RunKey("test", RaftImplementation.OWN, 1));
   }
 
-  private static StoredRun run(SubmissionRunner runner, String name, RunKey key) throws Exception {
+  private static StoredRun run(Runner runner, String name, RunKey key) throws Exception {
     Lab lab =
         new Lab(ProjectLayout.CURRENT, name, name, "dice." + name, Set.of("dice"), Set.of(), "");
-    return runner.run(classPath, RunFixtures.IDENTITY, lab, key, 42);
+    return RULES.request(classPath, RunFixtures.IDENTITY, lab, key, 42).runOn(runner);
   }
 
   private static List<Long> workers() {

@@ -9,16 +9,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Pool;
+import labkit.engine.Runner;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Isolation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runs that a team's retired threads give up are made by the others. */
+/** The runs that a pool's retired threads give up are made by the others. */
 @Tag("long") // opening the kit may compile the labs' tests
-class RetiredThreadsTest implements WorkerTeam.Listener {
+class RetiredThreadsTest {
 
   private static final String PLAN =
       """
@@ -26,12 +30,6 @@ class RetiredThreadsTest implements WorkerTeam.Listener {
         {"name": "TestInitialElection3A", "points": 1, "seeds": 30},
         {"name": "TestReElection3A", "points": 1, "seeds": 30}]}]}
       """;
-
-  @Override
-  public void onShrunk() {}
-
-  @Override
-  public void onSlowRun(String test, List<String> note) {}
 
   @Test
   void everyRunPassesAlthoughTheSystemKillsWorkers(@TempDir Path folder) throws Exception {
@@ -49,16 +47,16 @@ class RetiredThreadsTest implements WorkerTeam.Listener {
             settings, ada, Optional.of(RunOrder::mostInformativeFirst), _ -> {}, 8);
     List<Exception> errors = new CopyOnWriteArrayList<>();
 
-    try (WorkerTeam team = new WorkerTeam(new MemoryBudget(8192, RunLimits.DEFAULT), 8, this)) {
-      WorkQueue queue = new WorkQueue(() -> settings.newRunner().joining(team), errors::add);
-      WorkQueue.Job prepare =
-          runner -> {
-            grader.prepare(runner.sandbox());
-            queue.add(grader.runs(), _ -> {});
-          };
-      queue.run(List.of(prepare), team.threads());
-      assertThat(team.threads()).isLessThan(8);
-    }
+    MemoryBudget memory = MemoryBudget.forOwnCode(8192, RunLimits.DEFAULT.heapMb());
+    Pool pool = new Pool(memory, () -> new Runner(machine, memory, Isolation.NONE), errors::add);
+    Pool.Job prepare =
+        runner -> {
+          grader.prepare(runner.sandbox());
+          pool.add(grader.runs(), _ -> {});
+        };
+    pool.run(List.of(prepare), 8);
+
+    assertThat(memory.maxThreads()).isLessThan(8);
 
     assertThat(errors).isEmpty();
     assertThat(grader.runs().progress().getFirst().tests())

@@ -26,7 +26,7 @@ public record SampleSettings(TestList testList, KitClasses kit) {
     return PlanFile.read(file, testList);
   }
 
-  public GradingSettings create(Plan plan, Path out, Machine machine) {
+  public GradingSettings create(Plan plan, Path out, GradingMachine machine) {
     return new GradingSettings(
         plan, testList, kit, SeedKey.PUBLIC, plan.isolation(), new ResultsFolder(out), machine);
   }

@@ -49,7 +49,7 @@ class ChildProcessTest {
             "fixtures/UnusualFailures.java",
             "labkit/grader/hostile/HostileArchives.java",
             "labkit/grader/hostile/HostileSources.java",
-            "labkit/grader/SubmissionRunnerTest.java");
+            "labkit/grader/RealWorkersTest.java");
   }
 
   private static boolean startsProcesses(Path file) {

@@ -3,11 +3,14 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
+import labkit.engine.Machine;
+import labkit.engine.Program;
 import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.events.Violation;
@@ -16,8 +19,10 @@ import labkit.execution.Failure;
 import labkit.execution.FailureText;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
+import labkit.sandbox.Sandbox;
 import labkit.verdict.EarlyFailure;
 import labkit.verdict.TaskResult;
+import labkit.workers.Jit;
 import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +75,8 @@ class PerRunReportTest {
 
   @Test
   void noSimulationIsOfferedForATestThatCannotBeSimulated() {
-    Launch launch = new Launch(ProjectLayout.CURRENT, "make", "", false, true, 0, List.of());
+    Launch launch =
+        new Launch(ProjectLayout.CURRENT, "make", "", false, true, 0, List.of(), Machine.LOCAL);
     Flags flags = Flags.parse(Map.of(), List.of("raft.RaftTest"), launch);
     progress = new PerRunReport(flags, new Console(out, "raft", Console.Format.TEXT));
     fail("TestFails3A", "the reason");
@@ -186,13 +192,20 @@ class PerRunReportTest {
 
   @Test
   void jsonEndsWithAFailureIfNoWorkerStarts() throws InterruptedException {
-    progress = progress("-json");
-    Flags flags = progress.flags;
-    List<String> command = List.of("sh", "-c", "echo no process");
+    Machine machine =
+        new Machine() {
+          @Override
+          public Process startWorker(Sandbox sandbox, Program program, Jit jit) throws IOException {
+            return ChildProcess.of(List.of("sh", "-c", "echo no process")).start();
+          }
+        };
+    Launch launch =
+        new Launch(ProjectLayout.CURRENT, "make", "", false, false, 0, List.of(), machine);
+    Flags flags = Flags.parse(Map.of(), List.of("-json", "raft.RaftTest"), launch);
+    progress = new PerRunReport(flags, new Console(out, "raft", Console.Format.JSON));
     List<TestMethod> tests = List.of(new TestMethod("raft", "TestA", null));
 
-    new WorkerPool(flags, command, progress)
-        .runAll(new Suite(flags.testClass, tests, tests, List.of()));
+    new OrderedRuns(progress).runAll(new Suite(flags.testClass, tests, tests, List.of()));
     progress.commandEnded();
 
     assertThat(printed()).containsPattern("panic: .*: no process");

@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import labkit.engine.WorkerJvm;
 import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
 import labkit.simulator.Simulation;
@@ -70,14 +71,14 @@ class SimulationArchiveTest {
 
   @BeforeAll
   static void probeWithoutAnArchive() throws Exception {
-    withoutArchive = probe(WorkerCommand.simulationOptionsWithoutCaches());
+    withoutArchive = probe(WorkerJvm.simulationOptionsWithoutCaches());
     assertThat(withoutArchive).contains("failure: null", "class java.lang.String");
   }
 
   @Test
   void theRecordedArchiveIsUsableAndChangesNoHash() throws Exception {
     assumeTrue(Cache.SIM.isUpToDate(), "needs make jvm-caches");
-    List<String> options = new ArrayList<>(WorkerCommand.simulationOptions());
+    List<String> options = new ArrayList<>(WorkerJvm.simulationOptions());
     options.add("-Xshare:on"); // fail rather than go on without it
 
     assertThat(options).contains("-XX:SharedArchiveFile=" + Cache.SIM.file());

@@ -12,10 +12,10 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileChecksum;
 import labkit.files.FileTree;
+import labkit.grader.grades.InvalidatesStoredRunsIfChanged;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
-import labkit.grader.sandbox.InvalidatesStoredRunsIfChanged;
 import labkit.packaging.Archive;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import labkit.KitJar;
 import labkit.files.FileTree;
-import labkit.grader.sandbox.MachineException;
+import labkit.sandbox.MachineException;
 
 /**
  * Notices if the kit is cleaned or rebuilt during grading. Workers load its files at any time, so a

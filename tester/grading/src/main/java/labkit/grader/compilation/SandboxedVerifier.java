@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.files.FileTree;
-import labkit.grader.sandbox.Sandbox;
-import labkit.grader.sandbox.SandboxedProgram;
-import labkit.grader.sandbox.SandboxedProgram.Result;
+import labkit.sandbox.Sandbox;
+import labkit.sandbox.SandboxedProgram;
+import labkit.sandbox.SandboxedProgram.Result;
 import labkit.solution.VerifierCommand;
 
 /**

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.Lab;
+import labkit.engine.InconclusiveException;
 import labkit.files.FileTree;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Sandbox;
 import labkit.solution.TaskInstrumenter;
 
 /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.grader.grades.Plan.RaftSetting;
+import labkit.sandbox.Isolation;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,6 +16,7 @@ import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.TestList.Part;
+import labkit.sandbox.Isolation;
 
 /**
  * Creates default grading plans. For the course's labs, a plan has MIT's original tests (course

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import labkit.Adaptations;
 import labkit.KitVersion;
 import labkit.Lab;
+import labkit.sandbox.Isolation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,9 +167,6 @@ public record Plan(
       @SerializedName("patienceSeconds") int timeoutSeconds, int heapMb, int runsPerWorker) {
 
     public static final RunLimits DEFAULT = new RunLimits(20, 1024, 500);
-
-    /** With a smaller heap, even the reference solution fails some tests. */
-    public static final int MIN_USEFUL_HEAP_MB = 128;
 
     private static final long MIN_SILENCE_SECONDS = 60;
     private static final long MAX_SILENCE_IN_TIMEOUTS = 3;

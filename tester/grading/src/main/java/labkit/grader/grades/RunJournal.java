@@ -22,6 +22,7 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.sandbox.Isolation;
 
 /**
  * A submission's completed runs, each one test with one seed. Each process that grades the

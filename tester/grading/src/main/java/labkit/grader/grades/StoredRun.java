@@ -7,6 +7,7 @@ import java.util.Locale;
 import labkit.TestName;
 import labkit.execution.Failure;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.sandbox.Isolation;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 

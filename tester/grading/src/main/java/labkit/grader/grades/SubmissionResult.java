@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import labkit.grader.grades.JsonFile.BrokenFileException;
+import labkit.sandbox.Isolation;
 import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import labkit.engine.MemoryBudget;
 import labkit.events.Plurals;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -49,10 +50,10 @@ public record UnreachablePoints(Plan plan, TestList testList) {
                 .formatted(id, Plurals.list(parts)));
       }
     }
-    if (plan.limits().heapMb() < Plan.RunLimits.MIN_USEFUL_HEAP_MB) {
+    if (plan.limits().heapMb() < MemoryBudget.MIN_USEFUL_HEAP_MB) {
       all.add(
           "even a correct solution can run out of memory if 'heapMb' is below "
-              + Plan.RunLimits.MIN_USEFUL_HEAP_MB);
+              + MemoryBudget.MIN_USEFUL_HEAP_MB);
     }
     return all.stream().map("under this plan, "::concat).toList();
   }

@@ -22,11 +22,11 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.TestList;
-import labkit.grader.sandbox.Sandbox;
 import labkit.grader.student.CodeFingerprints.Entry;
 import labkit.grader.student.CodeFingerprints.Fingerprint;
 import labkit.grader.student.RunCache.Place;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Sandbox;
 import labkit.solution.CompilerErrors;
 
 /** A student's code as one command compiles it, and the fingerprints of its parts. Thread-safe. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import labkit.UsageException;
 import labkit.command.HandoutGrader.Request;
 import labkit.command.WatchedFiles;
+import labkit.grader.GradingMachine;
 import labkit.grader.Signals;
 import labkit.runner.WatchScreen;
 import org.apache.commons.io.IOUtils;
@@ -35,7 +36,7 @@ final class GradingWatch {
       WatchedFiles files = WatchedFiles.start(HandoutCourse.inputsOf(request));
       screen.beginRound();
       try {
-        runRound(new SelfGrading(request, spare), files);
+        runRound(new SelfGrading(request, spare, GradingMachine.LOCAL), files);
       } catch (IOException | UncheckedIOException | UsageException e) {
         // Editors and Git remove a file or folder for a moment when they replace it.
         if (isFirst && e instanceof UsageException mistake) {

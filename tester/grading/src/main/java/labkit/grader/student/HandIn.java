@@ -29,12 +29,12 @@ import labkit.grader.compilation.SubmissionPreparation;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.TestList.Part;
-import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.packaging.Archive;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
 import labkit.solution.InputFiles;
 
 /**

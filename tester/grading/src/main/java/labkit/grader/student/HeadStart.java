@@ -3,9 +3,13 @@ package labkit.grader.student;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.TestName;
+import labkit.engine.InconclusiveException;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Pool.Job;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.StoredRun;
+import labkit.sandbox.MachineException;
 
 /**
  * Decides when the audit and the race check start beside the runs. They are a few long jobs, so
@@ -20,14 +24,36 @@ final class HeadStart {
   /** With fewer, the runs would starve the audit, and too few cores would be idle to matter. */
   private static final int MIN_CORES = 4;
 
+  /**
+   * An audit starts a small JVM for each server and clerk, so it needs the room of several threads.
+   */
+  private static final int THREADS_PER_AUDIT = 3;
+
   private final AtomicBoolean hasBegun = new AtomicBoolean();
 
   /** Returns true at most once. */
-  boolean tryBegin(int cores, List<PartProgress> selected) {
+  boolean tryBegin(int cores, MemoryBudget memory, List<PartProgress> selected) {
     return cores >= MIN_CORES
+        && threads(cores, memory) > 0
         && !selected.stream().allMatch(PartProgress::isFinished)
         && selected.stream().flatMap(it -> it.tests().stream()).allMatch(HeadStart::looksFine)
         && hasBegun.compareAndSet(false, true);
+  }
+
+  /** How many threads it may add. */
+  static int threads(int cores, MemoryBudget memory) {
+    return Math.min(cores / 2, memory.spareThreads() / THREADS_PER_AUDIT);
+  }
+
+  /** Makes a job ignore the machine's problems. If they last, they show when it is repeated. */
+  static Job harmless(Job job) {
+    return runner -> {
+      try {
+        job.run(runner);
+      } catch (MachineException | InconclusiveException _) {
+        // Nothing has been added to the cache.
+      }
+    };
   }
 
   private static boolean looksFine(TestProgress test) {

@@ -14,14 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.TestName;
 import labkit.grader.RunOrder;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
-import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun;
-import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.verdict.Search;
 
@@ -96,7 +93,6 @@ final class LikeliestFirst implements RunOrder {
     suspects.forEach(it -> firstSeeds.putIfAbsent(it.key().test(), it.key().seedNumber()));
     List<String> ofPassedParts = new ArrayList<>();
     for (LabPart part : parts) {
-      part.tests().forEach(it -> firstSeeds.putIfAbsent(it.name(), cheapestSeedOf(it)));
       List<String> tests = part.tests().stream().map(PlannedTest::name).toList();
       if (history.passedParts().contains(part.name())) {
         ofPassedParts.addAll(tests); // an edit is as likely to break a later part as an earlier one
@@ -106,12 +102,6 @@ final class LikeliestFirst implements RunOrder {
       }
     }
     addByYield(ofPassedParts);
-  }
-
-  /** A determinism check may have to start a JVM, so a first look avoids one. */
-  private static int cheapestSeedOf(PlannedTest test) {
-    RunKey first = new RunKey(test.name(), RaftImplementation.OWN, 1);
-    return test.seeds() > 1 && SubmissionRunner.needsDeterminismCheck(first) ? 2 : 1;
   }
 
   private void addByYield(List<String> tests) {

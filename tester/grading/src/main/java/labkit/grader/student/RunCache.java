@@ -12,9 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.engine.Outcome;
 import labkit.files.CacheFolder;
-import labkit.grader.SubmissionRunner;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
@@ -23,6 +22,7 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.sandbox.Isolation;
 import labkit.verdict.Search;
 import org.apache.commons.io.IOUtils;
 
@@ -135,17 +135,16 @@ final class RunCache implements AutoCloseable {
   }
 
   /** Adds the run that this runner has just made. */
-  void add(StoredRun run, SubmissionRunner runner, Search.Scope scope) throws IOException {
+  void add(StoredRun run, Outcome outcome, Search.Scope scope) throws IOException {
     if (!run.hasFailed()) {
       append(run);
       return;
     }
     FailureReport report =
-        runner
-            .lastResult()
-            .map(result -> FailureReport.of(run, result))
-            .orElseGet(() -> FailureReport.of(run));
-    if (runner.mayDependOnMachine(run)) {
+        outcome.ending() == Outcome.Ending.REPORTED
+            ? FailureReport.of(run, outcome.result())
+            : FailureReport.of(run);
+    if (outcome.isCrash()) { // a handout has no reference solution to rule out the machine
       remember(report.withTraces(Optional.empty(), ""));
     } else if (scope == Search.Scope.AROUND_SUSPECT) { // an earlier scenario may fail too
       remember(report);

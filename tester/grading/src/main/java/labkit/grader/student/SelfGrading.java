@@ -15,28 +15,27 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import labkit.UsageException;
 import labkit.command.HandoutGrader.Request;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Pool;
+import labkit.engine.Pool.Job;
+import labkit.engine.Runner;
 import labkit.events.Plurals;
 import labkit.events.Screen;
 import labkit.files.SourceText;
 import labkit.grader.AuditRounds;
+import labkit.grader.GradedRequest;
+import labkit.grader.GradingMachine;
 import labkit.grader.GradingSettings;
-import labkit.grader.Machine;
-import labkit.grader.MemoryBudget;
 import labkit.grader.ResultsFolder;
 import labkit.grader.RunCosts;
-import labkit.grader.RunRequest;
+import labkit.grader.RunRules;
 import labkit.grader.SeedKey;
 import labkit.grader.Signals;
 import labkit.grader.SubmissionAudit;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.SubmissionRuns;
-import labkit.grader.WorkQueue;
-import labkit.grader.WorkQueue.Job;
-import labkit.grader.WorkerTeam;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.Audits;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.Plan;
@@ -47,10 +46,10 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.sandbox.MachineException;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
+import labkit.sandbox.MachineException;
 import labkit.solution.InputFiles;
 import labkit.solution.SourceFingerprint;
 import labkit.verdict.Search;
@@ -80,7 +79,8 @@ final class SelfGrading {
   private final Path historyFile;
   private final GradingHistory history;
   private final LikeliestFirst order;
-  private final WorkerTeam team;
+  private final MemoryBudget memory;
+  private final int threads;
   private final WorkShare work;
   private final HeadStart headStart = new HeadStart();
   private final RunCache cache;
@@ -94,21 +94,25 @@ final class SelfGrading {
   private volatile Optional<String> whyNotAudited = Optional.empty();
 
   /**
-   * Separate, because stopping a queue is final, and race detection and the audit follow the runs.
+   * Separate, because stopping a pool is final, and race detection and the audit follow the runs.
    */
-  private final WorkQueue runQueue;
+  private final Pool runPool;
 
-  private final WorkQueue auditQueue;
+  private final Pool auditPool;
 
   private volatile boolean isCanceled;
 
   /** Reads the student's files. Later edits do not affect this object's results. */
-  SelfGrading(Request request, SpareWorker spare) throws IOException {
-    this(request, spare, UnaryOperator.identity(), request.project().graderTarget());
+  SelfGrading(Request request, SpareWorker spare, GradingMachine machine) throws IOException {
+    this(request, spare, machine, UnaryOperator.identity(), request.project().graderTarget());
   }
 
   private SelfGrading(
-      Request request, SpareWorker spare, UnaryOperator<HandoutCourse> narrow, Path home)
+      Request request,
+      SpareWorker spare,
+      GradingMachine machine,
+      UnaryOperator<HandoutCourse> narrow,
+      Path home)
       throws IOException {
     this.request = request;
     this.spare = spare;
@@ -130,9 +134,9 @@ final class SelfGrading {
             course.testList(),
             folder.kit(),
             SeedKey.PUBLIC,
-            Isolation.NONE,
+            RunRules.forStudent(plan, machine),
             results,
-            Machine.LOCAL);
+            machine);
     List<LabPart> parts =
         plan.parts().stream().filter(it -> selection.included().contains(it.name())).toList();
     historyFile = folder.history(request.solution());
@@ -143,13 +147,12 @@ final class SelfGrading {
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
     code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
-    int jobs = Math.min(request.jobs(), settings.machine().limits().maxParallelRuns());
-    team = new WorkerTeam(MemoryBudget.of(plan.limits()), jobs, new TeamListener());
+    memory = settings.rules().memory();
+    threads =
+        Math.min(request.jobs(), Math.min(machine.limits().maxParallelRuns(), memory.maxThreads()));
     work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
     cache = new RunCache(folder.results(), code, subjectsOf(parts));
-    runs =
-        new SubmissionRuns(
-            settings, submission.id(), Optional.of(order), this::report, team.threads());
+    runs = new SubmissionRuns(settings, submission.id(), Optional.of(order), this::report, threads);
     races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
     live =
@@ -160,8 +163,9 @@ final class SelfGrading {
             status,
             System.out::println,
             System.err::println);
-    runQueue = new WorkQueue(() -> newRunner().joining(team), this::abort);
-    auditQueue = new WorkQueue(this::newRunner, this::abort);
+    runPool = new Pool(memory, this::newRunner, this::abort);
+    runPool.reportRetirementTo(this::remark);
+    auditPool = new Pool(memory, this::newRunner, this::abort);
   }
 
   private static String fingerprintOf(Submission sources) {
@@ -187,18 +191,17 @@ final class SelfGrading {
   static void train(Request request, Path scratch) throws IOException, InterruptedException {
     for (int i = 0; i < 2; i++) {
       try (SpareWorker spare = new SpareWorker()) {
-        SelfGrading grading = new SelfGrading(request, spare, HandoutCourse::withOneRun, scratch);
-        grading.auditQueue.stop(); // an audit would take long
+        SelfGrading grading =
+            new SelfGrading(
+                request, spare, GradingMachine.LOCAL, HandoutCourse::withOneRun, scratch);
+        grading.auditPool.stop(); // an audit would take long
         grading.run();
       }
     }
   }
 
-  private SubmissionRunner newRunner() {
-    return settings
-        .newRunner(code.referenceClassPath())
-        .resumingAnywhere()
-        .forStudent(classes -> spare.take(settings, classes));
+  private Runner newRunner() {
+    return settings.newRunner().startingWith(spare.starterFor(settings));
   }
 
   /** Prints the table, and returns the exit status. */
@@ -276,24 +279,22 @@ final class SelfGrading {
         || (order.stopsEarly() && !history.failures().isEmpty())) {
       startSpareWorker();
     }
-    try (team) {
-      runQueue.run(List.of(this::compileAndQueueRuns), team.threads());
-    }
-    if (auditQueue.isStopped()
+    runPool.run(List.of(this::compileAndQueueRuns), threads);
+    if (auditPool.isStopped()
         || !standing().isRunnable()
         || standing().firstPartNotPassed().isPresent()) {
-      auditQueue.stop();
+      auditPool.stop();
     }
     status.summarize(() -> "finishing the audit and the search for data races");
-    auditQueue.run(List.of(), /* threads= */ 0); // waits for the threads of a head start
-    if (!auditQueue.isStopped()) {
+    auditPool.run(List.of(), /* threads= */ 0); // waits for the threads of a head start
+    if (!auditPool.isStopped()) {
       audit(
           new SubmissionAudit(settings, build().intake(), standing().audits(), this::onAudited),
           raceChecks(races));
     }
   }
 
-  private void compileAndQueueRuns(SubmissionRunner runner) throws IOException {
+  private void compileAndQueueRuns(Runner runner) throws IOException {
     build =
         code.compile(error -> {
           live.reportFirstCompileError(error);
@@ -304,58 +305,36 @@ final class SelfGrading {
     }
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
-      runs.queueMissingFrom(new PreviewingStore(cache, order, status, work, live));
+      runs.queueMissingFrom(new PreviewingStore(cache, order, status, work, live, this::onSlowRun));
       runs.divideWork();
     } else {
       runs.reorder();
     }
-    if (team.threads() < request.jobs() && !runs.isDone()) {
+    if (threads < request.jobs() && !runs.isDone()) {
       remark(
           "note: running %s at a time instead of %d, because this machine has only %.1f GB of memory"
               .formatted(
-                  Plurals.of(team.threads(), "test", "tests"),
-                  request.jobs(),
-                  MemoryBudget.of(settings.plan().limits()).totalMb() / 1024.0));
+                  Plurals.of(threads, "test", "tests"), request.jobs(), memory.totalMb() / 1024.0));
     }
     report(runner);
     // A JVM that is warming up keeps two cores busy, so the verdict on the last failure comes
     // sooner if the other workers wait for it.
     Optional<Job> first =
         order.suspectTests(runs.progress()).isEmpty() ? Optional.empty() : runs.claimJob();
-    try {
-      if (first.isPresent()) {
-        first.get().run(runner);
-      }
-    } finally { // even if the team has retired this thread
-      runQueue.add(runs, this::report);
+    if (first.isPresent()) {
+      first.get().run(runner);
     }
+    runPool.add(runs, this::report);
   }
 
-  private final class TeamListener implements WorkerTeam.Listener {
-
-    @Override
-    public void onShrunk() {
-      remark("note: now running fewer tests at a time, because memory is short");
+  private void onSlowRun(String test, List<String> note) {
+    if (order.markSlow(test)) {
+      runs.reorder();
+      status.print(System.err::println, Screen.wrap(note, FailureLines.columns()));
     }
-
-    @Override
-    public void onHelpWanted(Job job) {
-      runQueue.offer(job);
-    }
-
-    @Override
-    public void onSlowRun(String test, List<String> note) {
-      if (order.markSlow(test)) {
-        runs.reorder();
-        status.print(System.err::println, Screen.wrap(note, FailureLines.columns()));
-      }
-      runQueue.add(
-          runs, SelfGrading.this::report); // in case the other threads are waiting for this run
-      runQueue.submit(SelfGrading.this::report); // or a failure is
-      if (team.needsAnotherThread()) {
-        runQueue.addThread();
-      }
-    }
+    runPool.add(runs, this::report); // in case the other threads are waiting for this run
+    runPool.submit(this::report); // or a failure is
+    runPool.addThreadIfAllAreSlow();
   }
 
   private void remark(String line) {
@@ -363,7 +342,7 @@ final class SelfGrading {
   }
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */
-  private void report(SubmissionRunner runner) throws IOException {
+  private void report(Runner runner) throws IOException {
     List<PartProgress> parts = runs.progress();
     List<PartProgress> selected = parts.stream().filter(order.selection()::includes).toList();
     List<PartProgress> unfinished = order.unfinished(parts);
@@ -380,14 +359,14 @@ final class SelfGrading {
       live.explain(runs.progress());
     }
     if (live.isSettled(runs.progress())) {
-      runQueue.stop(); // another thread may be running a test that no longer matters
-    } else if (headStart.tryBegin(cores(), selected)) {
+      runPool.stop(); // another thread may be running a test that no longer matters
+    } else if (headStart.tryBegin(cores(), memory, selected)) {
       auditEarly(selected);
     }
   }
 
   private int cores() {
-    return Math.min(team.threads(), Runtime.getRuntime().availableProcessors());
+    return Math.min(Math.min(threads, memory.maxThreads()), settings.machine().cores());
   }
 
   /** See {@link HeadStart}. */
@@ -396,31 +375,33 @@ final class SelfGrading {
     SubmissionAudit audit =
         new SubmissionAudit(settings, build().intake(), standing().audits(), _ -> {});
     for (String test : Audits.expectedTests(plan, settings.testList())) {
-      auditQueue.submit(runner -> {
-        if (!cache.hasPassedAudit(test) && audit.passes(runner, test)) {
-          cache.addPassedAudit(test);
-        }
-      });
+      auditPool.submit(
+          HeadStart.harmless(runner -> {
+            if (!cache.hasPassedAudit(test) && audit.passes(runner, test)) {
+              cache.addPassedAudit(test);
+            }
+          }));
     }
-    raceChecks(new RaceCheck(settings.testList(), cache)).forEach(auditQueue::submit);
-    for (int i = 0; i < cores() / 2; i++) {
-      auditQueue.addThread();
+    raceChecks(new RaceCheck(settings.testList(), cache))
+        .forEach(job -> auditPool.submit(HeadStart.harmless(job)));
+    for (int i = HeadStart.threads(cores(), memory); i > 0; i--) {
+      auditPool.addThread();
     }
   }
 
   /** If the worker dies, the report stays incomplete, so that the next command tries again. */
-  private void addTraces(StoredRun failure, SubmissionRunner runner) {
+  private void addTraces(StoredRun failure, Runner runner) {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
       String program = new ReplayCommands(course, request).program(failure.key().raft());
-      RunRequest whole = runs.request(failure.key(), runner).replayedBy(program);
-      RunRequest failed =
+      GradedRequest whole = runs.request(failure.key()).replayedBy(program);
+      GradedRequest failed =
           report.failedScenario().map(Search::only).map(whole::searching).orElse(whole);
       Optional<TaskResult> rerun =
           status.whileDoing(
               () -> "explaining " + failure.key().test(),
               () ->
-                  runner.runWithTraces(failed, WantedFiles.pageOnly(cache.timelineFile(failure))));
+                  failed.runWithTraces(runner, WantedFiles.pageOnly(cache.timelineFile(failure))));
       if (rerun.isEmpty()) {
         cache.update(failure, report.withoutTraces());
       } else if (code.isIntact()) {
@@ -436,8 +417,7 @@ final class SelfGrading {
         runs.progress().stream().filter(order.selection()::includes).toList();
     List<Job> jobs = new ArrayList<>();
     for (List<RunKey> keys : check.missingRuns(parts)) {
-      jobs.add(runner ->
-          check.check(keys, key -> runner.runWithRaceDetection(runs.request(key, runner))));
+      jobs.add(runner -> check.check(keys, key -> runs.request(key).runWithRaceDetection(runner)));
     }
     return jobs;
   }
@@ -454,16 +434,18 @@ final class SelfGrading {
       status.begin("looking for data races and shared static fields");
     }
     // These runs cannot be handed to another thread, and an audit needs real cores.
-    int threads = Math.min(cores(), MemoryBudget.of(settings.plan().limits()).maxParallelRuns());
+    int auditThreads =
+        Math.min(
+            cores(), MemoryBudget.reservingHeaps(memory.totalMb(), memory.heapMb()).maxThreads());
     if (audit.pendingTests().isEmpty()) {
-      auditQueue.run(raceChecks, threads);
+      auditPool.run(raceChecks, auditThreads);
     } else {
       status.begin("audit: running the servers as separate processes");
       long total = passedAudits() + audit.pendingTests().size();
       status.summarize(
           () -> "audit, in real time: %d of %d tests passed".formatted(passedAudits(), total));
       new AuditRounds(List.of(audit), (_, job) -> job, _ -> {})
-          .run(auditQueue, threads, raceChecks);
+          .run(auditPool, auditThreads, raceChecks);
       whyNotAudited = audit.whyPostponed();
     }
   }
@@ -498,12 +480,12 @@ final class SelfGrading {
   }
 
   private void stop() {
-    auditQueue.stop();
-    runQueue.stop();
+    auditPool.stop();
+    runPool.stop();
   }
 
   private void abort(Exception cause) {
-    if (!runQueue.isStopped() || !auditQueue.isStopped()) {
+    if (!runPool.isStopped() || !auditPool.isStopped()) {
       error.compareAndSet(null, cause);
     }
     stop();

@@ -4,20 +4,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import labkit.engine.Program;
+import labkit.engine.Starter;
 import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
-import labkit.grader.MemoryBudget;
-import labkit.grader.SandboxedWorker;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan.RaftImplementation;
-import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.StoredRun.GradingIdentity;
-import labkit.grader.sandbox.Sandbox;
+import labkit.sandbox.Sandbox;
 import labkit.verdict.WorkerSetup.RaceDetection;
-import labkit.workers.WorkerCommand;
+import labkit.verdict.WorkerSetup.SimulationSetup;
+import labkit.workers.Jit;
 import labkit.workers.WorkerPreloader;
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +43,13 @@ final class SpareWorker implements Closeable {
     Path folder = sandbox.newFolder();
     Path classes =
         Files.createDirectories(KitClasses.classesFolder(folder, RaftImplementation.OWN));
-    RunLimits limits = MemoryBudget.of(settings.plan().limits()).effectiveLimits();
     String classPath = settings.kit().classPath(folder, RaftImplementation.OWN);
-    List<String> options = new ArrayList<>(WorkerCommand.simulationOptions());
-    options.add(WorkerPreloader.JVM_OPTION);
-    Process process = SandboxedWorker.boot(sandbox, classPath, limits, RaceDetection.OFF, options);
+    Program program =
+        settings
+            .rules()
+            .program(classPath, /* testClass= */ "")
+            .plus(List.of(WorkerPreloader.JVM_OPTION));
+    Process process = settings.machine().startWorker(sandbox, program, Jit.QUICK);
     booted = new Booted(sandbox, process, classes, identityOf(settings));
     isTaken = false;
   }
@@ -65,8 +66,25 @@ final class SpareWorker implements Closeable {
     return settings.scorer().gradingIdentity(settings.kit().folder().toString());
   }
 
+  /** Hands out the waiting JVM if it suits a program, and otherwise starts one. */
+  Starter starterFor(GradingSettings settings) {
+    return (sandbox, program, jit) -> {
+      SimulationSetup simulation = program.setup().simulation();
+      boolean isUsual =
+          jit == Jit.QUICK && simulation != null && simulation.raceDetection() == RaceDetection.OFF;
+      Optional<Process> waiting =
+          isUsual
+              ? take(settings, Program.foldersOf(program.classPath()).getLast())
+              : Optional.empty();
+      return waiting.isPresent()
+          ? waiting.get()
+          : settings.machine().startWorker(sandbox, program, jit);
+    };
+  }
+
   /** The process, now with these classes; empty if none is waiting that fits the settings. */
-  synchronized Optional<Process> take(GradingSettings settings, Path classes) throws IOException {
+  private synchronized Optional<Process> take(GradingSettings settings, Path classes)
+      throws IOException {
     if (booted == null || !fits(settings)) {
       return Optional.empty();
     }

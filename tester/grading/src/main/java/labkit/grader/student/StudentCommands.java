@@ -8,11 +8,12 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.command.HandoutGrader;
+import labkit.engine.InconclusiveException;
+import labkit.grader.GradingMachine;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
-import labkit.grader.sandbox.InconclusiveException;
-import labkit.grader.sandbox.MachineException;
 import labkit.runner.WatchScreen;
+import labkit.sandbox.MachineException;
 
 /** The commands that the grader adds to a handout: {@code make grade} and {@code make lab4a}. */
 public final class StudentCommands implements HandoutGrader {
@@ -43,7 +44,7 @@ public final class StudentCommands implements HandoutGrader {
   public int grade(Request request) throws IOException, InterruptedException {
     requirePlan(request);
     try (SpareWorker spare = new SpareWorker()) {
-      return new SelfGrading(request, spare).run();
+      return new SelfGrading(request, spare, GradingMachine.LOCAL).run();
     }
   }
 

@@ -15,7 +15,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
-import labkit.grader.sandbox.ReadableFiles;
+import labkit.sandbox.ReadableFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

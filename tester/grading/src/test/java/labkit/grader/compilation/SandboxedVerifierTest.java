@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.grader.grades.Isolation;
-import labkit.grader.sandbox.Sandbox;
-import labkit.grader.sandbox.Sandboxes;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
+import labkit.sandbox.Sandboxes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

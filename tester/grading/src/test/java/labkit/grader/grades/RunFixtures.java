@@ -6,6 +6,7 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.sandbox.Isolation;
 
 /** Creates sample runs. */
 public final class RunFixtures {

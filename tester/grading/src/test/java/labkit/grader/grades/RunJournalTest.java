@@ -25,6 +25,7 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.RunJournal.CountedRuns;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.sandbox.Isolation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -11,6 +11,7 @@ import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.sandbox.Isolation;
 
 /** Scores runs that are written as a letter each: P passed, F failed, - did not apply. */
 public final class RunOutcomes {

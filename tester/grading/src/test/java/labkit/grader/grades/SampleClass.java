@@ -12,6 +12,7 @@ import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.PlanId;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.sandbox.Isolation;
 
 /**
  * Results for a class of 20. Its most common bugs are voting for a stale log (9 submissions),

@@ -7,6 +7,7 @@ import labkit.KitVersion;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.PlanId;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.sandbox.Isolation;
 
 /** Sample results with every field filled in, and sample plans. */
 public final class Samples {

@@ -17,6 +17,7 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.sandbox.Isolation;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
+import labkit.engine.MemoryBudget;
 import labkit.events.Notice;
 import labkit.events.Report;
 import labkit.events.Report.Role;
@@ -203,13 +204,17 @@ class LiveReportTest {
   @Test
   void theAuditStartsEarlyOnlyOnManyCoresOnceEveryTestHasPassedASeed() throws IOException {
     HeadStart headStart = new HeadStart();
+    MemoryBudget laptop = MemoryBudget.forOwnCode(8192, 1024);
     journal.add(RunFixtures.passed("TestBasic4A", 1));
-    assertThat(headStart.tryBegin(8, parts())).isFalse();
+    assertThat(headStart.tryBegin(8, laptop, parts())).isFalse();
 
     journal.add(RunFixtures.passed("TestBasic4B", 2));
-    assertThat(headStart.tryBegin(2, parts())).isFalse();
-    assertThat(headStart.tryBegin(8, parts())).isTrue();
-    assertThat(headStart.tryBegin(8, parts())).as("only once").isFalse();
+    assertThat(headStart.tryBegin(2, laptop, parts())).isFalse();
+    assertThat(headStart.tryBegin(8, MemoryBudget.forOwnCode(1024, 1024), parts()))
+        .as("no room")
+        .isFalse();
+    assertThat(headStart.tryBegin(8, laptop, parts())).isTrue();
+    assertThat(headStart.tryBegin(8, laptop, parts())).as("only once").isFalse();
   }
 
   @Test

@@ -17,6 +17,7 @@ import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.student.RunCache.Place;
 import labkit.verdict.Search;
+import labkit.workers.Worker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,12 +130,13 @@ class RunCacheTest extends ScriptedRunnerTestBase {
   @ValueSource(booleans = {false, true})
   void keepsAFailureUnlessTheWorkerDied(boolean dies) throws Exception {
     machine.replyInTurn(dies ? Reply.CRASH : Reply.failure("no leader"));
-    StoredRun failure = run();
+    labkit.engine.Outcome outcome = runner.run(request().request(), Worker.Listener.NONE);
+    StoredRun failure = request().converter().convert(outcome);
     Lines code = new Lines("text", true);
 
     try (RunCache cache = open(code, failure.key().test())) {
       cache.read();
-      cache.add(failure, runner, Search.Scope.UNTIL_FAILURE);
+      cache.add(failure, outcome, Search.Scope.UNTIL_FAILURE);
     }
 
     assertThat(open(code, failure.key().test()).read().all()).hasSize(dies ? 0 : 1);

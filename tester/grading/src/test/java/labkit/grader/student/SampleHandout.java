@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.command.HandoutGrader;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.Plan.LabPart;
@@ -17,6 +16,7 @@ import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
+import labkit.sandbox.Isolation;
 
 /** A handout that grades two tests of Part 4A and one of 4B. */
 final class SampleHandout {

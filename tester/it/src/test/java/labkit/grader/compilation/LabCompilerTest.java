@@ -11,7 +11,7 @@ import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
-import labkit.grader.sandbox.Sandbox;
+import labkit.sandbox.Sandbox;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

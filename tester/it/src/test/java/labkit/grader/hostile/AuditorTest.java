@@ -10,16 +10,18 @@ import java.util.List;
 import java.util.Set;
 import labkit.MoreOf;
 import labkit.ProjectLayout;
+import labkit.engine.Machine;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Runner;
 import labkit.grader.Auditor;
-import labkit.grader.Machine;
-import labkit.grader.compilation.KitSnapshot;
+import labkit.grader.GradingMachine;
 import labkit.grader.compilation.SandboxedCompiler;
 import labkit.grader.grades.AuditFile.Finding;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.TestList;
-import labkit.grader.sandbox.Sandbox;
-import labkit.grader.sandbox.Sandboxes;
 import labkit.runner.BuiltKit;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
+import labkit.sandbox.Sandboxes;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,8 +82,10 @@ class AuditorTest {
   }
 
   private Finding audit(String test, Isolation isolation) throws Exception {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
-      return new Auditor(Machine.LOCAL, sandbox, KIT_CLASS_PATH, KitSnapshot.EMPTY)
+    Sandboxes.openOrSkip(isolation).close();
+    MemoryBudget memory = MemoryBudget.reservingHeaps(16_384, 1024);
+    try (Runner runner = new Runner(Machine.LOCAL, memory, isolation)) {
+      return new Auditor(GradingMachine.LOCAL, runner, KIT_CLASS_PATH)
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(test),
               test,

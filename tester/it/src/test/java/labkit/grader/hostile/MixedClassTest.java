@@ -16,15 +16,15 @@ import labkit.course.GradeCommand;
 import labkit.course.GradeCommand.Output;
 import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
-import labkit.grader.Machine;
+import labkit.grader.GradingMachine;
 import labkit.grader.ScriptedMachine;
-import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.sandbox.Sandbox;
-import labkit.grader.sandbox.Sandboxes;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.Isolation;
+import labkit.sandbox.Sandbox;
+import labkit.sandbox.Sandboxes;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +51,7 @@ class MixedClassTest {
   private Path submissions;
 
   /** Real workers in real sandboxes. */
-  private Machine machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
+  private GradingMachine machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
 
   @BeforeEach
   void createClass() throws IOException {
@@ -76,7 +76,7 @@ class MixedClassTest {
   @Test
   @MoreOf("SandboxedCompilerTest.blamesACompilerCrashOnTheSubmission")
   void codeThatOverloadsTheCompilerIsRefused() throws Exception {
-    machine = Machine.LOCAL;
+    machine = GradingMachine.LOCAL;
     assertExpectedOutcomes(LAB_3, HostileSources.AIMED_AT_THE_COMPILER);
   }
 

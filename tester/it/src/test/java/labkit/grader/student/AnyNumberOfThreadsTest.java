@@ -17,19 +17,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Pool;
+import labkit.engine.Runner;
 import labkit.events.Notice;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
 import labkit.grader.GradingSettings;
-import labkit.grader.MemoryBudget;
 import labkit.grader.Reply;
 import labkit.grader.SampleSettings;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.SubmissionGrader;
-import labkit.grader.SubmissionRunner;
 import labkit.grader.SubmissionRuns;
-import labkit.grader.WorkQueue;
-import labkit.grader.WorkerTeam;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
@@ -37,6 +36,7 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
+import labkit.sandbox.Isolation;
 import labkit.script.ChoiceTable;
 import labkit.script.Scenario;
 import labkit.simulator.StallPoint;
@@ -96,7 +96,7 @@ class AnyNumberOfThreadsTest {
     assertThat(new Grade(failing, 8, Reply.CRASH).run()).as("if helpers die").isEqualTo(alone);
   }
 
-  private final class Grade implements WorkerTeam.Listener {
+  private final class Grade {
 
     private final Set<String> failing;
     private final int threads;
@@ -104,8 +104,7 @@ class AnyNumberOfThreadsTest {
     private final ScriptedMachine machine = new ScriptedMachine();
     private final Plan plan;
     private final GradingSettings settings;
-    private final WorkerTeam team;
-    private final WorkQueue queue;
+    private final Pool pool;
     private final List<Exception> errors = new CopyOnWriteArrayList<>();
     private final List<String> printed = new CopyOnWriteArrayList<>();
     private final AtomicInteger madeByOwner = new AtomicInteger();
@@ -119,20 +118,9 @@ class AnyNumberOfThreadsTest {
       SampleSettings samples = SampleSettings.open();
       plan = samples.plan(PLAN, out);
       settings = samples.create(plan, out, machine);
-      team = new WorkerTeam(new MemoryBudget(8192, plan.limits()), threads, this);
-      queue = new WorkQueue(() -> settings.newRunner().joining(team), errors::add);
+      MemoryBudget memory = MemoryBudget.forOwnCode(8192, plan.limits().heapMb());
+      pool = new Pool(memory, () -> new Runner(machine, memory, Isolation.NONE), errors::add);
       machine.replyWith(run -> reply(run.task()));
-    }
-
-    @Override
-    public void onShrunk() {}
-
-    @Override
-    public void onSlowRun(String test, List<String> note) {}
-
-    @Override
-    public void onHelpWanted(WorkQueue.Job job) {
-      queue.offer(job);
     }
 
     private Reply reply(Task task) {
@@ -186,8 +174,7 @@ class AnyNumberOfThreadsTest {
           new LikeliestFirst(plan.parts(), all, GradingHistory.EMPTY, true, _ -> true);
       List<RunCache.Subject> subjects =
           plan.tests().map(it -> new RunCache.Subject(it.name(), RaftImplementation.OWN)).toList();
-      try (team;
-          RunCache cache = new RunCache(out, new RunCacheTest.Lines("text", true), subjects);
+      try (RunCache cache = new RunCache(out, new RunCacheTest.Lines("text", true), subjects);
           StatusLine status =
               new StatusLine(
                   new ProgressLine(OutputStream.nullOutputStream(), false, Duration.ofDays(1)))) {
@@ -204,16 +191,16 @@ class AnyNumberOfThreadsTest {
         self.set(runs);
         IntakeFile intake = compile(ada);
         runs.queueMissingFrom(
-            new PreviewingStore(cache, order, status, new WorkShare(_ -> 1), live));
+            new PreviewingStore(cache, order, status, new WorkShare(_ -> 1), live, (_, _) -> {}));
         runs.divideWork();
-        queue.add(runs, _ -> {});
-        queue.run(List.of(), threads);
+        pool.add(runs, _ -> {});
+        pool.run(List.of(), threads);
         return seen(runs, intake);
       }
     }
 
     private IntakeFile compile(Submission ada) throws Exception {
-      try (SubmissionRunner runner = settings.newRunner()) {
+      try (Runner runner = settings.newRunner()) {
         SubmissionGrader compiler =
             new SubmissionGrader(settings, ada, Optional.empty(), _ -> {}, 1);
         compiler.prepare(runner.sandbox());
