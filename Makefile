@@ -23,7 +23,7 @@ include src/handout/Makefile
 
 # ---- The kit.
 
-include build/kit.mk
+include tester/tools/kit.mk
 
 INSTRUCTOR_TARGETS := test handout grade javadoc
 .PHONY: $(INSTRUCTOR_TARGETS)
@@ -47,12 +47,12 @@ grade:
 	@exec env GRADE_BY=make sh build/grade run
 
 javadoc: target/kit.jar
-	@sh build/javadoc target
+	@sh tester/tools/javadoc target
 	@echo 'wrote target/javadoc/index.html'
 
 # The failure that the README shows.
 demo: FORCE
-	@sh build/demo
+	@sh tester/tools/demo
 
 help::
 	@echo
@@ -64,4 +64,4 @@ help::
 
 # ---- For contributors. `make help-dev` lists these targets.
 
-include build/dev.mk build/mutants.mk build/bench.mk
+include tester/tools/dev.mk tester/tools/mutants.mk tester/tools/bench.mk

@@ -8,7 +8,7 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-bench</artifactId>
-  <description>The benchmarks behind docs/contributors/performance.md. Built only with -Pbench; build/bench.mk runs them.</description>
+  <description>The benchmarks behind docs/contributors/performance.md. Built only with -Pbench; tester/tools/bench.mk runs them.</description>
 
   <properties>
     <!-- The benchmarks are test sources only because they use the tests' helpers. -->

@@ -145,7 +145,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- One JVM, so that these tests share their handouts and the term. A third thread fills the others' waits. -->
+            <!-- One JVM, so that these tests share their handouts and the semester. A third thread fills the others' waits. -->
             <id>concurrent</id>
             <goals>
               <goal>test</goal>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>labkit-mutation</artifactId>
   <description>
-    Mutation testing of the labs' tests: the programs behind `make mutants` and the other targets in build/mutants.mk.
+    Mutation testing of the labs' tests: the programs behind `make mutants` and the other targets in tester/tools/mutants.mk.
     The mutants and correct variants are in the catalog folder. This module is never published.
   </description>
 

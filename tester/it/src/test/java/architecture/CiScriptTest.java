@@ -28,7 +28,7 @@ class CiScriptTest {
   @BeforeEach
   void writeProject() throws IOException {
     write(".ci/run", Files.readString(Path.of(".ci/run")));
-    for (String idle : List.of("build/browser", "build/box", "tester/junit/try-project")) {
+    for (String idle : List.of("tester/tools/browser", "build/box", "tester/junit/try-project")) {
       write(idle, "");
     }
     assertThat(write("bin/make", FAKE_MAKE).toFile().setExecutable(true)).isTrue();

@@ -48,7 +48,7 @@ class HugeOutputTest {
 
   @Test
   void truncatesAReasonForSkipping() throws Exception {
-    Files.copy(Path.of("build/test-results"), folder.resolve("test-results"));
+    Files.copy(Path.of("tester/tools/test-results"), folder.resolve("test-results"));
     Files.writeString(
         FileTree.withParents(folder.resolve("target/surefire-reports/TEST-a.FirstTest.xml")),
         "<testcase/>\n<testcase>\n<skipped message=\"" + "x".repeat(HUGE) + "\"/>\n");

@@ -84,7 +84,7 @@ class MakefileTest {
       throws Exception {
     copyMakefiles();
     Files.createDirectory(folder.resolve("target"));
-    Files.writeString(folder.resolve("build/test-results"), "exit " + kit);
+    Files.writeString(folder.resolve("tester/tools/test-results"), "exit " + kit);
     Files.writeString(
         folder.resolve("lab"), "echo 'note: skipping mr'; echo 'a detail'; exit " + labs);
 
@@ -98,7 +98,7 @@ class MakefileTest {
   @Test
   void aFailureInASampleNamesTheCommandThatRepeatsIt() throws Exception {
     copyMakefiles();
-    Files.copy(Path.of("build/test-results"), folder.resolve("build/test-results"));
+    Files.copy(Path.of("tester/tools/test-results"), folder.resolve("tester/tools/test-results"));
     Files.writeString(
         folder.resolve("build/kit"),
         """
@@ -119,7 +119,7 @@ class MakefileTest {
   @Test
   void aBuildThatStopsEarlyIsNeverReportedAsOk() throws Exception {
     copyMakefiles();
-    Files.copy(Path.of("build/test-results"), folder.resolve("build/test-results"));
+    Files.copy(Path.of("tester/tools/test-results"), folder.resolve("tester/tools/test-results"));
     Files.writeString(
         folder.resolve("build/kit"),
         """
@@ -152,7 +152,7 @@ class MakefileTest {
   /** Copies the Makefiles, with scripts that only print their arguments. */
   private void copyMakefiles() throws Exception {
     ShellCommand.run(
-        "tar -cf - Makefile src/handout/Makefile build/*.mk build/labs | tar -xf - -C '%s'"
+        "tar -cf - Makefile src/handout/Makefile tester/tools/*.mk build/labs | tar -xf - -C '%s'"
             .formatted(folder));
     for (String script : List.of("lab", "build/kit")) {
       Files.writeString(folder.resolve(script), "printf '%s\\n' \"$@\"");

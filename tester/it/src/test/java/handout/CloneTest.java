@@ -70,7 +70,7 @@ class CloneTest {
 
   @Test
   void workflowPassesOnTheReference() throws IOException {
-    clone.withReference().withQuickPlan(256); // the term has a full grade
+    clone.withReference().withQuickPlan(256); // the semester has a full grade
     for (String step : workflowSteps()) {
       assertThat(clone.run(step).status()).as(step).isZero();
     }

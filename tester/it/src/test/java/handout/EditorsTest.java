@@ -35,7 +35,7 @@ class EditorsTest {
         "maven() { if command -v mvn; then mvn \"$@\"; else sh '%s' \"$@\"; fi; }; maven"
             .formatted(Path.of("mvnw").toAbsolutePath());
     HandoutCopy.Output output =
-        HANDOUT.withReference().run(maven + "  -B test -Dtest='RsmTest#TestBasic4A'");
+        HANDOUT.withReference().run(maven + " -B test -Dtest='RsmTest#TestBasic4A'");
     assertThat(output.out()).anyMatch(line -> line.contains("Tests run: 1, Failures: 0"));
     assertThat(output.status()).isZero();
   }
@@ -92,7 +92,7 @@ class EditorsTest {
   }
 
   private static void assumeLanguageServer() throws IOException, InterruptedException {
-    int status = ChildProcess.of(List.of("sh", "build/language-server")).start().waitFor();
+    int status = ChildProcess.of(List.of("sh", "tester/tools/language-server")).start().waitFor();
     assumeTrue(status == 0, "the language server could not be installed");
   }
 }

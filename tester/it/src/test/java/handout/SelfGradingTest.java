@@ -15,7 +15,7 @@ import labkit.ProjectLayout;
 import labkit.course.GradeCommand;
 import labkit.course.results.ClassResults;
 import labkit.files.FileTree;
-import labkit.files.TargetFolder;
+import labkit.command.TargetFolder;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.ChildProcess;

@@ -20,7 +20,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.files.CacheFolder;
-import labkit.files.CleanCommand;
+import labkit.command.CleanCommand;
 import labkit.files.FileTree;
 import labkit.processes.NodeCommand;
 import labkit.runner.Flags;

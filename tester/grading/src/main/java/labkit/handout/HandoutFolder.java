@@ -17,7 +17,7 @@ import labkit.UsageException;
 import labkit.files.AtomicFile;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
-import labkit.files.TargetFolder;
+import labkit.command.TargetFolder;
 import labkit.grader.grades.ShortHash;
 import labkit.packaging.Archive;
 import org.apache.commons.lang3.StringUtils;

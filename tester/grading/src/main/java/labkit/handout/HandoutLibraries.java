@@ -64,11 +64,14 @@ final class HandoutLibraries {
 
   private static final Pattern PUBLIC_API = Pattern.compile("@API\\(status = (STABLE|MAINTAINED)");
 
+  /** The packages that students do not get. No other package depends on them. */
+  private static final List<String> FOR_INSTRUCTORS = List.of("labkit/course/", "labkit/handout/");
+
   private final ProjectLayout project;
   private final Path folder;
   private final Predicate<Path> isPublishedScript;
   private final List<Path> libraries;
-  private final List<Path> instructorModules = TesterSources.instructorRoots();
+  
 
   /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
   private final List<Path> kitJars = new ArrayList<>();
@@ -142,8 +145,7 @@ final class HandoutLibraries {
     if (name.startsWith("scripts/")) {
       return isPublishedScript.test(Path.of(StringUtils.substringAfter(name, "/")));
     }
-    String source = name.replaceFirst("(\\$.*)?\\.class$", ".java");
-    return instructorModules.stream().noneMatch(root -> Files.isRegularFile(root.resolve(source)));
+    return FOR_INSTRUCTORS.stream().noneMatch(name::startsWith);
   }
 
   private Map<String, byte[]> readSources() throws IOException {

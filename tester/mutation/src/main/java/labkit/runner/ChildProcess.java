@@ -22,10 +22,10 @@ public final class ChildProcess {
       Stream.of(
               "Makefile",
               "src/handout/Makefile",
-              "build/kit.mk",
-              "build/dev.mk",
-              "build/mutants.mk",
-              "build/bench.mk")
+              "tester/tools/kit.mk",
+              "tester/tools/dev.mk",
+              "tester/tools/mutants.mk",
+              "tester/tools/bench.mk")
           .map(Path::of)
           .toList();
 

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package labkit.files;
+package labkit.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -50,14 +50,14 @@ class CleanCommandTest {
     return CleanCommand.run(new ProjectLayout(root), new PrintStream(messages, true, UTF_8));
   }
 
-  /** Even an import that only a comment needs makes the launcher compile that class. */
+  
   @Test
   void runsFromItsSourceWithoutLibraries() throws IOException, InterruptedException {
-    Path source = Path.of("tester/core/src/main/java/labkit/files/CleanCommand.java");
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    for (String shared : List.of("tester", "build")) {
+      Files.createSymbolicLink(root.resolve(shared), Path.of(shared).toAbsolutePath());
+    }
     Process process =
-        new ProcessBuilder(java.toString(), source.toAbsolutePath().toString())
-            .directory(root.toFile())
+        new ProcessBuilder("sh", "build/kit", "clean").directory(root.toFile())
             .redirectErrorStream(true)
             .start();
 

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,7 @@
-package term;
+package semester;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static term.GradedClass.THROWING;
+import static semester.GradedClass.THROWING;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing that students get contains one of the course's {@link Canaries}. */
-@PartOfTerm
+@PartOfSemester
 class CanariesTest {
 
   @Test

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Grades with each export the way its host would: the same file layout and commands, in a clean
  * environment that has only a JDK.
  */
-@PartOfTerm
+@PartOfSemester
 class HostedGradingTest {
 
   @TempDir private Path host;

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -23,8 +23,8 @@ import released.Release;
  */
 final class Instructor {
 
-  static final Path TERM = Path.of("target", "term").toAbsolutePath();
-  static final Path KIT = TERM.resolve("kit");
+  static final Path SEMESTER = Path.of("target", "semester").toAbsolutePath();
+  static final Path KIT = SEMESTER.resolve("kit");
   static final Path PLAN = KIT.resolve("grading/plan.json");
   static final Path KEY = KIT.resolve("grading/plan.json.key");
 
@@ -52,7 +52,7 @@ final class Instructor {
   private Instructor() {}
 
   private static ShellCommand.Result setUpKit() throws Exception {
-    FileTree.delete(TERM);
+    FileTree.delete(SEMESTER);
     KitCopy kit = KitCopy.create(Files.createDirectories(KIT));
     plantCanaries();
     addEchoLab();
@@ -158,7 +158,7 @@ final class Instructor {
     String variables =
         "PLAN=grading/plan.json OUT=../handout INTRO='../our course.md' NAME=" + NAME;
     assertThat(run("make handout PARTS=4 " + variables)).contains(NAME + ".zip");
-    return TERM.resolve("handout").resolve(NAME);
+    return SEMESTER.resolve("handout").resolve(NAME);
   }
 
   /** Their first {@code make handout}, before they have declared one of their messages private. */
@@ -203,8 +203,8 @@ final class Instructor {
 
   /** Creates a folder outside the private copy. */
   static Path newFolder(String name) throws IOException {
-    PRIVATE_KIT.get(); // which first deletes the last term
-    return Files.createDirectory(TERM.resolve(name));
+    PRIVATE_KIT.get(); // which first deletes the last semester
+    return Files.createDirectory(SEMESTER.resolve(name));
   }
 
   static JsonObject parse(String json) {

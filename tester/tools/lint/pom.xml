@@ -5,11 +5,11 @@
     <groupId>raftlab</groupId>
     <artifactId>raft-lab-kit</artifactId>
     <version>2.0.0</version>
-    <relativePath>../..</relativePath>
+    <relativePath>../../..</relativePath>
   </parent>
   <artifactId>labkit-lint</artifactId>
   <packaging>pom</packaging>
-  <description>The javac plugins that build/lint/run uses.</description>
+  <description>The javac plugins that tester/tools/lint/run uses.</description>
 
   <dependencies>
     <dependency>

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -9,12 +9,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A test class that uses the term. These classes take turns on one thread, because they share the
- * term's folders, while other tests use the time that its audits spend waiting.
+ * A test class that uses the semester. These classes take turns on one thread, because they share the
+ * semester's folders, while other tests use the time that its audits spend waiting.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")
 @Tag("concurrent")
 @Execution(ExecutionMode.SAME_THREAD)
-@interface PartOfTerm {}
+@interface PartOfSemester {}

@@ -1,9 +1,9 @@
-package term;
+package semester;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static term.GradedClass.LATE;
-import static term.GradedClass.RIGHT;
+import static semester.GradedClass.LATE;
+import static semester.GradedClass.RIGHT;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -18,7 +18,7 @@ import labkit.handout.UnpackedFiles;
 import org.junit.jupiter.api.Test;
 
 /** The handout, the class grader and their replays all follow the instructor's changes. */
-@PartOfTerm
+@PartOfSemester
 class AdaptedLabTest {
 
   @Test

@@ -1,4 +1,4 @@
-package labkit.files;
+package labkit.command;
 
 import static java.nio.file.StandardOpenOption.READ;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -19,8 +19,8 @@ import labkit.ProjectLayout;
 /**
  * {@code make clean}: deletes the {@link TargetFolder}, except for people's work.
  *
- * <p>Cleaning must work when the kit does not build, so {@code ./lab} may run this class from its
- * source. Neither it nor the classes that it uses may import a library.
+ * <p>Cleaning must work when the kit does not build, so {@code build/kit} compiles this class by
+ * itself. It may use only the JDK and the few classes that are listed there.
  */
 public final class CleanCommand {
 

@@ -1,4 +1,5 @@
-package labkit.files;
+package labkit.command;
+import labkit.files.GeneratedFolder;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;

@@ -1,8 +1,8 @@
-package term;
+package semester;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static term.GradedClass.RIGHT;
-import static term.GradedClass.SHARING;
+import static semester.GradedClass.RIGHT;
+import static semester.GradedClass.SHARING;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Points are audited even if the plan has none of the audit's tests, or else the grader says so.
  */
-@PartOfTerm
+@PartOfSemester
 class AuditTest {
 
   @Test

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import ownlab.KitCopy;
 
 /** An instructor grades two assignments in a row, and never names a key or a results folder. */
-@PartOfTerm
+@PartOfSemester
 class TwoAssignmentsTest {
   private static final String ELECTION = "TestInitialElection3A";
   private static final String WITHHELD = "TestContractLostPlace4A";

@@ -269,7 +269,7 @@ type ElementById<Id> = Id extends 'lanes' | 'overview'
 type FindElement = <Id extends string>(id: Id) => ElementById<Id>;
 
 /** The viewer, as the playground and the tests see it. */
-declare var page: typeof import('../../tester/explain/src/main/resources/labkit/viewer/page/main.js').viewer;
+declare var page: typeof import('../../explain/src/main/resources/labkit/viewer/page/main.js').viewer;
 
 /** What a timeline's code file defines; see PageWriter.java. */
 declare var timelineCode: { id: string; data: string } | undefined;

@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import labkit.handout.UnpackedFiles;
 import org.junit.jupiter.api.Test;
 
 /** The instructor's private files stay out of a handout. They all have Secret in their names. */
-@PartOfTerm
+@PartOfSemester
 class PrivateFilesTest {
 
   @Test

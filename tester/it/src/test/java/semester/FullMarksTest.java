@@ -1,4 +1,4 @@
-package term;
+package semester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -14,7 +14,7 @@ import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 
 /** A correct solution gets full marks from both graders, and no other solution does. */
-@PartOfTerm
+@PartOfSemester
 class FullMarksTest {
 
   @Test

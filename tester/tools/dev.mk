@@ -4,7 +4,7 @@
   all-kit-tests simulated smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze
 
 help-dev:
-	@cat build/usage-dev
+	@cat tester/tools/usage-dev
 
 # ---- Tests.
 
@@ -57,7 +57,7 @@ kit-tests long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests:
 	@echo "Building and testing the kit..."
 	@sh build/kit test -T2 $(SUITE) -Dsampled.seed='$(SAMPLE_SEED)' -Dsampled.week='$(WEEK)' \
 	  $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; \
-	  sh build/test-results $$? $(if $(IS_SAMPLE),'$(SAMPLE_SEED)')
+	  sh tester/tools/test-results $$? $(if $(IS_SAMPLE),'$(SAMPLE_SEED)')
 
 # These suites start hundreds of JVMs, so the JVM caches pay off.
 long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests: jvm-caches
@@ -67,7 +67,7 @@ jvm-caches: target/kit.jar
 # SHARD=2/4 runs every fourth class that has weekly tests, starting with the second.
 SHARD :=
 ifneq ($(SHARD),)
-SOAK_CLASSES = $(shell sh build/soak-classes $(SHARD) | sed 's|.*/src/test/java/||' | paste -s -d , -)
+SOAK_CLASSES = $(shell sh tester/tools/soak-classes $(SHARD) | sed 's|.*/src/test/java/||' | paste -s -d , -)
 soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dsampled.cases=rest -Dtest='$(or $(TEST),$(SOAK_CLASSES))'
 endif
 
@@ -95,14 +95,14 @@ checker-soak: tools
 
 format:
 	@$(MAVEN) -N spotless:apply
-	@sh build/biome/run format
+	@sh tester/tools/biome/run format
 
 # Runs each tool even if another has failed.
 lint:
 	@status=0; \
-	  sh build/biome/run lint || status=1; \
+	  sh tester/tools/biome/run lint || status=1; \
 	  $(MAVEN) -N spotless:check || status=1; \
-	  sh build/lint/run || status=1; \
+	  sh tester/tools/lint/run || status=1; \
 	  exit $$status
 	@echo 'lint: no errors'
 

@@ -1,9 +1,0 @@
-/**
- * Plays one term of a course with the built kit, using only the commands that its users type.
- *
- * <p>Read {@link term.Instructor}, {@link term.Student} and {@link term.GradedClass} first. Each
- * does its part once, when a test first asks for it, so a test that is run by name pays only for
- * what it needs. The tests are assertions on the folders and output that these leave in
- * target/term. A test that changes a folder works on a copy.
- */
-package term;
