@@ -3,8 +3,8 @@
  * flags and output format of {@code go test -v}, as the course does.
  *
  * <p>Start with {@link labkit.runner.Main}. It turns the {@link labkit.runner.Flags} into a {@link
- * labkit.runner.RunList} of tests and seeds, a {@link labkit.runner.TestPool} runs them in worker
- * processes, and a {@link labkit.runner.Reporter} prints the results. A <i>sweep</i> is a command
+ * labkit.runner.RunList} of tests and seeds, {@link labkit.runner.CommandRuns} hands them to the
+ * engine, and a {@link labkit.runner.Reporter} prints the results. A <i>sweep</i> is a command
  * that simulates each test with many seeds.
  */
 @NullMarked

@@ -1,4 +1,5 @@
 package labkit.runner;
+import labkit.grader.grades.Plan.RaftImplementation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
