@@ -9,8 +9,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A test class that uses the semester. These classes take turns on one thread, because they share the
- * semester's folders, while other tests use the time that its audits spend waiting.
+ * A test class that uses the semester. These classes take turns on one thread, because they share
+ * the semester's folders, while other tests use the time that its audits spend waiting.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -5,7 +5,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
-/** A step of the semester, which runs on first use. If it fails, so does every test that needs it. */
+/**
+ * A step of the semester, which runs on first use. If it fails, so does every test that needs it.
+ */
 final class Step<T> {
 
   private final FutureTask<T> task;

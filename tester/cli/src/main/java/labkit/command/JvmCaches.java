@@ -20,7 +20,6 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.files.CacheFolder;
-import labkit.command.CleanCommand;
 import labkit.files.FileTree;
 import labkit.processes.NodeCommand;
 import labkit.runner.Flags;

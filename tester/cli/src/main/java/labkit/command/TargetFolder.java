@@ -1,5 +1,4 @@
 package labkit.command;
-import labkit.files.GeneratedFolder;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.files.GeneratedFolder;
 
 /**
  * A project's {@code target} folder. Most of it can be generated again, but people keep things

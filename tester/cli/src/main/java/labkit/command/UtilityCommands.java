@@ -9,7 +9,6 @@ import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.TextFile;
-import labkit.command.CleanCommand;
 import labkit.files.FileTree;
 import labkit.runner.CheckHistoryCommand;
 import labkit.solution.SolutionCommand;

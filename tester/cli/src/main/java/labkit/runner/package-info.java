@@ -4,8 +4,8 @@
  *
  * <p>Start with {@link labkit.runner.Main}. It turns the {@link labkit.runner.Flags} into a {@link
  * labkit.runner.RunList} of tests and seeds, {@link labkit.runner.CommandRuns} hands them to the
- * engine, and a {@link labkit.runner.Reporter} prints the results. A <i>sweep</i> is a command
- * that simulates each test with many seeds.
+ * engine, and a {@link labkit.runner.Reporter} prints the results. A <i>sweep</i> is a command that
+ * simulates each test with many seeds.
  */
 @NullMarked
 package labkit.runner;

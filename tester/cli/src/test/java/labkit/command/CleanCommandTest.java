@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
+import labkit.files.FileTree;
+import labkit.files.GeneratedFolder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,14 +52,14 @@ class CleanCommandTest {
     return CleanCommand.run(new ProjectLayout(root), new PrintStream(messages, true, UTF_8));
   }
 
-  
   @Test
   void runsFromItsSourceWithoutLibraries() throws IOException, InterruptedException {
-    for (String shared : List.of("tester", "build")) {
+    for (String shared : List.of("tester", "pom.xml", "build/kit", "build/jdk")) {
       Files.createSymbolicLink(root.resolve(shared), Path.of(shared).toAbsolutePath());
     }
     Process process =
-        new ProcessBuilder("sh", "build/kit", "clean").directory(root.toFile())
+        new ProcessBuilder("sh", "build/kit", "clean")
+            .directory(root.toFile())
             .redirectErrorStream(true)
             .start();
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where the sources of kit.jar's modules are in the kit's repository. */
@@ -12,12 +11,11 @@ public final class TesterSources {
 
   private static final Path MODULES = Path.of("tester");
 
-
   private TesterSources() {}
 
   /** Each module's source and resource folders. Empty in a handout or an autograder export. */
   public static List<Path> roots() throws IOException {
-    
+
     return FileTree.entries(MODULES).stream()
         .filter(module -> !module.endsWith("mutation")) // which is not in kit.jar
         .flatMap(module -> Stream.of("src/main/java", "src/main/resources").map(module::resolve))

@@ -4,8 +4,8 @@
  *
  * <p>Start with {@link labkit.grader.SubmissionRuns}, which puts its runs on a {@link
  * labkit.engine.Pool} and keeps them in a {@link labkit.grader.RunStore}. {@link
- * labkit.grader.RunRules} says how each is made, and {@link labkit.grader.Auditor} later checks that
- * the servers share no memory.
+ * labkit.grader.RunRules} says how each is made, and {@link labkit.grader.Auditor} later checks
+ * that the servers share no memory.
  */
 @NullMarked
 package labkit.grader;

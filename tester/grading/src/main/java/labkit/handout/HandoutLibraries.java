@@ -71,7 +71,6 @@ final class HandoutLibraries {
   private final Path folder;
   private final Predicate<Path> isPublishedScript;
   private final List<Path> libraries;
-  
 
   /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
   private final List<Path> kitJars = new ArrayList<>();

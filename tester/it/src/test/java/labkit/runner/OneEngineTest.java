@@ -1,5 +1,4 @@
 package labkit.runner;
-import labkit.grader.grades.Plan.RaftImplementation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +20,7 @@ import labkit.engine.Runner;
 import labkit.grader.RunRules;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
@@ -51,7 +51,8 @@ class OneEngineTest {
     Lab lab = tests.lab(test);
 
     StoredRun ofClass =
-        grade(RunRules.forClass(plan.limits(), Machine.LOCAL, Isolation.NONE), classPath, lab, test);
+        grade(
+            RunRules.forClass(plan.limits(), Machine.LOCAL, Isolation.NONE), classPath, lab, test);
     StoredRun ofStudent = grade(RunRules.forStudent(plan, Machine.LOCAL), classPath, lab, test);
 
     assertThat(ofClass.outcome()).isEqualTo(StoredRun.Outcome.FAILED);
@@ -77,7 +78,8 @@ class OneEngineTest {
         Flags.parse(
             Map.of(),
             List.of(lab.testClass(), "-seeds=1-1", "-j=1", "-run", "^" + test + "$"),
-            new Launch(ProjectLayout.CURRENT, "make", classPath, false, false, 0, List.of(), machine));
+            new Launch(
+                ProjectLayout.CURRENT, "make", classPath, false, false, 0, List.of(), machine));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Reporter reporter = Reporter.of(flags, new Console(out, "lab", Console.Format.TEXT));
     CommandRuns runs = CommandRuns.of(reporter);
