@@ -9,13 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
@@ -24,6 +21,7 @@ import labkit.mutation.Claim;
 import labkit.mutation.Claim.Check;
 import labkit.mutation.Claim.Verdict;
 import labkit.mutation.ConnectionWitness;
+import labkit.mutation.FieldTrace.Write;
 import labkit.mutation.InnocentLayer;
 import labkit.mutation.LineTrace.Visit;
 import labkit.mutation.SecondWitness;
@@ -38,13 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each check of {@code make report-checks} accepts the truth and rejects a lie. */
 class PlantedLiesTest {
-  private static final FieldHistory HISTORY =
-      new FieldHistory(
-          List.of(change(1, "4"), change(3, "5")),
-          List.of(),
-          Set.of(),
-          OptionalLong.empty(),
-          List.of());
+  private static final List<Write> HISTORY = List.of(change(1, "4"), change(3, "5"));
 
   /** Lines 20 to 22 run once a second. */
   private static final List<Visit> VISITS =
@@ -63,18 +55,8 @@ class PlantedLiesTest {
                           Set.of("term"))))
           .toList();
 
-  private static FieldChange change(int second, String value) {
-    return new FieldChange(
-        FieldChange.Kind.ASSIGNMENT,
-        second,
-        0,
-        second * 1_000_000_000L,
-        Caller.server(0),
-        new FieldChange.Variable("Raft", 1, "term"),
-        "",
-        value,
-        "adopt(Raft.java:20)",
-        "");
+  private static Write change(int second, String value) {
+    return new Write(second * 1_000_000_000L, 0, "Raft", 1, "term", -1, value, "Raft.java:20");
   }
 
   @ParameterizedTest

@@ -1,7 +1,7 @@
 package labkit.explain;
 
 import java.util.Optional;
-import labkit.explain.fields.FieldSetup;
+import labkit.explain.fields.FieldSelection;
 import labkit.verdict.Explanation;
 import labkit.verdict.Explanations;
 import labkit.verdict.Task;
@@ -12,7 +12,7 @@ public final class RunExplanations implements Explanations {
 
   @Override
   public Optional<String> prepare(WorkerSetup setup) {
-    return setup.fields().flatMap(FieldSetup::enable);
+    return setup.fields().flatMap(query -> new FieldSelection(query).problem());
   }
 
   @Override

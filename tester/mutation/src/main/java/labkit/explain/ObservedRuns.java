@@ -1,20 +1,13 @@
 package labkit.explain;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
-import labkit.events.FieldHistory;
 import labkit.events.Violation;
 import labkit.execution.Failure;
 import labkit.execution.SimulatedTestExecutor;
-import labkit.explain.fields.FieldRecording;
-import labkit.explain.fields.FieldSelection;
-import labkit.simulator.fields.FieldQuery;
-import labkit.simulator.fields.SolutionOutline;
-import labkit.usercode.ClassList;
 import labkit.verdict.Explanation;
 import labkit.verdict.Explanations;
 import labkit.verdict.Judge;
@@ -27,11 +20,8 @@ import org.apache.commons.lang3.Validate;
 
 /** Runs and explains tests in this JVM as a replay's worker does, but keeps each run's events. */
 public final class ObservedRuns {
-  private static final List<String> ALL_FIELDS = List.of("all");
   private static final Duration HANG_TIMEOUT = Duration.ofMinutes(1);
 
-  private final SolutionOutline solution =
-      new SolutionOutline(ClassList.SOLUTION.read(), List.of());
   private final WorkerSetup setup;
   private final SimulatedTestExecutor executor;
   private final Judge judge;
@@ -51,7 +41,6 @@ public final class ObservedRuns {
   }
 
   public ObservedRuns(String testClass) throws ClassNotFoundException {
-    FieldRecording.enable(select(ALL_FIELDS)); // classes get their hooks as they are loaded
     SimulationSetup simulation = SimulationSetup.defaults(HANG_TIMEOUT);
     // Asking for a timeline records the Code view's values. No file is written.
     setup =
@@ -65,11 +54,6 @@ public final class ObservedRuns {
     judge = new Judge(setup, executor, () -> {});
   }
 
-  private FieldSelection select(Collection<String> fields) {
-    return new FieldSelection(
-        solution, new FieldQuery(fields.stream().map(FieldQuery.Selector::parse).toList(), null));
-  }
-
   public Run run(String test, long seed) {
     Task task = new Task(seed, test, seed, new ReplayLine(null, "", List.of(), ""));
     VerdictExplainer explainer = new VerdictExplainer(setup, task, new Explanations.Progress() {});
@@ -78,17 +62,7 @@ public final class ObservedRuns {
     return new Run(report.failure(), explainer.evidence().log().orElseThrow());
   }
 
-  /** Repeats the run as {@code FIELD=} does. */
-  public FieldHistory history(Run run, Collection<String> fields) {
-    if (fields.isEmpty()) {
-      Validate.validState(executor.repeat(run.log), "the run could not be repeated");
-      return FieldHistory.NONE;
-    }
-    FieldRecording.enable(select(fields));
-    try {
-      return FieldRecording.record(() -> executor.repeat(run.log));
-    } finally {
-      FieldRecording.enable(select(ALL_FIELDS));
-    }
+  public void repeat(Run run) {
+    Validate.validState(executor.repeat(run.log), "the run could not be repeated");
   }
 }

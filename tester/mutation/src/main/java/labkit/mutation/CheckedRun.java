@@ -13,7 +13,6 @@ import labkit.events.EventLog;
 import labkit.events.Violation;
 import labkit.explain.ObservedRuns;
 import labkit.explain.code.Lead;
-import labkit.explain.fields.FieldRecording;
 import labkit.timeline.CodeTrace;
 
 /** One run's report, and what the checks make of its statements. */
@@ -32,7 +31,7 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
     Gson gson = new Gson();
     Job job = gson.fromJson(arguments[0], Job.class);
-    FieldRecording.setProbes(bytes -> LineTrace.addProbes(bytes, Path.of(job.sources)));
+    LineTrace.addProbesOnLoad(Path.of(job.sources));
     ObservedRuns runs = new ObservedRuns(job.testClass);
     List<String> results = new ArrayList<>();
     for (int seed : job.seeds) {
@@ -46,8 +45,10 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
         times.addAll(witness.times());
         long margin = SecondWitness.TOLERANCE_NANOS;
         try (LineTrace trace =
-            new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty())) {
-          claims.addAll(witness.check(runs.history(run, witness.fields()), trace.visits));
+                new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty());
+            FieldTrace fields = new FieldTrace(witness.fields())) {
+          runs.repeat(run);
+          claims.addAll(witness.check(fields.writes, trace.visits));
           claims.addAll(connections.check(trace.visits));
         }
       }
@@ -56,8 +57,10 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
           .attachment(CodeTrace.class)
           .map(ValueWitness::new)
           .ifPresent(view -> {
-            try (LineTrace trace = new LineTrace(view.needsLinesAt())) {
-              claims.addAll(view.check(runs.history(run, view.fields()), trace.work));
+            try (LineTrace trace = new LineTrace(view.needsLinesAt());
+                FieldTrace fields = new FieldTrace(view.fields())) {
+              runs.repeat(run);
+              claims.addAll(view.check(fields.writes, trace.work));
             }
           });
       results.add(

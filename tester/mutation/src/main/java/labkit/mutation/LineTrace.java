@@ -12,6 +12,8 @@ import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -29,11 +31,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.fields.RunningThread;
+import labkit.simulator.fields.SolutionOutline;
+import labkit.usercode.ClassList;
 import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +114,18 @@ public final class LineTrace implements AutoCloseable {
     }
   }
 
-  static byte[] addProbes(byte[] bytes, Path sources) {
+  /**
+   * Gives the solution's classes probes, after all other hooks, where they cannot affect a report.
+   */
+  static void addProbesOnLoad(Path sources) {
+    Set<String> solution = new SolutionOutline(ClassList.SOLUTION.read()).classes().keySet();
+    Inspection.setInstrumenter((name, original, _, rewriter) -> {
+      byte[] rewritten = rewriter.apply(original);
+      return solution.contains(name) ? addProbes(rewritten, sources) : rewritten;
+    });
+  }
+
+  private static byte[] addProbes(byte[] bytes, Path sources) {
     ClassFile format =
         ClassFile.of(
             ClassFile.ClassHierarchyResolverOption.of(
@@ -146,6 +162,13 @@ public final class LineTrace implements AutoCloseable {
 
     private static final MethodTypeDesc VISIT =
         MethodTypeDesc.ofDescriptor("(Ljava/lang/String;Ljava/lang/String;IILjava/lang/String;)V");
+    private static final MethodTypeDesc LOOK =
+        MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;Ljava/lang/String;)V");
+
+    /** The JDK's calls after which the fields are worth another look. */
+    private static final Pattern MAY_CHANGE =
+        Pattern.compile(
+            "java/(util/.*|lang/System)\\.(?!get(?!And)|size|is|contains|has|next|.*lock|signal).*");
 
     private final String file;
     private final String method;
@@ -184,9 +207,29 @@ public final class LineTrace implements AutoCloseable {
                   : call.name().stringValue();
           probe(code, callee);
           probe(code.with(element), callee);
+          if (MAY_CHANGE.matcher(call.owner().name() + "." + callee).matches()) {
+            lookAtFields(code.aconst_null());
+          }
+        }
+        case ArrayStoreInstruction _ -> lookAtFields(code.with(element).aconst_null());
+        // The compiler assigns its own fields before super(...), where no probe may see the object.
+        case FieldInstruction field
+            when field.opcode() == Opcode.PUTFIELD && !field.name().stringValue().contains("$") -> {
+          // Both of these copy the object that is below the value.
+          if (TypeKind.from(field.typeSymbol()).slotSize() == 2) {
+            code.dup2_x1().pop2().dup_x2().dup_x2().pop();
+          } else {
+            code.swap().dup_x1().swap();
+          }
+          lookAtFields(code.with(field));
         }
         default -> code.with(element);
       }
+    }
+
+    private void lookAtFields(CodeBuilder code) {
+      code.ldc(file + ":" + line)
+          .invokestatic(ClassDesc.of(FieldTrace.class.getName()), "look", LOOK);
     }
 
     private boolean isWork(Instruction instruction) {

@@ -12,15 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.mutation.Claim.Verdict;
+import labkit.mutation.FieldTrace.Write;
 import labkit.mutation.LineTrace.Visit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the remarks on suspect lines against {@code FIELD=}'s record and a {@link LineTrace} of
- * the same run, which have hooks of their own. It reads the printed text, because that is what a
+ * Checks the remarks on suspect lines against a {@link FieldTrace} and a {@link LineTrace} of the
+ * same run, which have probes of their own. It reads the printed text, because that is what a
  * student believes. It knows nothing of waits, and cannot tell apart two of a server's fields that
  * have the same name.
  */
@@ -98,7 +97,7 @@ public final class SecondWitness {
     return remarks.stream().map(Remark::nanos).toList();
   }
 
-  public List<Claim> check(FieldHistory history, List<Visit> visits) {
+  public List<Claim> check(List<Write> history, List<Visit> visits) {
     List<Claim> claims = new ArrayList<>();
     for (Remark remark : remarks) {
       int before = claims.size();
@@ -107,9 +106,7 @@ public final class SecondWitness {
         for (Matcher claim = pattern.matcher(remark.text); claim.find(); ) {
           Testimony field = new Testimony(history, remark, claim.toMatchResult());
           Verdict verdict =
-              field.changes.isEmpty() || !history.notes().isEmpty()
-                  ? Verdict.UNCHECKED
-                  : Verdict.of(field.upholds(pattern));
+              field.changes.isEmpty() ? Verdict.UNCHECKED : Verdict.of(field.upholds(pattern));
           claims.add(new Claim(Claim.Check.SECOND_WITNESS, verdict, claim.group()));
         }
       }
@@ -168,25 +165,22 @@ public final class SecondWitness {
   private static final class Testimony {
     private final Remark remark;
     private final MatchResult claim;
-    private final List<FieldChange> changes;
+    private final List<Write> changes;
 
-    Testimony(FieldHistory history, Remark remark, MatchResult claim) {
+    Testimony(List<Write> history, Remark remark, MatchResult claim) {
       this.remark = remark;
       this.claim = claim;
       changes =
-          history.changes().stream()
-              .filter(it -> it.variable().field().equals(claim.group(1)))
-              .filter(it ->
-                  remark.server == null
-                      || it.variable().isStatic()
-                      || it.owner().toString().equals(remark.server))
+          history.stream()
+              .filter(it -> it.field().equals(claim.group(1)))
+              .filter(it -> remark.server == null || remark.server.equals("S" + it.server()))
               .toList();
     }
 
     boolean upholds(Pattern kind) {
       if (kind.equals(SKIPPED)) {
-        String place = ":" + claim.group(3) + ")";
-        return around(remark.nanos).noneMatch(it -> innermostFrame(it).contains(place));
+        String place = ":" + claim.group(3);
+        return around(remark.nanos).noneMatch(it -> it.place().endsWith(place));
       } else if (kind.equals(READ)) {
         return hadValue(remark.nanos)
             && (claim.group(4) == null || hadValue(nanos(claim.group(4))));
@@ -200,33 +194,32 @@ public final class SecondWitness {
           || (hadValue(remark.nanos) && claim.group(3).matches("0|false|null"));
     }
 
-    private Optional<FieldChange> assignment() {
+    private Optional<Write> assignment() {
       return around(remark.nanos)
           .filter(this::hasValue)
-          .filter(it ->
-              claim.group(2) == null || it.difference().startsWith("[" + claim.group(2) + "]"))
+          .filter(it -> claim.group(2) == null || it.index() == Integer.parseInt(claim.group(2)))
           .filter(it ->
               IntStream.range(remark.line, remark.line + MAX_STATEMENT_LINES)
-                  .anyMatch(line -> innermostFrame(it).contains(remark.file + ":" + line + ")")))
+                  .anyMatch(line -> it.place().equals(remark.file + ":" + line)))
           .reduce((_, last) -> last);
     }
 
-    private boolean wasReplaced(FieldChange assignment) {
+    private boolean wasReplaced(Write assignment) {
       long until = nanos(claim.group(4)) - TOLERANCE_NANOS;
       return changes.stream()
-          .filter(it -> objectOf(it).equals(objectOf(assignment)))
+          .filter(it -> it.object().equals(assignment.object()))
           .anyMatch(it -> it.nanos() > assignment.nanos() && it.nanos() < until && !hasValue(it));
     }
 
     private boolean hadValue(long nanos) {
-      Map<List<Object>, FieldChange> latest = new HashMap<>();
+      Map<List<Object>, Write> latest = new HashMap<>();
       changes.stream()
           .filter(it -> it.nanos() < nanos - TOLERANCE_NANOS)
-          .forEach(it -> latest.put(objectOf(it), it));
+          .forEach(it -> latest.put(it.object(), it));
       return Stream.concat(latest.values().stream(), around(nanos)).anyMatch(this::hasValue);
     }
 
-    private boolean hasValue(FieldChange change) {
+    private boolean hasValue(Write change) {
       return claim.group(2) == null
           ? change.value().equals(claim.group(3))
           : Stream.of(change.value().replaceAll("[\\[\\]]", "").split(", "))
@@ -235,16 +228,8 @@ public final class SecondWitness {
               .anyMatch(claim.group(3)::equals);
     }
 
-    private Stream<FieldChange> around(long nanos) {
+    private Stream<Write> around(long nanos) {
       return changes.stream().filter(it -> Math.abs(it.nanos() - nanos) <= TOLERANCE_NANOS);
-    }
-
-    private static List<Object> objectOf(FieldChange change) {
-      return List.of(change.owner(), change.variable());
-    }
-
-    private static String innermostFrame(FieldChange change) {
-      return change.stack().split(" < ", 2)[0];
     }
   }
 }

@@ -12,11 +12,9 @@ import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.events.Event;
-import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.mutation.Claim.Check;
 import labkit.mutation.Claim.Verdict;
+import labkit.mutation.FieldTrace.Write;
 import labkit.mutation.LineTrace.Visit;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.CodeTrace.Origin;
@@ -25,16 +23,13 @@ import labkit.timeline.CodeTrace.Step;
 import labkit.timeline.CodeTrace.Value;
 
 /**
- * Checks the Code view against two other records of the same run. {@code FIELD=}'s covers the
+ * Checks the Code view against two other records of the same run. {@link FieldTrace}'s covers the
  * numbers, booleans and enums in a server's own fields, and where those and its collections came
  * from. {@link LineTrace}'s covers the lines that are marked as having run.
  */
 public record ValueWitness(CodeTrace trace) {
 
   private static final Pattern SCALAR = Pattern.compile("-?\\d+|true|false|[A-Z_]+");
-
-  /** A change to an element is none to its collection. */
-  private static final Pattern INSIDE_ELEMENT = Pattern.compile("\\[.*?][.\\[]");
 
   /** A statement takes a moment. */
   private static final long TOLERANCE_MICROS = 100;
@@ -58,21 +53,17 @@ public record ValueWitness(CodeTrace trace) {
         .filter(it -> SCALAR.matcher(it.text()).matches() || it.text().matches("[\\[{].*"));
   }
 
-  public List<Claim> check(FieldHistory history, List<Visit> work) {
-    Map<String, List<FieldChange>> byField =
-        history.changes().stream()
+  public List<Claim> check(List<Write> history, List<Visit> work) {
+    Map<String, List<Write>> byField =
+        history.stream()
             .collect(
                 Collectors.groupingBy(
-                    it -> it.owner() + "." + it.variable().type() + "." + it.variable().field()));
+                    it -> "S" + it.server() + "." + it.type() + "." + it.field()));
     List<Claim> claims = new ArrayList<>(checkMarks(work));
     for (Value value : Stream.concat(fieldAccesses(), fieldsInPane()).toList()) {
       String field = "S" + serverOf(value) + "." + classOf(value) + "." + value.name();
-      List<FieldChange> changes = byField.getOrDefault(field, List.of());
-      boolean isKnown =
-          !changes.isEmpty()
-              && !isAfterStop(value, history)
-              && history.notes().isEmpty()
-              && !changes.getFirst().variable().isStatic();
+      List<Write> changes = byField.getOrDefault(field, List.of());
+      boolean isKnown = !changes.isEmpty();
       String text = "%s = %s at %d µs".formatted(field, value.text(), stepOf(value).micros());
       if (SCALAR.matcher(value.text()).matches()) {
         claims.add(
@@ -152,26 +143,15 @@ public record ValueWitness(CodeTrace trace) {
     return claims;
   }
 
-  /** {@code FIELD=} stops following a server just before its {@code kill} method is called. */
-  private boolean isAfterStop(Value value, FieldHistory history) {
-    return history.lifecycle().stream()
-        .filter(it ->
-            it.micros() <= stepOf(value).micros()
-                && it.event().laneServer().orElse(-1) == serverOf(value))
-        .reduce((_, last) -> last)
-        .filter(it -> it.event() instanceof Event.Crashed || it.event() instanceof Event.Exited)
-        .isPresent();
-  }
-
   /** Whether one of the server's objects had this value at some time during the step. */
-  private boolean wasHeld(Value value, List<FieldChange> changes) {
+  private boolean wasHeld(Value value, List<Write> changes) {
     Step step = stepOf(value);
     long endMicros = endOf(value);
-    Map<FieldChange.Variable, String> before = new HashMap<>();
-    for (FieldChange change : changes) {
+    Map<Integer, String> before = new HashMap<>();
+    for (Write change : changes) {
       long micros = change.nanos() / 1000;
       if (micros < step.micros()) {
-        before.put(change.variable(), change.value());
+        before.put(change.instance(), change.value());
       } else if (micros <= endMicros + TOLERANCE_MICROS && change.value().equals(value.text())) {
         return true;
       }
@@ -202,23 +182,23 @@ public record ValueWitness(CodeTrace trace) {
   }
 
   /** Whether the field had this value there, and kept it until it was read. */
-  private boolean cameFrom(Value read, Value origin, List<FieldChange> changes) {
+  private boolean cameFrom(Value read, Value origin, List<Write> changes) {
     boolean isScalar = SCALAR.matcher(read.text()).matches();
     if (isScalar && origin.role() != Role.LINK && !origin.text().equals(read.text())) {
       return false;
     }
     long from = endOf(origin) + TOLERANCE_MICROS;
     long until = stepOf(read).micros();
-    Map<FieldChange.Variable, Boolean> hasKeptIt = new HashMap<>();
-    for (FieldChange change : changes) {
+    Map<Integer, Boolean> hasKeptIt = new HashMap<>();
+    for (Write change : changes) {
       long micros = change.nanos() / 1000;
       if (micros <= from) {
         hasKeptIt.merge(
-            change.variable(),
+            change.instance(),
             !isScalar || change.value().equals(read.text()),
             (old, now) -> now || (old && micros >= until));
-      } else if (micros < until && !INSIDE_ELEMENT.matcher(change.difference()).lookingAt()) {
-        hasKeptIt.put(change.variable(), false);
+      } else if (micros < until) {
+        hasKeptIt.put(change.instance(), false);
       }
     }
     return hasKeptIt.containsValue(true);

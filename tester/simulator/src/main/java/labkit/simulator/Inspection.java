@@ -40,6 +40,10 @@ public final class Inspection {
 
   private Inspection() {}
 
+  public static Instrumenter instrumenter() {
+    return instrumenter;
+  }
+
   /** Applies to the classes that are loaded or {@linkplain #retransform retransformed} later. */
   public static void setInstrumenter(Instrumenter newInstrumenter) {
     instrumenter = newInstrumenter;

@@ -18,7 +18,7 @@ public final class SharedFieldWatch {
 
   static void beginRun() {
     if (solution == null) {
-      solution = new SolutionOutline(ClassList.SOLUTION.read(), ClassList.PRECOMPILED.read());
+      solution = new SolutionOutline(ClassList.SOLUTION.read());
     }
     latest = new SharedFields(solution, Inspection::runningThread);
     StaticFieldHooks.setStaticFieldListener(null);

@@ -6,11 +6,10 @@ import java.util.OptionalInt;
 import labkit.explain.code.Heap.Shadow;
 import labkit.explain.code.Step.Input;
 import labkit.explain.code.Step.Link;
-import labkit.simulator.hooks.StepHooks;
 import org.jspecify.annotations.Nullable;
 
 /** Records the steps of one call of one method, and links each to the steps that it depends on. */
-final class Activation implements StepHooks.Frame {
+final class Activation extends StateRecorder.Frame {
 
   private final Recorder recorder;
   private final ThreadSteps thread;
@@ -45,6 +44,7 @@ final class Activation implements StepHooks.Frame {
 
   Activation(
       Recorder recorder, ThreadSteps thread, int server, Method method, @Nullable Step creator) {
+    super(recorder.state);
     this.recorder = recorder;
     this.thread = thread;
     this.server = server;
@@ -60,12 +60,13 @@ final class Activation implements StepHooks.Frame {
     locals = new Step[method.localCount];
     branches = new Step[method.sites.size()];
     values =
-        method.expressions.isEmpty() || recorder.isOver
+        method.expressions.isEmpty() || recorder.state.isOver
             ? null
             : new ValueFrame(
                 recorder.values, method, server, parent == null ? null : parent.values, creator);
   }
 
+  @Override
   @Nullable Step current() {
     return current;
   }
@@ -120,7 +121,7 @@ final class Activation implements StepHooks.Frame {
               ? caller.call.incarnation
               : recorder.incarnationOf(server);
       step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
-    } else if (!recorder.isOver) {
+    } else if (!recorder.state.isOver) {
       step.follow(current);
     }
     site.latest = step;
@@ -195,6 +196,7 @@ final class Activation implements StepHooks.Frame {
 
   @Override
   public void write(@Nullable Object owner, @Nullable Object value, int number) {
+    super.write(owner, value, number);
     Variable field = recorder.program.variables.get(number);
     if (current != null) {
       current.write = recorder.heap.of(owner, server).field(field).assign(current, value);
@@ -214,6 +216,7 @@ final class Activation implements StepHooks.Frame {
 
   @Override
   public void writeElement(@Nullable Object array, int index, @Nullable Object value) {
+    super.writeElement(array, index, value);
     Step step = current;
     if (array != null && step != null) {
       Shadow shadow = recorder.heap.of(array, server);
@@ -227,6 +230,7 @@ final class Activation implements StepHooks.Frame {
 
   @Override
   public void call(@Nullable Object[] operands, int number) {
+    super.call(operands, number);
     ForeignCall foreign = recorder.program.calls.get(number);
     call = foreign;
     receiver = null;
@@ -302,6 +306,7 @@ final class Activation implements StepHooks.Frame {
   @Override
   @SuppressWarnings("ReferenceEquality") // any newer write counts
   public void returned(@Nullable Object result) {
+    super.returned(result);
     thread.top = this;
     if (call == null || current == null) {
       return;
@@ -321,13 +326,9 @@ final class Activation implements StepHooks.Frame {
         && receiver.contents.latest != receiverBefore) {
       read(receiver.contents); // another thread has ended the wait
     }
-    if (result != null && Heap.hasIdentity(result)) {
-      if (receiver != null && call.returnsView()) {
-        recorder.heap.alias(result, receiver);
-      } else {
-        Shadow shadow = recorder.heap.find(result, server);
-        link(Link.CREATION, shadow == null ? null : shadow.creation);
-      }
+    if (Heap.hasIdentity(result) && !(receiver != null && call.returnsView())) {
+      Shadow shadow = recorder.heap.find(result, server);
+      link(Link.CREATION, shadow == null ? null : shadow.creation);
     }
     call = null;
   }
@@ -349,23 +350,17 @@ final class Activation implements StepHooks.Frame {
 
   @Override
   public void evaluated(@Nullable Object result, int expression) {
-    try {
-      if (values != null && recorder.isRecordingValues()) {
-        values.onEvaluated(current, expression, result);
-      }
-    } catch (RuntimeException | LinkageError e) {
-      recorder.valueError = e;
+    if (values != null) {
+      recorder.state.inspect(() -> values.onEvaluated(current, expression, result));
     }
   }
 
   @Override
   public void invoking(int expression) {
-    try {
-      if (values != null && current != null && recorder.isRecordingValues()) {
-        values.outgoing.begin(current, current.site.method.expressions.get(expression));
-      }
-    } catch (RuntimeException | LinkageError e) {
-      recorder.valueError = e;
+    Step step = current;
+    if (values != null && step != null) {
+      recorder.state.inspect(
+          () -> values.outgoing.begin(step, step.site.method.expressions.get(expression)));
     }
   }
 
@@ -373,7 +368,7 @@ final class Activation implements StepHooks.Frame {
   public void exit() {
     thread.top = parent;
     Step last = current;
-    if (last != null && !recorder.isOver) {
+    if (last != null && !recorder.state.isOver) {
       last.call.hasReturned = true;
     }
     if (last != null

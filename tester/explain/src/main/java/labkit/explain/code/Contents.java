@@ -31,9 +31,6 @@ final class Contents {
   /** The last change of any kind since it was constructed. */
   @Nullable Value lastWrite;
 
-  /** Null unless the Code view can show its state. */
-  @Nullable ObjectHistory history;
-
   /** The last one that may have affected every key, such as {@code putAll}. */
   @Nullable Value lastBulkChange;
 

@@ -8,13 +8,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.MutatingCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call to code whose steps are not recorded. It is assumed to read all of its operands.
  *
- * @param changed the operands that it may change; the receiver is 0
+ * @param changed the operands through which it may affect later steps; the receiver is 0
+ * @param mutated those, and any others that may hold something different afterward
  * @param channel the receiver's type, if threads or servers communicate through it
  * @param returnsView whether changing its result changes the receiver
  */
@@ -22,6 +25,7 @@ record ForeignCall(
     String owner,
     String name,
     List<Integer> changed,
+    List<Integer> mutated,
     @Nullable Variable channel,
     boolean returnsView) {
 
@@ -52,6 +56,7 @@ record ForeignCall(
 
   ForeignCall {
     changed = List.copyOf(changed);
+    mutated = Stream.concat(changed.stream(), mutated.stream()).distinct().toList();
   }
 
   static boolean isWorthRecording(InvokeInstruction call) {
@@ -71,7 +76,7 @@ record ForeignCall(
         && !owner.startsWith("raft/ApplyMsg")
         && SENDS.matcher(name).matches()) {
       return new ForeignCall(
-          owner, name, List.of(0), types.apply(owner, Variable.Kind.INTERFACE), false);
+          owner, name, List.of(0), List.of(), types.apply(owner, Variable.Kind.INTERFACE), false);
     }
     List<Integer> changed =
         MutatingCalls.changedOperands(loader, call.owner().asSymbol(), name).stream()
@@ -83,10 +88,11 @@ record ForeignCall(
           owner,
           name,
           WAKES.matcher(name).matches() ? List.of(0) : List.of(),
+          changed,
           types.apply(owner, Variable.Kind.SYNCHRONIZER),
           false);
     }
-    return new ForeignCall(owner, name, changed, null, hasReceiver && isView(name));
+    return new ForeignCall(owner, name, changed, changed, null, hasReceiver && isView(name));
   }
 
   static boolean isView(String method) {
@@ -101,6 +107,10 @@ record ForeignCall(
             && Previews.isScalar(operands[1])
         ? operands[1]
         : null;
+  }
+
+  boolean isRpc() {
+    return KitMethod.CALL.matches(owner, name);
   }
 
   boolean isOutput() {

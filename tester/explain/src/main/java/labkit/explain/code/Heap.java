@@ -24,6 +24,20 @@ final class Heap {
     /** Null unless the Code view follows values through it. */
     @Nullable Contents values;
 
+    /**
+     * Its own, and those of its views and of the collection that it wraps, if they are followed.
+     */
+    final List<ObjectHistory> histories = new ArrayList<>(0);
+
+    // Only FIELD= needs these.
+    boolean hasWatchedFields;
+
+    /** Whether it was last used outside a constructor, after which a decoder may set its fields. */
+    boolean isSettled;
+
+    /** If it is a request or a reply, what a thread that has it in hand is doing. */
+    @Nullable String rpc;
+
     final Cell contents = new Cell(null, Cell.WHOLE);
     private final List<Cell> parts = new ArrayList<>(0);
     private @Nullable Map<Object, Cell> entries;

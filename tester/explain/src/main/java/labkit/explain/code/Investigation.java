@@ -23,7 +23,7 @@ import labkit.simulator.InspectedThread;
 import labkit.simulator.Inspection;
 import labkit.simulator.SimulatedHost;
 import labkit.simulator.Simulation;
-import labkit.simulator.hooks.StepHooks;
+import labkit.simulator.fields.SolutionOutline;
 import labkit.timeline.CodeTrace;
 import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
@@ -164,16 +164,16 @@ public final class Investigation {
       Supplier<Optional<Throwable>> replay) {
     Inspection.setCpuLimit(cpuLimit);
     try {
-      Program program = new Program(classes, ClassLoader.getSystemClassLoader());
+      SolutionOutline solution = new SolutionOutline(classes);
+      Program program = new Program(solution);
       program.includeValues();
       Investigation investigation = new Investigation(question, program);
-      if (StepRecording.withHooks(program, () -> investigation.follow(replay))) {
+      if (investigation.tryFollow(replay)) {
         return investigation.conclusion(wanted);
       }
       // A huge method may have room for the hooks for steps, but not for those for values.
-      Program plain = new Program(classes, ClassLoader.getSystemClassLoader());
-      Investigation second = new Investigation(question, plain);
-      StepRecording.withHooks(plain, () -> second.follow(replay));
+      Investigation second = new Investigation(question, new Program(solution));
+      boolean _ = second.tryFollow(replay);
       return second.conclusion(
           wanted.contains(Product.SUSPECT_LINES) ? Set.of(Product.SUSPECT_LINES) : Set.of());
     } finally {
@@ -181,10 +181,12 @@ public final class Investigation {
     }
   }
 
+  private boolean tryFollow(Supplier<Optional<Throwable>> replay) {
+    return StepRecording.tryRun(recorder.program, recorder, this::onEvent, () -> follow(replay));
+  }
+
   private void follow(Supplier<Optional<Throwable>> replay) {
     EventHooks.setFailureObserver(this::beforeFailure);
-    EventHooks.setObserver(this::onEvent);
-    StepHooks.setStepListener(recorder);
     try {
       Optional<Throwable> failure = replay.get();
       symptom.thrown = failure.flatMap(Investigation::innermostInSolution).orElse(null);
@@ -193,8 +195,6 @@ public final class Investigation {
         recording = recorder.snapshot(lastEventNanos);
       }
     } finally {
-      StepHooks.setStepListener(null);
-      EventHooks.setObserver(null);
       EventHooks.setFailureObserver(null);
     }
   }

@@ -33,11 +33,12 @@ final class Lambdas {
     }
   }
 
-  @Nullable Step creatorOf(int body, @Nullable Object[] values) {
+  /** The body's arguments start with the captured values. */
+  @Nullable Step creatorOf(int body, @Nullable Object[] arguments) {
     Deque<Creation> creations = byBody.get(body);
     if (creations != null) {
       for (Creation creation : creations) {
-        if (areSame(creation.values, values)) {
+        if (areSame(creation.values, arguments)) {
           return creation.step;
         }
       }

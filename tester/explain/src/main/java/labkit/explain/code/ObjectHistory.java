@@ -3,21 +3,28 @@ package labkit.explain.code;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import labkit.simulator.fields.Shape;
 import labkit.timeline.CodeTrace;
 import org.jspecify.annotations.Nullable;
 
 /** What each field or element of one object has held, and from which step to which. */
 final class ObjectHistory {
-  /** The key of a collection's size, and of the only value in a future or an atomic variable. */
+  /** The key of a collection's size. */
   static final Object SUMMARY = new Object();
+
+  /** The parts that have replaced others, all at or after the position {@code start}. */
+  record Change(int start, List<Part> removed, List<Part> added) {
+
+    static final Change NONE = new Change(0, List.of(), List.of());
+  }
 
   /** One value of one field or element. */
   static final class Part {
     final @Nullable Object key;
     final @Nullable Object content;
 
-    /** The content's own history, or else its preview. */
-    final @Nullable Object item;
+    /** For the Code view, the content's own history, or else its preview. */
+    @Nullable Object item;
 
     /** Null if the object already had it when it was first seen. */
     final @Nullable Step writer;
@@ -29,20 +36,23 @@ final class ObjectHistory {
     final int since;
     int until = Integer.MAX_VALUE;
 
-    Part(Previews.Entry entry, @Nullable Object item, @Nullable Step writer, int place, int now) {
-      key = entry.key();
-      content = entry.content();
-      this.item = item;
+    Part(Shape.Contents contents, int place, @Nullable Step writer, int now) {
+      key = contents.keys()[place];
+      content = contents.values()[place];
       this.writer = writer;
       position = place;
       since = now;
     }
 
-    boolean holds(Previews.Entry entry) {
-      return areSame(key, entry.key()) && areSame(content, entry.content());
+    boolean holds(Shape.Contents contents, int place) {
+      return areSame(key, contents.keys()[place]) && areSame(content, contents.values()[place]);
     }
 
-    private static boolean areSame(@Nullable Object first, @Nullable Object second) {
+    boolean isCurrent() {
+      return until == Integer.MAX_VALUE;
+    }
+
+    static boolean areSame(@Nullable Object first, @Nullable Object second) {
       return OutgoingCall.isIdentical(first, second)
           || (first != null && Previews.isScalar(first) && first.equals(second));
     }
@@ -52,11 +62,14 @@ final class ObjectHistory {
   final WeakReference<Object> object;
 
   final String type;
-  final CodeTrace.Shape shape;
-  List<Part> current = List.of();
+  final Shape shape;
+  final List<Part> current = new ArrayList<>(0);
 
-  /** Ordered by when they were replaced. */
+  /** For the Code view, ordered by when they were replaced. */
   final List<Part> past = new ArrayList<>(0);
+
+  /** For {@code FIELD=}, each way in which a selected field leads to the object. */
+  final List<Watch> watches = new ArrayList<>(0);
 
   /** For a server's object, a step of that server; null for a client's. */
   @Nullable Step ownersStep;
@@ -64,7 +77,7 @@ final class ObjectHistory {
   /** Its index in the {@link CodeTrace}. */
   int index = CodeTrace.OMITTED;
 
-  ObjectHistory(Object object, CodeTrace.Shape shape) {
+  ObjectHistory(Object object, Shape shape) {
     this.object = new WeakReference<>(object);
     type = object.getClass().getSimpleName();
     this.shape = shape;

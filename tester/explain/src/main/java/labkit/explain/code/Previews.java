@@ -1,30 +1,18 @@
 package labkit.explain.code;
 
-import static labkit.explain.code.ObjectHistory.SUMMARY;
-
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
-import java.lang.reflect.Array;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedCollection;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,10 +20,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.OneLine;
-import labkit.timeline.CodeTrace.Shape;
-import labkit.usercode.ClassList;
+import labkit.simulator.fields.Shape;
+import labkit.simulator.fields.SolutionOutline;
 import org.apache.commons.lang3.ClassUtils;
-import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +37,6 @@ final class Previews {
   private static final int MAX_SCALAR_ELEMENTS = 7;
   private static final int MAX_OTHER_ELEMENTS = 2;
   private static final int MAX_STRING_LENGTH = 60;
-  private static final int MAX_ENTRIES = 30;
 
   /** Enough for a log entry's operation, its request and that one's arguments. */
   private static final int RECORD_DEPTH = 5;
@@ -75,14 +61,12 @@ final class Previews {
   }
 
   /** {@code hasContract} if it implements one of a lab's interfaces. */
-  private record Layout(String name, Form form, List<Field> fields, boolean hasContract) {
-    Layout(String name, Form form) {
-      this(name, form, List.of(), false);
+  private record Layout(String name, Form form, Shape shape, boolean hasContract) {
+
+    Layout as(Form other) {
+      return new Layout(name, other, shape, hasContract);
     }
   }
-
-  /** A field, an element or a mapping. */
-  record Entry(@Nullable Object key, @Nullable Object content) {}
 
   /** It has {@code size} parts, of which only some are pictured. A map's are keys and values. */
   private record Composite(Layout layout, int size, List<@Nullable Object> parts) {}
@@ -130,159 +114,89 @@ final class Previews {
       case AtomicLong number -> number.get();
       case AtomicBoolean flag -> flag.get();
       case AtomicReference<?> reference when depth > 0 -> of(reference.get(), depth - 1);
-      default -> composite(object, layoutOf(object.getClass()), depth);
+      default -> composite(object, layoutOf(object), depth);
     };
   }
 
   private Composite composite(Object object, Layout layout, int depth) {
+    if (layout.form == Form.OPAQUE || layout.form == Form.CONTAINER) {
+      return new Composite(layout, 0, List.of());
+    }
+    Shape.Contents shown = layout.shape.read(object, maxParts(object, layout, depth));
+    if (shown != null
+        && layout.form != Form.OBJECT
+        && !Stream.of(shown.values()).allMatch(Previews::isScalar)) {
+      shown = layout.shape.read(object, MAX_OTHER_ELEMENTS);
+    }
+    if (shown == null) { // a stale sublist
+      return new Composite(layout.as(Form.CONTAINER), 0, List.of());
+    }
     List<@Nullable Object> parts = new ArrayList<>(0);
-    try {
-      int size =
-          switch (layout.form) {
-            case OPAQUE, CONTAINER -> 0;
-            case OBJECT -> addFields(object, layout.fields, depth, parts);
-            case SEQUENCE -> addElements(object, depth, parts);
-            case MAP -> addEntries((Map<?, ?>) object, depth, parts);
-          };
-      return new Composite(layout, size, parts);
-    } catch (IllegalAccessException | ConcurrentModificationException _) { // a stale sublist
-      return new Composite(new Layout(layout.name, Form.CONTAINER), 0, List.of());
-    }
-  }
-
-  private int addFields(Object object, List<Field> fields, int depth, List<@Nullable Object> parts)
-      throws IllegalAccessException {
-    // A large object inside another is usually a reference back to the server.
-    boolean isOpened = fields.size() > MAX_FIELDS ? depth == FULL_DEPTH : depth > 0;
-    for (int i = 0; isOpened && i < Math.min(MAX_FIELDS, fields.size()); i++) {
-      parts.add(of(fields.get(i).get(object), depth - 1));
-    }
-    return fields.size();
-  }
-
-  /** The end of a list is where a log changes, so this goes backward. */
-  private int addElements(Object object, int depth, List<@Nullable Object> parts) {
-    int size = object instanceof Collection<?> all ? all.size() : Array.getLength(object);
-    if (depth == 0 || (object instanceof byte[] && size > MAX_SCALAR_ELEMENTS)) {
-      return size;
-    }
-    Iterator<?> backward =
-        object instanceof SequencedCollection<?> ordered
-            ? ordered.reversed().iterator()
-            : object instanceof Collection<?> set ? set.iterator() : null;
-    for (int i = size - 1; i >= 0 && hasRoom(parts, 1); i--) {
-      parts.add(of(backward == null ? Array.get(object, i) : backward.next(), depth - 1));
-    }
-    Collections.reverse(parts);
-    return size;
-  }
-
-  private int addEntries(Map<?, ?> map, int depth, List<@Nullable Object> parts) {
-    if (depth > 0) {
-      for (var entries = map.entrySet().iterator(); entries.hasNext() && hasRoom(parts, 2); ) {
-        Map.Entry<?, ?> entry = entries.next();
-        parts.add(of(entry.getKey(), depth - 1));
-        parts.add(of(entry.getValue(), depth - 1));
+    for (int i = 0; i < shown.values().length; i++) {
+      if (layout.form == Form.MAP) {
+        parts.add(of(shown.keys()[i], depth - 1));
       }
+      parts.add(of(shown.values()[i], depth - 1));
     }
-    return map.size();
+    return new Composite(layout, shown.size(), parts);
   }
 
-  private static boolean hasRoom(List<@Nullable Object> parts, int partsPerElement) {
-    boolean areScalars = parts.isEmpty() || isScalar(parts.getLast());
-    return parts.size() / partsPerElement < (areScalars ? MAX_SCALAR_ELEMENTS : MAX_OTHER_ELEMENTS);
+  private static int maxParts(Object object, Layout layout, int depth) {
+    if (depth == 0 || (object instanceof byte[] bytes && bytes.length > MAX_SCALAR_ELEMENTS)) {
+      return 0;
+    } else if (layout.form != Form.OBJECT) {
+      return MAX_SCALAR_ELEMENTS;
+    }
+    // A large object inside another is usually a reference back to the server.
+    return layout.shape.fields.size() <= MAX_FIELDS || depth == FULL_DEPTH ? MAX_FIELDS : 0;
   }
 
   // ---- For a server's state
 
   boolean implementsContract(Object object) {
-    return layoutOf(object.getClass()).hasContract;
+    return layoutOf(object).hasContract;
   }
 
-  /** Null if the object never changes, or its entries cannot be followed. */
-  @Nullable Shape shapeOf(Object object) {
+  /** False if the object never changes, or its parts cannot be followed. */
+  boolean canFollow(Object object) {
     if (object instanceof AtomicInteger
         || object instanceof AtomicLong
         || object instanceof AtomicBoolean
         || object instanceof AtomicReference) {
-      return Shape.ATOMIC;
-    } else if (object.getClass().equals(CompletableFuture.class)) {
-      return Shape.FUTURE;
-    } else if (isImmutable(object, RECORD_DEPTH)) {
-      return null;
+      return true;
+    } else if (isImmutable(object)) {
+      return false;
     }
-    Layout layout = layoutOf(object.getClass());
-    return switch (layout.form) {
-      case OPAQUE, CONTAINER -> null;
-      case OBJECT -> Shape.OBJECT;
-      case MAP -> Shape.MAP;
-      // A view's changes count as its list's.
-      case SEQUENCE ->
-          layout.name.equals("SubList") ? null : object instanceof Set ? Shape.SET : Shape.LIST;
-    };
+    Layout layout = layoutOf(object);
+    // A view's changes count as its list's.
+    return layout.form != Form.OPAQUE
+        && layout.form != Form.CONTAINER
+        && !layout.name.equals("SubList");
+  }
+
+  /** True for a scalar, an array of bytes, and a record that has nothing else in it. */
+  boolean isImmutable(@Nullable Object object) {
+    return isImmutable(object, RECORD_DEPTH);
   }
 
   private boolean isImmutable(@Nullable Object object, int depth) {
-    return isScalar(object)
-        || object instanceof byte[]
-        || (object instanceof Record
-            && depth > 0
-            && entriesOf(object, Shape.OBJECT).stream()
-                .allMatch(it -> isImmutable(it.content, depth - 1)));
+    if (!(object instanceof Record) || depth == 0) {
+      return isScalar(object) || object instanceof byte[];
+    }
+    Shape.Contents components = program.shapes.of(object).read(object, Integer.MAX_VALUE);
+    return components == null
+        || Stream.of(components.values()).allMatch(it -> isImmutable(it, depth - 1));
   }
 
   /** Has only the class's name if the object may change. */
   @Nullable Object ofLastingParts(@Nullable Object object) {
-    if (object == null
-        || isImmutable(unwrap(object), RECORD_DEPTH)
-        || Optional.empty().equals(object)) {
+    if (object == null || isImmutable(unwrap(object)) || Optional.empty().equals(object)) {
       return of(object, object instanceof byte[] ? 0 : RECORD_DEPTH);
     }
-    Layout layout = layoutOf(object.getClass());
+    Layout layout = layoutOf(object);
     boolean holdsData = !layout.name.matches(".*(Condition(Object)?|Channel|Persister)");
     Form form = holdsData && layout.form != Form.OPAQUE ? Form.CONTAINER : Form.OPAQUE;
-    return new Composite(new Layout(layout.name, form), 0, List.of());
-  }
-
-  /** Of a large list, only the end. */
-  List<Entry> entriesOf(Object object, Shape shape) {
-    List<Entry> entries = new ArrayList<>();
-    switch (shape) {
-      case OBJECT -> {
-        for (Field field : layoutOf(object.getClass()).fields) {
-          entries.add(new Entry(field.getName(), Failable.get(() -> field.get(object))));
-        }
-      }
-      case MAP -> {
-        entries.add(new Entry(SUMMARY, ((Map<?, ?>) object).size()));
-        ((Map<?, ?>) object)
-            .entrySet().stream()
-                .limit(MAX_ENTRIES)
-                .forEach(it -> entries.add(new Entry(it.getKey(), it.getValue())));
-      }
-      case SET -> {
-        entries.add(new Entry(SUMMARY, ((Set<?>) object).size()));
-        ((Set<?>) object).stream().limit(MAX_ENTRIES).forEach(it -> entries.add(new Entry(it, it)));
-      }
-      case LIST -> {
-        Object all = object instanceof ArrayDeque<?> deque ? deque.toArray() : object;
-        int size = all instanceof List<?> list ? list.size() : Array.getLength(all);
-        entries.add(new Entry(SUMMARY, size));
-        for (int i = Math.max(0, size - MAX_ENTRIES); i < size; i++) {
-          entries.add(new Entry(i, all instanceof List<?> list ? list.get(i) : Array.get(all, i)));
-        }
-      }
-      case ATOMIC ->
-          entries.add(
-              new Entry(
-                  SUMMARY, object instanceof AtomicReference<?> it ? it.get() : of(object, 0)));
-      case FUTURE -> {
-        Future<?> future = (Future<?>) object;
-        Future.State state = future.state();
-        entries.add(new Entry(SUMMARY, state == Future.State.SUCCESS ? future.resultNow() : state));
-      }
-    }
-    return entries;
+    return new Composite(layout.as(form), 0, List.of());
   }
 
   /** False for a lock, a thread and the like. */
@@ -301,47 +215,37 @@ final class Previews {
   // ---- Classes
 
   boolean isPlainCollection(@Nullable Object object) {
-    return object instanceof Collection && layoutOf(object.getClass()).form == Form.SEQUENCE;
+    return object instanceof Collection && layoutOf(object).form == Form.SEQUENCE;
   }
 
   boolean isComponent(@Nullable Object object, String name) {
     return object instanceof Record
-        && layoutOf(object.getClass()).fields.stream().anyMatch(it -> it.getName().equals(name));
+        && layoutOf(object).shape.fields.stream().anyMatch(it -> it.getName().equals(name));
   }
 
-  private Layout layoutOf(Class<?> type) {
-    Layout known = layouts.get(type.getName());
-    return known != null ? known : layouts.computeIfAbsent(type.getName(), _ -> newLayout(type));
+  private Layout layoutOf(Object object) {
+    return layouts.computeIfAbsent(
+        object.getClass().getName(), _ -> newLayout(object.getClass(), program.shapes.of(object)));
   }
 
-  /** Precompiled code keeps its secrets, except for the records that it hands out. */
-  private Layout newLayout(Class<?> type) {
+  private Layout newLayout(Class<?> type, Shape shape) {
     String name = type.isHidden() ? "lambda" : type.getSimpleName();
-    if (type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches()) {
-      return new Layout(name, Map.class.isAssignableFrom(type) ? Form.MAP : Form.SEQUENCE);
-    }
-    if (!isOpen(type)) {
-      return new Layout(name, CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE);
-    }
-    List<Field> fields =
-        Stream.<Class<?>>iterate(type, this::isOpen, Class::getSuperclass)
-            .flatMap(it -> Stream.of(it.getDeclaredFields()))
-            .filter(it ->
-                !Modifier.isStatic(it.getModifiers()) && !it.isSynthetic() && it.trySetAccessible())
-            .toList();
+    boolean isPlain = type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches();
+    Form form =
+        switch (shape.kind) {
+          case DATA, OBJECT -> Form.OBJECT;
+          case SEQUENCE, SET -> isPlain ? Form.SEQUENCE : Form.CONTAINER;
+          case MAP -> isPlain ? Form.MAP : Form.CONTAINER;
+          case SCALAR, BOX, OPAQUE ->
+              CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE;
+        };
     boolean hasContract =
-        !type.isRecord()
+        form == Form.OBJECT
+            && !type.isRecord()
             && ClassUtils.getAllInterfaces(type).stream()
-                .anyMatch(it -> it.getClassLoader() != null && !isOpen(it));
-    return new Layout(name, Form.OBJECT, fields, hasContract);
-  }
-
-  private boolean isOpen(Class<?> type) {
-    String name = type.getName().replace('.', '/');
-    return program.contains(name)
-        || (type.isRecord()
-            && (Modifier.isPublic(type.getModifiers())
-                || !ClassList.PRECOMPILED.read().contains(name)));
+                .filter(it -> it.getClassLoader() != null)
+                .anyMatch(it -> !program.contains(SolutionOutline.internalName(it)));
+    return new Layout(name, form, shape, hasContract);
   }
 
   /**
@@ -378,7 +282,7 @@ final class Previews {
   static String format(@Nullable Object preview) {
     return switch (preview) {
       case String text -> '"' + OneLine.of(text) + '"';
-      case Character character -> "'" + character + "'";
+      case Character character -> "'" + OneLine.of(character.toString()) + "'";
       case Enum<?> constant -> constant.name();
       case Optional<?> optional ->
           optional.map(it -> "Optional[" + format(it) + "]").orElse("Optional.empty");
@@ -393,7 +297,7 @@ final class Previews {
     for (Iterator<@Nullable Object> parts = composite.parts.iterator(); parts.hasNext(); ) {
       String label =
           switch (layout.form) {
-            case OBJECT -> layout.fields.get(texts.size()).getName() + "=";
+            case OBJECT -> layout.shape.fields.get(texts.size()).getName() + "=";
             case MAP -> format(parts.next()) + "=";
             case OPAQUE, CONTAINER, SEQUENCE -> "";
           };

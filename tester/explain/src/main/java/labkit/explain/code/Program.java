@@ -16,13 +16,17 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import labkit.simulator.fields.Shape;
+import labkit.simulator.fields.SolutionOutline;
 import labkit.simulator.rewriting.ClassFiles;
 import labkit.simulator.rewriting.MutatingCalls;
 
@@ -37,17 +41,21 @@ final class Program {
   final List<Variable> variables = new ArrayList<>();
   final List<ForeignCall> calls = new ArrayList<>();
 
-  private final ClassLoader loader;
-  private final Map<String, ClassModel> classes = new TreeMap<>();
+  final Shape.Cache shapes;
+
+  /** The classes that got no hooks, because a method would exceed the JVM's size limit. */
+  final Set<String> oversizedClasses = new ConcurrentSkipListSet<>();
+
+  private final ClassLoader loader = ClassLoader.getSystemClassLoader();
+  private final Map<String, ClassModel> classes;
   private final Map<String, List<Method>> methodsBySignature = new HashMap<>();
   private final Map<String, Variable> variablesByName = new HashMap<>();
   private final Map<String, Integer> callNumbers = new HashMap<>();
+  private boolean isForFields;
 
-  Program(Collection<String> classNames, ClassLoader loader) {
-    this.loader = loader;
-    for (String name : classNames) {
-      ClassFiles.parse(loader, name).ifPresent(model -> classes.put(name, model));
-    }
+  Program(SolutionOutline solution) {
+    classes = solution.classes();
+    shapes = new Shape.Cache(solution);
     for (ClassModel type : classes.values()) {
       for (MethodModel model : type.methods()) {
         if (model.code().isPresent()
@@ -75,13 +83,30 @@ final class Program {
         .forEach(it -> ExpressionReader.read(this, it));
   }
 
+  /** Makes the hooks report constants instead of steps, and lets them stop a debugger. */
+  void prepareForFields() {
+    isForFields = true;
+  }
+
+  boolean isForFields() {
+    return isForFields;
+  }
+
   boolean contains(String className) {
     return classes.containsKey(className);
   }
 
-  /** Adds the {@link Recorder}'s hooks. Throws an IllegalArgumentException if it is too large. */
-  byte[] instrument(byte[] classFile) {
-    return StepInstrumenter.instrument(this, classFile, ClassFiles.parserFor(loader));
+  /** Adds the hooks if the class is the solution's, and then rewrites it for simulation. */
+  byte[] instrument(String name, byte[] original, UnaryOperator<byte[]> rewriter) {
+    if (contains(name)) {
+      try {
+        return rewriter.apply(
+            StepInstrumenter.instrument(this, original, ClassFiles.parserFor(loader)));
+      } catch (IllegalArgumentException _) {
+        oversizedClasses.add(name);
+      }
+    }
+    return rewriter.apply(original);
   }
 
   Optional<Method> find(String owner, String signature) {
@@ -194,10 +219,10 @@ final class Program {
         .flatMap(type -> type.fields().stream())
         .filter(field -> field.fieldName().equalsString(name))
         .findFirst()
-        .filter(field -> !field.flags().has(AccessFlag.STATIC) || !isFinal(field))
+        .filter(field -> isForFields || !field.flags().has(AccessFlag.STATIC) || !isFinal(field))
         .map(field ->
             variable(
-                field.parent().orElseThrow().thisClass().asInternalName() + "." + name,
+                field.parent().orElseThrow().thisClass().asInternalName(),
                 name,
                 isFinal(field) ? Variable.Kind.FINAL_FIELD : Variable.Kind.FIELD,
                 field.fieldType().equalsString("Z")));
@@ -207,11 +232,11 @@ final class Program {
     return field.flags().has(AccessFlag.FINAL);
   }
 
-  private Variable variable(String key, String name, Variable.Kind kind, boolean isBoolean) {
+  private Variable variable(String owner, String name, Variable.Kind kind, boolean isBoolean) {
     return variablesByName.computeIfAbsent(
-        key,
+        owner + "." + name,
         _ -> {
-          variables.add(new Variable(variables.size(), name, kind, isBoolean));
+          variables.add(new Variable(variables.size(), owner, name, kind, isBoolean));
           return variables.getLast();
         });
   }

@@ -41,17 +41,10 @@ final class Recorder implements StepHooks.Listener {
   }
 
   final Program program;
-  final Heap heap = new Heap();
+  final RecentState state;
+  final Heap heap;
   final Lambdas lambdas = new Lambdas();
   final ValueStore values;
-
-  /**
-   * Whether the snapshot has been taken. What an experiment does afterward is not part of the run.
-   */
-  boolean isOver;
-
-  /** Kept rather than thrown, or it would pass for the solution's exception. */
-  @Nullable Throwable valueError;
 
   /** A ring buffer, once it is full. */
   private final List<Step> steps = new ArrayList<>();
@@ -78,19 +71,21 @@ final class Recorder implements StepHooks.Listener {
   Recorder(Program program, long symptomNanos) {
     this.symptomNanos = symptomNanos;
     this.program = program;
-
-    values = new ValueStore(program, heap);
+    state = new RecentState(program);
+    heap = state.heap;
+    values = new ValueStore(state);
   }
 
   @Override
-  public StepHooks.Frame enter(int number, @Nullable Object @Nullable [] captured) {
+  public StepHooks.Frame enter(int number, @Nullable Object[] arguments) {
     ThreadSteps thread = ThreadSteps.running();
     Method method = program.methods.get(number);
     if (thread == null
         || (thread.top == null ? method.isObjectMethod() : thread.top.isInKitCall(method))) {
       return StepHooks.Frame.UNRECORDED;
     }
-    Step creator = captured == null ? null : lambdas.creatorOf(number, captured);
+    Step creator =
+        method.capturedCount == Method.NOT_A_LAMBDA ? null : lambdas.creatorOf(number, arguments);
     int server = Inspection.runningThread().server().orElse(Caller.TESTER);
     return new Activation(this, thread, server, method, creator);
   }
@@ -101,19 +96,15 @@ final class Recorder implements StepHooks.Listener {
     return thread == null || thread.top == null ? StepHooks.Frame.UNRECORDED : thread.top;
   }
 
-  boolean isRecordingValues() {
-    return !isOver && valueError == null;
-  }
-
   /** What has cut the recording of values short, if anything. */
   Optional<Throwable> valueError() {
-    return Optional.ofNullable(valueError);
+    return Optional.ofNullable(state.error);
   }
 
   Step newStep(Site site, int thread, int server) {
-    values.state.now = stepCount;
+    state.now = stepCount;
     Step step = new Step(stepCount++, site, thread, server, Simulation.nanosSinceStart());
-    step.isAfterRun = isOver;
+    step.isAfterRun = state.isOver;
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
     } else {
@@ -199,7 +190,7 @@ final class Recorder implements StepHooks.Listener {
 
   /** The steps up to a moment, as far as they are still kept. */
   Recording snapshot(long endNanos) {
-    isOver = true;
+    state.isOver = true;
     List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);
     return new Recording(

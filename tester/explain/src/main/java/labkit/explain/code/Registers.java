@@ -63,7 +63,7 @@ final class Registers {
   private Value newValue(Step step, Expression expression, @Nullable Object object, int depth) {
     Value value = new Value(expression, step, store.previews.of(object, depth));
     if (expression.isShown && Previews.isAbridged(value.preview)) {
-      value.history = store.state.follow(Previews.unwrap(object), server);
+      value.history = store.state.follow(Previews.unwrap(object));
     }
     value.contents = store.findContents(Previews.unwrap(object), server);
     value.lastWrite = value.contents == null ? null : value.contents.lastWrite;

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -42,28 +43,38 @@ final class StateExport {
     List<CodeTrace.State> states = new ArrayList<>();
     for (int room = MAX_PARTS; states.size() < objects.size(); ) {
       ObjectHistory history = objects.get(states.size());
+      CodeTrace.Shape shape = shapeOf(history);
       List<CodeTrace.Part> parts =
           Stream.concat(history.past.stream(), history.current.stream())
               .limit(room > 0 ? Long.MAX_VALUE : 0)
               .filter(it -> momentOf(it.since) < momentOf(it.until))
               .filter(it -> it.item instanceof ObjectHistory || Previews.isState(it.item))
               .sorted(Comparator.comparingInt(it -> it.position))
-              .map(it -> convert(it, history.shape))
+              .map(it -> convert(it, shape))
               .toList();
-      states.add(new CodeTrace.State(history.type, history.shape, parts));
+      states.add(new CodeTrace.State(history.type, shape, parts));
       room -= parts.size();
     }
     return states;
   }
 
+  private static CodeTrace.Shape shapeOf(ObjectHistory history) {
+    return switch (history.shape.kind) {
+      case DATA, OBJECT -> CodeTrace.Shape.OBJECT;
+      case SEQUENCE -> CodeTrace.Shape.LIST;
+      case SET -> CodeTrace.Shape.SET;
+      case MAP -> CodeTrace.Shape.MAP;
+      case BOX, SCALAR -> CodeTrace.Shape.ATOMIC;
+      case OPAQUE -> CodeTrace.Shape.FUTURE; // no other opaque object is followed
+    };
+  }
+
   private CodeTrace.Part convert(Part part, CodeTrace.Shape shape) {
     ObjectHistory inner = part.item instanceof ObjectHistory history ? history : null;
     String key =
-        ObjectHistory.SUMMARY.equals(part.key)
+        ObjectHistory.SUMMARY.equals(part.key) || shape == CodeTrace.Shape.ATOMIC
             ? ""
-            : shape == CodeTrace.Shape.OBJECT
-                ? String.valueOf(part.key)
-                : format(previews.of(part.key, 2));
+            : part.key instanceof Field field ? field.getName() : format(previews.of(part.key, 2));
     int writer = part.writer == null ? -1 : Arrays.binarySearch(stepNumbers, part.writer.number);
     return new CodeTrace.Part(
         key,

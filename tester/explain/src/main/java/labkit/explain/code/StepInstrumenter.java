@@ -1,6 +1,7 @@
 package labkit.explain.code;
 
 import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
@@ -29,18 +30,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import labkit.Debugger;
 import labkit.simulator.hooks.StepHooks;
 import labkit.simulator.rewriting.HookEmitter;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the {@link StepHooks} to one method. It runs before the class is rewritten for simulation,
- * and adds no jump, loop or synchronization, so the run stays the same.
+ * and adds no loop or synchronization, so the run stays the same.
  */
 final class StepInstrumenter implements CodeTransform {
 
   private static final ClassDesc HOOKS = StepHooks.class.describeConstable().orElseThrow();
   private static final ClassDesc FRAME = StepHooks.Frame.class.describeConstable().orElseThrow();
+  private static final ClassDesc DEBUGGER = Debugger.class.describeConstable().orElseThrow();
   private static final ClassDesc OBJECTS = CD_Object.arrayType();
 
   private final Program program;
@@ -56,6 +59,9 @@ final class StepInstrumenter implements CodeTransform {
 
   /** Until then, no hook may receive a constructor's own object. */
   private boolean isBeforeSuperCall;
+
+  /** Whether the next call may change an object through a reference like {@code log::add}. */
+  private boolean hasBoundMutator;
 
   private StepInstrumenter(Program program, Method method) {
     this.program = program;
@@ -94,7 +100,7 @@ final class StepInstrumenter implements CodeTransform {
     if (method.shape == Method.Shape.ACCESSOR) {
       code.invokestatic(HOOKS, "callersFrame", MethodTypeDesc.of(FRAME));
     } else {
-      loadCapturedValues(code);
+      loadArguments(code);
       code.loadConstant(method.number);
       code.invokestatic(HOOKS, "enter", MethodTypeDesc.of(FRAME, OBJECTS, CD_int));
     }
@@ -102,19 +108,15 @@ final class StepInstrumenter implements CodeTransform {
     method.parameters.forEach(parameter -> reportValue(code, parameter));
   }
 
-  private void loadCapturedValues(CodeBuilder code) {
-    if (method.capturedCount == Method.NOT_A_LAMBDA) {
-      code.aconst_null();
-      return;
-    }
+  private void loadArguments(CodeBuilder code) {
     List<ClassDesc> types = new ArrayList<>(method.model.methodTypeSymbol().parameterList());
-    int shift = method.isStatic ? 0 : 1;
+    int shift = method.isStatic || method.isConstructor() ? 0 : 1;
     if (shift == 1) {
       types.addFirst(CD_Object);
     }
     loadArray(
         code,
-        types.subList(0, method.capturedCount),
+        types,
         i -> code.loadLocal(kindOf(types.get(i)), i < shift ? 0 : code.parameterSlot(i - shift)));
   }
 
@@ -124,7 +126,12 @@ final class StepInstrumenter implements CodeTransform {
       code.with(element);
       return;
     }
-    if (nextSite < method.sites.size() && method.sites.get(nextSite).start == instructionCount) {
+    if (program.isForFields()) {
+      if (instructionCount == 0) { // any earlier, a debugger could not show a line
+        stopIfDue(code);
+      }
+    } else if (nextSite < method.sites.size()
+        && method.sites.get(nextSite).start == instructionCount) {
       code.aload(frameSlot).loadConstant(method.sites.get(nextSite++).number);
       callHook(code, "step", CD_int);
     }
@@ -150,17 +157,24 @@ final class StepInstrumenter implements CodeTransform {
     } else {
       code.aconst_null();
     }
-    code.aload(frameSlot).loadConstant(expression.number);
-    code.invokestatic(HOOKS, "evaluated", MethodTypeDesc.of(CD_void, CD_Object, FRAME, CD_int));
+    code.aload(frameSlot).swap().loadConstant(expression.number);
+    callHook(code, "evaluated", CD_Object, CD_int);
   }
 
   private void emit(CodeBuilder code, Instruction instruction, @Nullable Expression expression) {
     switch (instruction) {
-      case FieldInstruction field when !isBeforeSuperCall ->
-          program.variableOf(field).ifPresent(variable -> beforeAccess(code, field, variable));
+      case FieldInstruction field when !isBeforeSuperCall -> {
+        program
+            .variableOf(field)
+            .ifPresentOrElse(variable -> emitAccess(code, field, variable), () -> code.with(field));
+        return;
+      }
       case ArrayLoadInstruction _ ->
           callHook(code.dup2().aload(frameSlot).dup_x2().pop(), "readElement", CD_Object, CD_int);
-      case ArrayStoreInstruction store -> beforeArrayStore(code, store.typeKind().asLoadable());
+      case ArrayStoreInstruction store -> {
+        emitArrayStore(code, store);
+        return;
+      }
       case NewObjectInstruction _ -> unconstructed++;
       case InvokeDynamicInstruction lambda -> beforeLambda(code, lambda);
       case ReturnInstruction _ when method.shape == Method.Shape.OTHER ->
@@ -174,7 +188,7 @@ final class StepInstrumenter implements CodeTransform {
     code.with(instruction);
   }
 
-  private void beforeAccess(CodeBuilder code, FieldInstruction field, Variable variable) {
+  private void emitAccess(CodeBuilder code, FieldInstruction field, Variable variable) {
     TypeKind kind = kindOf(field.typeSymbol());
     boolean isWrite = SiteReader.isWrite(field);
     if (isWrite) {
@@ -185,20 +199,41 @@ final class StepInstrumenter implements CodeTransform {
     if (isWrite) {
       HookEmitter.box(code.loadLocal(kind, freeSlot), kind);
       callHook(code.loadConstant(variable.number()), "write", CD_Object, CD_Object, CD_int);
-      code.loadLocal(kind, freeSlot);
+      afterChange(code.loadLocal(kind, freeSlot).with(field));
     } else {
       callHook(code.loadConstant(variable.number()), "read", CD_Object, CD_int);
+      stopIfDue(code);
+      code.with(field);
     }
   }
 
-  private void beforeArrayStore(CodeBuilder code, TypeKind kind) {
+  private void emitArrayStore(CodeBuilder code, ArrayStoreInstruction store) {
+    TypeKind kind = store.typeKind().asLoadable();
     code.storeLocal(kind, freeSlot).dup2().aload(frameSlot).dup_x2().pop();
     HookEmitter.box(code.loadLocal(kind, freeSlot), kind);
     callHook(code, "writeElement", CD_Object, CD_int, CD_Object);
-    code.loadLocal(kind, freeSlot);
+    afterChange(code.loadLocal(kind, freeSlot).with(store));
+  }
+
+  private void afterChange(CodeBuilder code) {
+    callHook(code.aload(frameSlot), "changed");
+    stopIfDue(code);
+  }
+
+  /** The solution itself calls {@link Debugger#stop}, so that stepping out leads to its line. */
+  private void stopIfDue(CodeBuilder code) {
+    if (program.isForFields()) {
+      code.aload(frameSlot).invokeinterface(FRAME, "shouldStop", MethodTypeDesc.of(CD_boolean));
+      // The nop keeps a debugger on this line when it steps out.
+      code.ifThen(then -> then.invokestatic(DEBUGGER, "stop", ConstantDescs.MTD_void).nop());
+    }
   }
 
   private void beforeLambda(CodeBuilder code, InvokeDynamicInstruction lambda) {
+    if (program.mutatorOf(lambda).isPresent()) {
+      callHook(code.dup().aload(frameSlot).swap(), "mayChange", CD_Object);
+      hasBoundMutator = true;
+    }
     program
         .bodyOf(lambda)
         .filter(body -> body.capturedCount != Method.NOT_A_LAMBDA)
@@ -214,8 +249,7 @@ final class StepInstrumenter implements CodeTransform {
     Optional<Integer> foreign = program.foreignCallNumber(call);
     foreign.ifPresent(number -> beforeForeignCall(code, call, number));
     if (expression != null && expression.kind != Expression.Kind.CONVERSION) {
-      code.aload(frameSlot).loadConstant(expression.number);
-      code.invokestatic(HOOKS, "invoking", MethodTypeDesc.of(CD_void, FRAME, CD_int));
+      callHook(code.aload(frameSlot).loadConstant(expression.number), "invoking", CD_int);
     }
     code.with(call);
     if (call.name().equalsString(ConstantDescs.INIT_NAME)) {
@@ -224,11 +258,17 @@ final class StepInstrumenter implements CodeTransform {
       } else {
         unconstructed--;
         callHook(code.dup().aload(frameSlot).swap(), "created", CD_Object);
+        stopIfDue(code);
       }
     } else if (foreign.isPresent()) {
       boolean isObject = !call.typeSymbol().returnType().isPrimitive();
       (isObject ? code.dup() : code.aconst_null()).aload(frameSlot).swap();
       callHook(code, "returned", CD_Object);
+    }
+    if (hasBoundMutator
+        || foreign.filter(it -> !program.calls.get(it).mutated().isEmpty()).isPresent()) {
+      hasBoundMutator = false;
+      afterChange(code);
     }
   }
 
@@ -255,10 +295,10 @@ final class StepInstrumenter implements CodeTransform {
   private static void loadArray(CodeBuilder code, List<ClassDesc> types, IntConsumer load) {
     code.loadConstant(types.size()).anewarray(CD_Object);
     for (int i = 0; i < types.size(); i++) {
-      code.dup().loadConstant(i);
+      code.loadConstant(i);
       load.accept(i);
       HookEmitter.box(code, kindOf(types.get(i)));
-      code.aastore();
+      code.invokestatic(HOOKS, "with", MethodTypeDesc.of(OBJECTS, OBJECTS, CD_int, CD_Object));
     }
   }
 

@@ -1,36 +1,44 @@
 package labkit.explain.code;
 
 import java.lang.instrument.UnmodifiableClassException;
-import java.util.function.UnaryOperator;
-import labkit.explain.fields.FieldRecording;
+import java.util.function.BiConsumer;
+import labkit.events.EventHooks;
+import labkit.events.EventLog;
+import labkit.events.RecordedEvent;
 import labkit.simulator.Inspection;
-import org.jspecify.annotations.Nullable;
+import labkit.simulator.hooks.StepHooks;
 
-/**
- * Gives the solution's classes the hooks that record steps, for one run. A passing run has none.
- */
+/** Gives the solution's classes their hooks for one run, so that no other run pays for them. */
 final class StepRecording {
-
-  private static volatile @Nullable Program program;
-  private static volatile boolean hasFailed;
 
   private StepRecording() {}
 
-  /** Returns false, without running the code, if a class cannot be instrumented. */
-  static boolean withHooks(Program solution, Runnable code) {
-    program = solution;
-    hasFailed = false;
+  /**
+   * Returns false, without a run, if a class cannot be instrumented. Fields can be recorded without
+   * an oversized class, but steps cannot.
+   */
+  static boolean tryRun(
+      Program program,
+      StepHooks.Listener listener,
+      BiConsumer<EventLog, RecordedEvent> observer,
+      Runnable replay) {
+    Inspection.Instrumenter usual = Inspection.instrumenter();
     Inspection.setInstrumenter((name, original, loader, rewriter) ->
-        FieldRecording.instrument(name, original, loader, it -> instrument(name, it, rewriter)));
+        usual.instrument(name, original, loader, it -> program.instrument(name, it, rewriter)));
     try {
-      if (tryRetransform(solution) && !hasFailed) {
-        code.run();
-        return true;
+      if (!tryRetransform(program)
+          || !(program.oversizedClasses.isEmpty() || program.isForFields())) {
+        return false;
       }
-      return false;
+      EventHooks.setObserver(observer);
+      StepHooks.setStepListener(listener);
+      replay.run();
+      return true;
     } finally {
-      program = null;
-      boolean _ = tryRetransform(solution); // hooks that remain do nothing without a listener
+      StepHooks.setStepListener(null);
+      EventHooks.setObserver(null);
+      Inspection.setInstrumenter(usual);
+      boolean _ = tryRetransform(program); // hooks that remain do nothing without a listener
     }
   }
 
@@ -44,18 +52,5 @@ final class StepRecording {
         | InternalError _) {
       return false;
     }
-  }
-
-  /** Adds the hooks, if any, and then rewrites the class for simulation. */
-  private static byte[] instrument(String name, byte[] original, UnaryOperator<byte[]> rewriter) {
-    Program solution = program;
-    if (solution != null && solution.contains(name)) {
-      try {
-        return rewriter.apply(solution.instrument(original));
-      } catch (IllegalArgumentException _) { // a method would exceed the JVM's size limit
-        hasFailed = true;
-      }
-    }
-    return rewriter.apply(original);
   }
 }

@@ -58,19 +58,8 @@ final class ValueFrame {
   }
 
   private void updateState(Step step, Expression expression) {
-    if (expression.hasReceiver() && expression.isAssignment()) {
-      Object owner = registers.object(expression, 0);
-      if (method.isConstructor()) {
-        adoptIfServer(owner, step);
-      }
-      store.state.onChanged(owner, step);
-    } else if (expression.foreignCall != null && expression.kind == Expression.Kind.CALL) {
-      for (int changed : expression.foreignCall.changed()) {
-        int position = expression.hasReceiver() ? changed : changed - 1;
-        if (position >= 0 && position < expression.operands.size()) {
-          store.state.onChanged(registers.object(expression, position), step);
-        }
-      }
+    if (method.isConstructor() && expression.hasReceiver() && expression.isAssignment()) {
+      adoptIfServer(registers.object(expression, 0), step);
     }
     for (Expression operand : expression.operands) {
       if (operand.isBoundMutator && expression.kind == Expression.Kind.CALL) {
@@ -84,13 +73,12 @@ final class ValueFrame {
     Object container = registers.object(reference, 0);
     if (container != null) {
       outgoing.changeWhole(step, reference, container);
-      store.state.onChanged(container, step);
     }
   }
 
   private void adoptIfServer(@Nullable Object object, Step step) {
     if (object != null && store.previews.implementsContract(object)) {
-      self = store.state.follow(object, server);
+      self = store.state.follow(object);
       if (self != null && self.ownersStep == null && server >= 0) {
         self.ownersStep = step;
       }

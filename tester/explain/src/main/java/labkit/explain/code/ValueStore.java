@@ -24,7 +24,7 @@ final class ValueStore {
   private static final int MAX_HANDED_OUT = 40_000;
 
   final Previews previews;
-  final StateRecorder state = new StateRecorder(this);
+  final RecentState state;
 
   private final Heap heap;
 
@@ -37,9 +37,10 @@ final class ValueStore {
   private int objectCount;
   private @Nullable Value unrecorded;
 
-  ValueStore(Program program, Heap heap) {
-    this.heap = heap;
-    previews = new Previews(program);
+  ValueStore(RecentState state) {
+    this.state = state;
+    heap = state.heap;
+    previews = state.previews;
   }
 
   /** Stands for every value of a skimmed step. Its own step is in no excerpt. */

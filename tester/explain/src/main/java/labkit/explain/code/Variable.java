@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * a type through which threads and servers communicate, such as a future or the Persister.
  *
  * @param number its index in {@link Program#variables}
+ * @param owner the internal name of that type, or of the class that declares the field
  * @param name a field's name, or a type's simple name
  */
-record Variable(int number, String name, Kind kind, boolean isBoolean) {
+record Variable(int number, String owner, String name, Kind kind, boolean isBoolean) {
 
   enum Kind {
     FIELD,

@@ -9,12 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import labkit.events.Event;
-import labkit.events.EventHooks;
 import labkit.events.RecordedEvent;
 import labkit.explain.code.StartingPlaces.Start;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
-import labkit.simulator.hooks.StepHooks;
+import labkit.simulator.fields.SolutionOutline;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.CodeTrace.Reason;
 
@@ -45,28 +44,17 @@ public final class Walkthrough {
    */
   public static Supplier<Optional<CodeTrace>> record(
       List<String> classes, long endNanos, Duration cpuLimit, Runnable replay) {
-    Program program = new Program(classes, ClassLoader.getSystemClassLoader());
+    Program program = new Program(new SolutionOutline(classes));
     program.includeValues();
     Walkthrough tour = new Walkthrough(new Recorder(program, endNanos));
     Inspection.setCpuLimit(cpuLimit);
     try {
-      return StepRecording.withHooks(program, () -> tour.follow(replay))
+      return StepRecording.tryRun(program, tour.recorder, (_, entry) -> tour.onEvent(entry), replay)
               && tour.recorder.valueError().isEmpty()
           ? tour::trace
           : Optional::empty;
     } finally {
       Inspection.setCpuLimit(null);
-    }
-  }
-
-  private void follow(Runnable replay) {
-    EventHooks.setObserver((_, entry) -> onEvent(entry));
-    StepHooks.setStepListener(recorder);
-    try {
-      replay.run();
-    } finally {
-      StepHooks.setStepListener(null);
-      EventHooks.setObserver(null);
     }
   }
 

@@ -10,9 +10,12 @@
  * labkit.explain.code.Recorder} (follows one run), {@link labkit.explain.code.Starts} (where the
  * subject is), {@link labkit.explain.code.Slice} and {@link labkit.explain.code.Suspects} (chooses
  * the lines). For the Code view, {@link labkit.explain.code.ValueFrame} adds values to the steps,
- * {@link labkit.explain.code.StateRecorder} follows the servers' fields, and {@link
- * labkit.explain.code.CodeTraces} exports them. {@link labkit.explain.code.Investigation} repeats
- * the run.
+ * and {@link labkit.explain.code.CodeTraces} exports them. {@link
+ * labkit.explain.code.Investigation} repeats the run.
+ *
+ * <p>{@link labkit.explain.code.StateRecorder} follows what objects hold, through the same hooks.
+ * {@link labkit.explain.code.RecentState} keeps what the Code view shows of that, and {@link
+ * labkit.explain.code.FieldRecorder} what {@code FIELD=} selects.
  */
 @NullMarked
 package labkit.explain.code;

@@ -1,26 +1,32 @@
 package labkit.explain.fields;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import labkit.simulator.fields.FieldQuery;
 import labkit.simulator.fields.FieldQuery.Selector;
 import labkit.simulator.fields.SolutionOutline;
 import labkit.simulator.fields.SolutionOutline.DeclaredField;
+import labkit.usercode.ClassList;
+import org.apache.commons.text.similarity.JaroWinklerSimilarity;
 
 /** The fields of a solution that a query selects. Class names are internal ones, with slashes. */
 public final class FieldSelection {
 
-  public final SolutionOutline solution;
-  public final FieldQuery query;
+  private static final int MAX_SUGGESTIONS = 3;
+
+  public final SolutionOutline solution = new SolutionOutline(ClassList.SOLUTION.read());
 
   private final Map<String, Map<String, List<Selector>>> byClassAndField = new HashMap<>();
   private final List<Selector> unmatched = new ArrayList<>();
 
-  public FieldSelection(SolutionOutline solution, FieldQuery query) {
-    this.solution = solution;
-    this.query = query;
+  public FieldSelection(FieldQuery query) {
     for (Selector selector : query.selectors()) {
       List<DeclaredField> fields = resolve(selector);
       if (fields.isEmpty()) {
@@ -53,9 +59,34 @@ public final class FieldSelection {
     return preferred.isEmpty() ? named : preferred;
   }
 
-  /** The selectors that name no field of the solution. */
-  public List<Selector> unmatched() {
-    return List.copyOf(unmatched);
+  /** Why the fields cannot be recorded, if they cannot. */
+  public Optional<String> problem() {
+    return solution.classes().isEmpty()
+        ? Optional.of("FIELD and STOP need a solution that make or ./lab has compiled from source")
+        : unmatched.stream().findFirst().map(this::describeUnknown);
+  }
+
+  private String describeUnknown(Selector selector) {
+    String wanted = Objects.requireNonNullElse(selector.field(), selector.type() + ".");
+    List<String> closest =
+        solution.fields().stream()
+            .sorted(
+                Comparator.comparingDouble((DeclaredField it) ->
+                        -similarity(
+                            wanted, selector.field() == null ? it.qualifiedName() : it.name()))
+                    .thenComparing(it -> !it.isState()))
+            .limit(MAX_SUGGESTIONS)
+            .map(DeclaredField::qualifiedName)
+            .toList();
+    return "FIELD: your code for this lab has no field "
+        + new Selector(null, selector.type(), selector.field())
+        + (solution.hasPrecompiledClasses() ? " (precompiled code is not recorded)" : "")
+        + (closest.isEmpty() ? "" : "; try " + String.join(", ", closest) + " or all");
+  }
+
+  private static double similarity(String one, String other) {
+    return new JaroWinklerSimilarity()
+        .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
   }
 
   public boolean hasFieldsOf(String owner) {
@@ -63,7 +94,9 @@ public final class FieldSelection {
   }
 
   /** The selectors that name a field; none if it is not recorded. */
-  public List<Selector> selectorsOf(String owner, String field) {
-    return byClassAndField.getOrDefault(owner, Map.of()).getOrDefault(field, List.of());
+  public List<Selector> selectorsOf(Field field) {
+    return byClassAndField
+        .getOrDefault(SolutionOutline.internalName(field.getDeclaringClass()), Map.of())
+        .getOrDefault(field.getName(), List.of());
   }
 }

@@ -1,10 +1,7 @@
 /**
- * Records how a solution's own fields change during a simulated run, for {@code FIELD=}.
- *
- * <p>Read first: {@link labkit.explain.fields.FieldRecording} (repeats the run), {@link
- * labkit.explain.fields.FieldRecorder} (follows it) and {@link labkit.explain.fields.Mirror} (a
- * copy of a value, with which the next one is compared). {@link labkit.explain.fields.FieldReport}
- * prints the changes.
+ * Chooses the fields that {@code FIELD=} names ({@link labkit.explain.fields.FieldSelection}), and
+ * prints their changes ({@link labkit.explain.fields.FieldReport}). The recorder is in {@code
+ * labkit.explain.code}.
  */
 @NullMarked
 package labkit.explain.fields;

@@ -2,9 +2,7 @@ package labkit.simulator.fields;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import labkit.simulator.fields.Shape.Contents;
 import labkit.simulator.fields.Shape.Kind;
@@ -20,13 +18,10 @@ final class Checksum {
   /** The values nearest to the root come first. This limit also ends a cycle. */
   private static final int MAX_VALUES = 2_000;
 
-  private final SolutionOutline solution;
-
-  // Keyed by class name, because all Class objects have the same hash in a simulator's JVM.
-  private final Map<String, Shape> shapes = new HashMap<>();
+  private final Shape.Cache shapes;
 
   Checksum(SolutionOutline solution) {
-    this.solution = solution;
+    shapes = new Shape.Cache(solution);
   }
 
   /** Empty if a part cannot be read now, as when a suspended thread holds a queue's lock. */
@@ -46,21 +41,16 @@ final class Checksum {
     return OptionalLong.of(sum);
   }
 
-  private Shape shapeOf(Object value) {
-    return shapes.computeIfAbsent(
-        value.getClass().getName(), _ -> new Shape(value.getClass(), solution));
-  }
-
   private int ownHash(Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.name().hashCode();
     }
-    Shape shape = shapeOf(value);
+    Shape shape = shapes.of(value);
     return shape.kind == Kind.SCALAR ? value.hashCode() : shape.name.hashCode();
   }
 
   private @Nullable List<@Nullable Object> partsOf(Object value) {
-    Shape shape = shapeOf(value);
+    Shape shape = shapes.of(value);
     List<@Nullable Object> parts = new ArrayList<>();
     if (value instanceof Enum<?>) { // it can be a singleton with state
       Shape.instanceFields(value.getClass())
@@ -69,7 +59,7 @@ final class Checksum {
     } else if (shape.delegate.isPresent()) {
       parts.add(Shape.valueOf(shape.delegate.get(), value));
     } else if (shape.kind != Kind.SCALAR && shape.kind != Kind.OPAQUE) {
-      Contents contents = shape.read(value);
+      Contents contents = shape.read(value, Integer.MAX_VALUE);
       if (contents == null) {
         return null;
       }

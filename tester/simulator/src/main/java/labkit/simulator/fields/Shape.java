@@ -6,6 +6,8 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,8 +48,35 @@ public final class Shape {
     OBJECT
   }
 
-  /** An object's parts. Only a map's keys differ from its values. */
-  public record Contents(@Nullable Object[] keys, @Nullable Object[] values) {}
+  /**
+   * Some or all of an object's {@code size} parts. A part's key is its {@link Field}, its key in a
+   * map, or the element itself in a set. Any other part's is null.
+   */
+  public record Contents(@Nullable Object[] keys, @Nullable Object[] values, int size) {}
+
+  /** Finds the shapes of a solution's objects. */
+  public static final class Cache {
+
+    private final SolutionOutline solution;
+
+    // Keyed by class name, because all Class objects have the same hash in a simulator's JVM.
+    private final Map<String, Shape> shapes = new HashMap<>();
+
+    public Cache(SolutionOutline solution) {
+      this.solution = solution;
+    }
+
+    /** Null counts as a scalar. */
+    public Shape of(@Nullable Object object) {
+      Class<?> type = object == null ? String.class : object.getClass();
+      return shapes.computeIfAbsent(type.getName(), _ -> new Shape(type, solution));
+    }
+
+    /** The collection behind any wrappers. A suspended thread may hold a wrapper's monitor. */
+    public Object unwrap(Object object) {
+      return of(object).delegate.map(it -> valueOf(it, object)).map(this::unwrap).orElse(object);
+    }
+  }
 
   private static final Pattern SCALARS =
       Pattern.compile(
@@ -60,16 +89,29 @@ public final class Shape {
   public final String name;
   public final boolean isMutable;
 
-  /** The parts of a {@link Kind#DATA} or {@link Kind#OBJECT}. */
+  /** Empty unless the object's parts are its fields. */
   public final List<Field> fields;
 
   /** For a synchronized or unmodifiable wrapper, the field that holds the real collection. */
-  public final Optional<Field> delegate;
+  final Optional<Field> delegate;
 
   private final List<Field> locks;
 
-  public Shape(Class<?> type, SolutionOutline solution) {
-    boolean isPrecompiled = solution.isPrecompiled(elementType(type));
+  /** Treats an object, or a class if the field is static, as a box around one of its fields. */
+  public Shape(Field field) {
+    kind = Kind.BOX;
+    name = field.getName();
+    isMutable = true;
+    fields = List.of(field);
+    delegate = Optional.empty();
+    locks = List.of();
+  }
+
+  private Shape(Class<?> type, SolutionOutline solution) {
+    // Precompiled code keeps its secrets, except for the records that it hands out.
+    boolean isPrecompiled =
+        solution.isPrecompiled(elementType(type))
+            && !(type.isRecord() && Modifier.isPublic(type.getModifiers()));
     kind = isPrecompiled ? Kind.OPAQUE : kindOf(type, solution);
     name = isPrecompiled ? "(precompiled)" : nameOf(type);
     fields =
@@ -174,7 +216,7 @@ public final class Shape {
         .filter(field -> !field.isSynthetic() && field.trySetAccessible());
   }
 
-  public static @Nullable Object valueOf(Field field, Object object) {
+  static @Nullable Object valueOf(Field field, Object object) {
     try {
       return field.get(object);
     } catch (IllegalAccessException e) {
@@ -186,8 +228,11 @@ public final class Shape {
     return kind == Kind.SEQUENCE || kind == Kind.SET || kind == Kind.MAP;
   }
 
-  /** Null if the object cannot be read now. */
-  public @Nullable Contents read(Object object) {
+  /**
+   * Reads the last {@code limit} elements of a sequence, where a log changes, or the first parts of
+   * anything else. Returns null if the object cannot be read now.
+   */
+  public @Nullable Contents read(Object object, int limit) {
     List<ReentrantLock> held = new ArrayList<>();
     try {
       // A blocking queue locks itself, which must not make this thread wait.
@@ -198,12 +243,7 @@ public final class Shape {
         }
         held.add(lock);
       }
-      if (kind == Kind.MAP) {
-        Map<?, ?> map = (Map<?, ?>) object;
-        return new Contents(map.keySet().toArray(), map.values().toArray());
-      }
-      @Nullable Object[] values = partsOf(object);
-      return new Contents(values, values);
+      return partsOf(object, limit);
     } catch (RuntimeException _) { // an invalid subList, or a view that calls the solution
       return null;
     } finally {
@@ -211,21 +251,43 @@ public final class Shape {
     }
   }
 
-  private @Nullable Object[] partsOf(Object object) {
-    if (kind == Kind.DATA || kind == Kind.OBJECT) {
-      return tabulate(fields.size(), i -> valueOf(fields.get(i), object));
-    }
-    if (kind == Kind.BOX) {
-      return tabulate(1, _ -> unbox(object));
+  private Contents partsOf(Object object, int limit) {
+    if (kind == Kind.DATA || kind == Kind.OBJECT || !fields.isEmpty()) {
+      @Nullable Object[] keys = first(fields, limit);
+      return new Contents(
+          keys, tabulate(keys.length, i -> valueOf(fields.get(i), object)), fields.size());
+    } else if (kind == Kind.BOX) {
+      return lastOf(1, limit, _ -> unbox(object));
     }
     return switch (object) {
-      case Collection<?> collection -> collection.toArray();
-      case BitSet bits -> bits.stream().boxed().toArray();
-      case AtomicIntegerArray array -> tabulate(array.length(), array::get);
-      case AtomicLongArray array -> tabulate(array.length(), array::get);
-      case AtomicReferenceArray<?> array -> tabulate(array.length(), array::get);
-      default -> tabulate(Array.getLength(object), i -> Array.get(object, i));
+      case Map<?, ?> map ->
+          new Contents(first(map.keySet(), limit), first(map.values(), limit), map.size());
+      case BitSet bits -> partsOf(bits.stream().boxed().toList(), limit);
+      case Collection<?> set when kind == Kind.SET -> {
+        @Nullable Object[] elements = first(set, limit);
+        yield new Contents(elements, elements, set.size());
+      }
+      case List<?> list when list.size() > limit -> lastOf(list.size(), limit, list::get);
+      case Collection<?> sequence -> {
+        @Nullable Object[] elements = sequence.toArray();
+        yield lastOf(elements.length, limit, i -> elements[i]);
+      }
+      case AtomicIntegerArray array -> lastOf(array.length(), limit, array::get);
+      case AtomicLongArray array -> lastOf(array.length(), limit, array::get);
+      case AtomicReferenceArray<?> array -> lastOf(array.length(), limit, array::get);
+      default -> lastOf(Array.getLength(object), limit, i -> Array.get(object, i));
     };
+  }
+
+  private static @Nullable Object[] first(Collection<?> all, int limit) {
+    Iterator<?> elements = all.iterator();
+    return tabulate(Math.min(all.size(), limit), _ -> elements.next());
+  }
+
+  private static Contents lastOf(int size, int limit, IntFunction<@Nullable Object> element) {
+    int count = Math.min(size, limit);
+    return new Contents(
+        new Object[count], tabulate(count, i -> element.apply(size - count + i)), size);
   }
 
   private static @Nullable Object unbox(Object box) {

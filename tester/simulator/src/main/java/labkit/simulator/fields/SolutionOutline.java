@@ -14,6 +14,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import labkit.Resources;
+import labkit.usercode.ClassList;
 import labkit.usercode.CodeOrigin;
 import labkit.usercode.UserCode;
 
@@ -56,13 +57,10 @@ public final class SolutionOutline {
   }
 
   private final Map<String, ClassModel> classes = new TreeMap<>();
-  private final Set<String> precompiled;
-  private final Set<String> requestTypes = new HashSet<>();
-  private final Set<String> replyTypes = new HashSet<>();
+  private final Set<String> precompiled = Set.copyOf(ClassList.PRECOMPILED.read());
   private final Set<String> encodedTypes = new HashSet<>();
 
-  public SolutionOutline(Collection<String> ownClasses, Collection<String> precompiledClasses) {
-    precompiled = Set.copyOf(precompiledClasses);
+  public SolutionOutline(Collection<String> ownClasses) {
     ownClasses.stream()
         .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
         .forEach(name -> classes.put(name, parse(name)));
@@ -83,21 +81,8 @@ public final class SolutionOutline {
     if (method.flags().has(AccessFlag.PUBLIC)
         && !method.flags().has(AccessFlag.STATIC)
         && types.matches()) {
-      addWithSupertypes(types.group(1), requestTypes);
-      addWithSupertypes(types.group(2), replyTypes);
       addEncodedType(types.group(1));
       addEncodedType(types.group(2));
-    }
-  }
-
-  /** An event loop often passes its messages around as one sealed type. */
-  private void addWithSupertypes(String name, Set<String> types) {
-    ClassModel model = classes.get(name);
-    if (types.add(name) && model != null) {
-      Stream.concat(model.superclass().stream(), model.interfaces().stream())
-          .map(ClassEntry::asInternalName)
-          .filter(this::contains)
-          .forEach(supertype -> addWithSupertypes(supertype, types));
     }
   }
 
@@ -166,13 +151,18 @@ public final class SolutionOutline {
   }
 
   /** A class and its superclasses, up to the first one that is not the solution's. */
-  public List<String> withSuperclasses(String name) {
+  private List<String> withSuperclasses(String name) {
     List<String> names = new ArrayList<>(List.of(name));
     ClassModel model = classes.get(name);
     if (model != null) {
       model.superclass().ifPresent(it -> names.addAll(withSuperclasses(it.asInternalName())));
     }
     return names;
+  }
+
+  /** By name, in alphabetical order. */
+  public Map<String, ClassModel> classes() {
+    return Collections.unmodifiableMap(classes);
   }
 
   public boolean contains(String name) {
@@ -193,14 +183,6 @@ public final class SolutionOutline {
 
   public boolean isData(String name) {
     return encodedTypes.contains(name) || withSuperclasses(name).contains("java/lang/Record");
-  }
-
-  public boolean isMessage(ClassDesc type) {
-    return requestTypes.contains(internalName(type)) || isReply(type);
-  }
-
-  public boolean isReply(ClassDesc type) {
-    return replyTypes.contains(internalName(type));
   }
 
   private static String internalName(ClassDesc type) {

@@ -177,10 +177,12 @@ public final class Hooks {
   }
 
   public static void maybeYieldIfUnlocked() {
+    StepHooks.beforeYield();
     active().maybeYieldIfUnlocked();
   }
 
   public static void maybeYieldAfterSync() {
+    StepHooks.beforeYield();
     active().maybeYieldAfterSync();
   }
 

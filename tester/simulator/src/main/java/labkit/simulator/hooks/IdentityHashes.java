@@ -163,8 +163,7 @@ public final class IdentityHashes {
 
   /** Does nothing if the object already has a hash. */
   private static void assignHash(Object object) {
-    RaceDetector detector = RaceDetector.current;
-    ShadowTable shadows = detector == null ? StepHooks.SHADOWS : detector.shadows;
+    ShadowTable shadows = StepHooks.shadows();
     boolean hasShadowId = shadows.hasId(object); // it is where the hash goes
     if (MarkWord.hasHash(object) && !hasShadowId) {
       return;

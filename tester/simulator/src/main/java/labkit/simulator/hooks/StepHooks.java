@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The hooks through which a solution reports each step that it takes, and each value that it reads
- * or writes. Only the rerun of a failure has them. Numbers identify methods, sites and variables.
+ * or writes. Only a rerun that explains a run has them. Numbers identify methods, sites and
+ * variables.
  */
 public final class StepHooks {
 
@@ -33,6 +34,22 @@ public final class StepHooks {
 
     default void created(Object object) {}
 
+    /**
+     * Is about to let the next call change this object, through a reference like {@code log::add}.
+     */
+    default void mayChange(Object object) {}
+
+    /** The write or call that it has announced is complete. */
+    default void changed() {}
+
+    /** Another thread may run now, although a change may not have been reported yet. */
+    default void beforeYield() {}
+
+    /** Whether a debugger should stop here. */
+    default boolean shouldStop() {
+      return false;
+    }
+
     /** Creates a lambda with this body. */
     default void captured(@Nullable Object[] values, int method) {}
 
@@ -48,17 +65,28 @@ public final class StepHooks {
   /** It must neither lock nor hash the solution's objects; see {@link #tagOf}. */
   public interface Listener {
 
-    /** {@code captured} is null unless the method is the body of a lambda. */
-    Frame enter(int method, @Nullable Object @Nullable [] captured);
+    /** The arguments start with the receiver, except in a constructor. */
+    Frame enter(int method, @Nullable Object[] arguments);
 
     /** The running thread's innermost frame. */
     Frame current();
   }
 
-  private static @Nullable Listener listener;
+  /** Thrown instead of running the solution's code for the listener, which could change the run. */
+  private static final class SolutionCalledException extends RuntimeException {
 
-  /** Empty unless there is a listener. The race detector, which has its own, is then off. */
-  static final ShadowTable SHADOWS = new ShadowTable();
+    private static final long serialVersionUID = 1;
+
+    SolutionCalledException() {
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    }
+  }
+
+  /** Empty unless there is a listener. */
+  private static final ShadowTable SHADOWS = new ShadowTable();
+
+  private static @Nullable Listener listener;
+  private static boolean isUnobserved;
 
   private StepHooks() {}
 
@@ -67,9 +95,14 @@ public final class StepHooks {
     SHADOWS.clear();
   }
 
-  public static Frame enter(@Nullable Object @Nullable [] captured, int method) {
+  public static Frame enter(@Nullable Object[] arguments, int method) {
+    if (isUnobserved) {
+      throw new SolutionCalledException();
+    }
     Listener current = listener;
-    return current != null && Hooks.isActive() ? current.enter(method, captured) : Frame.UNRECORDED;
+    return current != null && Hooks.isActive()
+        ? current.enter(method, arguments)
+        : Frame.UNRECORDED;
   }
 
   /** For an accessor, whose read counts as its caller's. */
@@ -78,39 +111,50 @@ public final class StepHooks {
     return current != null && Hooks.isActive() ? current.current() : Frame.UNRECORDED;
   }
 
-  /** Turns the simulator's hooks off, so that looking inside the result cannot change the run. */
-  public static void evaluated(@Nullable Object result, Frame frame, int expression) {
-    if (!frame.equals(Frame.UNRECORDED)) {
-      HookHandler handler = Hooks.handler;
-      Hooks.handler = Hooks.REAL;
-      try {
-        frame.evaluated(result, expression);
-      } finally {
-        Hooks.handler = handler;
-      }
+  static void beforeYield() {
+    if (listener != null) {
+      callersFrame().beforeYield();
     }
   }
 
-  /** Likewise. */
-  public static void invoking(Frame frame, int expression) {
-    if (!frame.equals(Frame.UNRECORDED)) {
-      HookHandler handler = Hooks.handler;
-      Hooks.handler = Hooks.REAL;
-      try {
-        frame.invoking(expression);
-      } finally {
-        Hooks.handler = handler;
-      }
+  /** Fills in an argument for a hook. The race detector would track a store by the solution. */
+  public static @Nullable Object[] with(@Nullable Object[] array, int i, @Nullable Object value) {
+    array[i] = value;
+    return array;
+  }
+
+  /**
+   * Lets the listener look inside the solution's objects. Nothing that it does meanwhile takes
+   * virtual time, assigns an identity hash, orders two threads or runs the solution's code.
+   */
+  public static void runUnobserved(Runnable inspection) {
+    HookHandler handler = Hooks.handler;
+    ThreadState raceState = RaceDetector.running;
+    Hooks.handler = Hooks.REAL;
+    RaceDetector.running = null;
+    isUnobserved = true;
+    try {
+      inspection.run();
+    } finally {
+      isUnobserved = false;
+      RaceDetector.running = raceState;
+      Hooks.handler = handler;
     }
+  }
+
+  /** An object's header has room for only one ID, so the race detector's table is shared. */
+  static ShadowTable shadows() {
+    RaceDetector detector = RaceDetector.current;
+    return detector == null ? SHADOWS : detector.shadows;
   }
 
   /** What the listener has attached to an object. An identity map would change the run. */
   public static @Nullable Object tagOf(Object object) {
-    ShadowState shadow = SHADOWS.find(object);
+    ShadowState shadow = shadows().find(object);
     return shadow == null ? null : shadow.tag;
   }
 
   public static void setTag(Object object, Object tag) {
-    SHADOWS.getOrCreate(object).tag = tag;
+    shadows().getOrCreate(object).tag = tag;
   }
 }

@@ -101,7 +101,7 @@ public record ClassFiles(ClassLoader loader) {
   }
 
   /** The class or interface that declares a field, if it is simulated. */
-  public Optional<String> simulatedOwnerOf(FieldInstruction field) {
+  Optional<String> simulatedOwnerOf(FieldInstruction field) {
     return simulatedSupertypes(field.owner().asInternalName())
         .filter(name -> info(name).fields.containsKey(keyOf(field)))
         .findFirst();

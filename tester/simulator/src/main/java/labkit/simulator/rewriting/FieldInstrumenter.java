@@ -14,7 +14,7 @@ import labkit.simulator.hooks.AccessSite;
  * Emits one field access, with its race detection hooks. Strings name the hooks, which are in
  * {@link labkit.simulator.hooks.FieldHooks}. {@link ShadowFields} loads the field's access history.
  */
-public final class FieldInstrumenter {
+final class FieldInstrumenter {
 
   private final ClassFiles classes;
   private final CodeBuilder code;
@@ -41,11 +41,11 @@ public final class FieldInstrumenter {
     allowsStaleReads = type.instrumentation() == RaceInstrumentation.RACES_AND_STALE_READS;
   }
 
-  public static boolean isStatic(FieldInstruction field) {
+  static boolean isStatic(FieldInstruction field) {
     return field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
   }
 
-  public static boolean isWrite(FieldInstruction field) {
+  static boolean isWrite(FieldInstruction field) {
     return field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
   }
 

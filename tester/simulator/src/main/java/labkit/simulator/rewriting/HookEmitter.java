@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import labkit.simulator.hooks.ArrayHooks;
-import labkit.simulator.hooks.ChangeHooks;
 import labkit.simulator.hooks.CollectionHooks;
 import labkit.simulator.hooks.ContractHooks;
 import labkit.simulator.hooks.EnvironmentHooks;
@@ -47,7 +46,6 @@ public final class HookEmitter {
   private static final List<Class<?>> HOOK_CLASSES =
       List.of(
           ArrayHooks.class,
-          ChangeHooks.class,
           CollectionHooks.class,
           ContractHooks.class,
           EnvironmentHooks.class,
@@ -115,11 +113,11 @@ public final class HookEmitter {
   }
 
   /** Calls a hook whose arguments are on the stack. */
-  public static void call(CodeBuilder code, String name) {
+  static void call(CodeBuilder code, String name) {
     hook(name).call(code);
   }
 
-  public static void call(CodeBuilder code, String name, ConstantDesc lastArgument) {
+  static void call(CodeBuilder code, String name, ConstantDesc lastArgument) {
     call(code.loadConstant(lastArgument), name);
   }
 

@@ -30,15 +30,9 @@ public final class MutatingCalls {
 
   /** The indexes of the arguments that the call may change, and perhaps {@link #RECEIVER}. */
   public static List<Integer> changedOperands(ClassLoader loader, ClassDesc type, String method) {
-    return changedOperands(new ClassFiles(loader), type, method);
-  }
-
-  public static List<Integer> changedOperands(ClassFiles classes, ClassDesc type, String method) {
     String owner =
-        classes.ancestors(type).stream()
-            .filter(it -> it.startsWith("java/"))
-            .findFirst()
-            .orElse("");
+        new ClassFiles(loader)
+            .ancestors(type).stream().filter(it -> it.startsWith("java/")).findFirst().orElse("");
     if (owner.equals("java/lang/System")) {
       return method.equals("arraycopy") ? List.of(2) : List.of();
     }

@@ -76,8 +76,7 @@ class SharedFieldsTest {
             .map(type -> type.getName().replace('.', '/'))
             .toList();
     AtomicInteger turn = new AtomicInteger();
-    SharedFields fields =
-        new SharedFields(new SolutionOutline(classes, List.of()), () -> users[turn.get()]);
+    SharedFields fields = new SharedFields(new SolutionOutline(classes), () -> users[turn.get()]);
     Simulation.Body uses =
         () -> {
           for (int i = 0; i < users.length; i++) {

@@ -1,4 +1,4 @@
-package labkit.explain.fields;
+package labkit.explain.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +27,7 @@ class RecordingLimitsTest {
   void aMillionChangesExceedTheBudget() {
     Budget budget = new Budget();
 
-    assertThatThrownBy(() -> budget.spend(1_000_000 * Budget.PER_CHANGE))
+    assertThatThrownBy(() -> budget.spend(1_000_000L * Budget.PER_CHANGE))
         .isInstanceOf(Budget.ExceededException.class);
   }
 

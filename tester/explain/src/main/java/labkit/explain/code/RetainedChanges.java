@@ -1,4 +1,4 @@
-package labkit.explain.fields;
+package labkit.explain.code;
 
 import java.util.ArrayDeque;
 import java.util.Collections;
