@@ -32,7 +32,7 @@ class FieldHistoryTest {
 
   private static final String EXPECTATION = "//: ";
   private static final Pattern CHANGE =
-      Pattern.compile("change \\d+: \\w+\\.(.*) {2}\\[at [\\w ]+\\(Sample.java:(\\d+)\\)");
+      Pattern.compile("change \\d+: \\w+\\.(?!ticks)(.*) {2}\\[at [\\w ]+\\(Sample.java:(\\d+)\\)");
 
   @TempDir Path solution;
   @TempDir Path output;
@@ -87,6 +87,9 @@ class FieldHistoryTest {
         .as(printed)
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(log().lines().filter(line -> line.matches(".*Sample.ticks: .*at tick\\(.*")))
+        .hasSize(400)
+        .noneMatch(line -> line.contains("set earlier"));
     assertThat(printed).containsPattern("recording stopped at .* more than a million values");
   }
 

@@ -67,7 +67,8 @@ public final class FieldTrace implements AutoCloseable {
   private static volatile @Nullable FieldTrace current;
 
   /** An object's wanted fields, each with its value and then that value's parts, as last seen. */
-  private record Owner(Object object, int server, int instance, Map<Field, Object[]> fields) {}
+  private record Owner(
+      Object object, int server, int instance, Map<Field, @Nullable Object[]> fields) {}
 
   final List<Write> writes = new ArrayList<>();
 
@@ -130,7 +131,7 @@ public final class FieldTrace implements AutoCloseable {
           && !SOLUTION.isData(SolutionOutline.internalName(type))
           && field.trySetAccessible()) {
         Object initial = Array.get(Array.newInstance(field.getType(), 1), 0);
-        record(owner, field, new Object[] {initial}, -1, nanos, "");
+        record(owner, field, new @Nullable Object[] {initial}, -1, nanos, "");
       }
     }
     if (!owner.fields.isEmpty()) {
@@ -144,7 +145,8 @@ public final class FieldTrace implements AutoCloseable {
   private void read(Owner owner, long nanos, String place) {
     owner.fields.forEach((field, before) -> {
       Object value = Failable.get(() -> field.get(owner.object));
-      Object[] now = Stream.concat(Arrays.stream(new Object[] {value}), partsOf(value)).toArray();
+      @Nullable Object[] now =
+          Stream.concat(Arrays.stream(new @Nullable Object[] {value}), partsOf(value)).toArray();
       int differs = Arrays.mismatch(before, now, (a, b) -> areSame(a, b) ? 0 : 1);
       if (differs >= 0) {
         record(owner, field, now, differs - 1, nanos, place);
@@ -152,7 +154,8 @@ public final class FieldTrace implements AutoCloseable {
     });
   }
 
-  private void record(Owner owner, Field field, Object[] now, int index, long nanos, String place) {
+  private void record(
+      Owner owner, Field field, @Nullable Object[] now, int index, long nanos, String place) {
     owner.fields.put(field, now);
     String type = owner.object.getClass().getSimpleName();
     writes.add(

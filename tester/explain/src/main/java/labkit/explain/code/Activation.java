@@ -350,17 +350,19 @@ final class Activation extends StateRecorder.Frame {
 
   @Override
   public void evaluated(@Nullable Object result, int expression) {
-    if (values != null) {
-      recorder.state.inspect(() -> values.onEvaluated(current, expression, result));
+    ValueFrame frame = values;
+    if (frame != null) {
+      recorder.state.inspect(() -> frame.onEvaluated(current, expression, result));
     }
   }
 
   @Override
   public void invoking(int expression) {
     Step step = current;
-    if (values != null && step != null) {
+    ValueFrame frame = values;
+    if (frame != null && step != null) {
       recorder.state.inspect(
-          () -> values.outgoing.begin(step, step.site.method.expressions.get(expression)));
+          () -> frame.outgoing.begin(step, step.site.method.expressions.get(expression)));
     }
   }
 

@@ -17,12 +17,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class FieldFrame extends StateRecorder.Frame {
 
+  record Rpc(long number, String handler, Caller from, int to) {
+
+    static Rpc of(Event.Sent sent) {
+      String handler = sent.method().substring(sent.method().lastIndexOf('.') + 1);
+      return new Rpc(sent.rpc(), handler, sent.from(), sent.to());
+    }
+
+    String describeRequest() {
+      return "handling " + handler + " #" + number + " from " + from;
+    }
+
+    String describeReply() {
+      return "after S" + to + "'s reply to " + handler + " #" + number;
+    }
+  }
+
   /** What one thread is doing. */
   static final class Context {
     @Nullable FieldFrame top;
     int client = Caller.TESTER;
-    Event.@Nullable Sent lastSent;
-    Event.@Nullable Sent served;
+    @Nullable Rpc lastSent;
+    @Nullable Rpc served;
     boolean hasEnteredHandler;
     boolean mustStop;
 
@@ -38,7 +54,7 @@ final class FieldFrame extends StateRecorder.Frame {
           return frame.rpc;
         }
       }
-      return served == null ? "" : describeRequest(served);
+      return served == null ? "" : served.describeRequest();
     }
   }
 
@@ -57,14 +73,14 @@ final class FieldFrame extends StateRecorder.Frame {
     this.method = method;
     isInConstructor = method.isConstructor() || (parent != null && parent.isInConstructor);
     thread.top = this;
-    Event.Sent served = thread.served;
+    Rpc served = thread.served;
     if (served != null
         && !thread.hasEnteredHandler
         && arguments.length > 0
-        && method.name.equals(handlerOf(served))) {
+        && method.name.equals(served.handler)) {
       thread.hasEnteredHandler = true;
-      label(arguments[arguments.length - 1], describeRequest(served));
-      recorder.reach(Stop.Kind.RPC, served.rpc());
+      label(arguments[arguments.length - 1], served.describeRequest());
+      recorder.reach(Stop.Kind.RPC, served.number);
     }
     for (Object argument : arguments) {
       Object message = Previews.unwrap(argument);
@@ -77,14 +93,6 @@ final class FieldFrame extends StateRecorder.Frame {
     if (Heap.hasIdentity(message)) {
       recorder.shadowOf(message).rpc = phrase;
     }
-  }
-
-  private static String handlerOf(Event.Sent sent) {
-    return sent.method().substring(sent.method().lastIndexOf('.') + 1);
-  }
-
-  private static String describeRequest(Event.Sent sent) {
-    return "handling " + handlerOf(sent) + " #" + sent.rpc() + " from " + sent.from();
   }
 
   @Override
@@ -127,9 +135,9 @@ final class FieldFrame extends StateRecorder.Frame {
   public void returned(@Nullable Object result) {
     thread.top = this;
     super.returned(result);
-    Event.Sent sent = thread.lastSent;
+    Rpc sent = thread.lastSent;
     if (isCallingRpc && sent != null && result instanceof Optional<?> reply) {
-      String phrase = "after S" + sent.to() + "'s reply to " + handlerOf(sent) + " #" + sent.rpc();
+      String phrase = sent.describeReply();
       reply.ifPresent(it -> label(it, phrase));
       onReply(reply.isPresent() ? phrase : null);
     }

@@ -24,6 +24,7 @@ import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
 import labkit.explain.code.FieldFrame.Context;
+import labkit.explain.code.FieldFrame.Rpc;
 import labkit.explain.code.Heap.Shadow;
 import labkit.explain.code.ObjectHistory.Change;
 import labkit.explain.fields.FieldSelection;
@@ -78,7 +79,7 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
   private final Budget budget = new Budget();
   private final RetainedChanges changes = new RetainedChanges();
   private final List<RecordedEvent> lifecycle = new ArrayList<>();
-  private final Map<Long, Event.Sent> undelivered = new HashMap<>();
+  private final Map<Long, Rpc> undelivered = new HashMap<>();
   private final Scope clients = new Scope(null, Optional.empty());
   private final List<Scope> servers = new ArrayList<>();
   private final Set<String> classesWithWatches = new HashSet<>();
@@ -140,12 +141,11 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
     Context thread = Context.running();
     switch (entry.event()) {
       case Event.Sent sent -> {
-        undelivered.put(sent.rpc(), sent);
-        thread.lastSent = sent;
+        thread.lastSent = Rpc.of(sent);
+        undelivered.put(sent.rpc(), thread.lastSent); // it may arrive after its caller has given up
       }
-      case Event.Lost lost -> undelivered.remove(lost.rpc());
       case Event.Delivered delivered -> thread.served = undelivered.remove(delivered.rpc());
-      case Event.Redelivered again -> thread.served = again.copy();
+      case Event.Redelivered again -> thread.served = Rpc.of(again.copy());
       case Event.Answered _ -> {
         thread.served = null;
         thread.hasEnteredHandler = false;

@@ -131,13 +131,13 @@ public final class FailureMinimizer {
     Result original = test.run(seed, AllowedInjections.ALL, InjectionRecordingLevel.IDS, NO_LIMIT);
     return original.failureKey().isEmpty()
         ? MinimalInjections.of(
-            Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed, "")
+            Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed)
         : new FailureMinimizer(test, seed, budget, original).explain();
   }
 
   private MinimalInjections explain() {
     if (original.modelChecks().isOverBudget()) {
-      return MinimalInjections.of(Kind.INCONCLUSIVE, UNDECIDED_VERDICT, seed, "");
+      return MinimalInjections.of(Kind.INCONCLUSIVE, UNDECIDED_VERDICT, seed);
     }
     if (reproduce(seed, AllowedInjections.NONE).isPresent()) {
       return explainNothingInjected(seed);
@@ -151,12 +151,12 @@ public final class FailureMinimizer {
       return explainNothingInjected(from.seed);
     }
     if (budget.equals(Budget.QUICK) && !canAfford(minRunsNeeded(from.result))) {
-      return MinimalInjections.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "");
+      return MinimalInjections.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed);
     }
     List<Injection> smallest = reduce(from);
     boolean isUnfinished = isBudgetSpent() && smallest.size() > MAX_LISTED;
     return isUnfinished && budget.equals(Budget.QUICK)
-        ? MinimalInjections.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "")
+        ? MinimalInjections.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed)
         : explainInjections(from.seed, smallest);
   }
 
@@ -240,7 +240,7 @@ public final class FailureMinimizer {
     if (described.isEmpty()) {
       String verdict =
           "not deterministic: the same faults and delays caused a failure once, but not on a rerun";
-      return MinimalInjections.of(Kind.NONDETERMINISTIC, verdict, seed, "");
+      return MinimalInjections.of(Kind.NONDETERMINISTIC, verdict, seed);
     }
     List<Injection> injections = described.get().injected();
     List<String> comparisons =

@@ -41,8 +41,8 @@ public record MinimalInjections(
     NONDETERMINISTIC
   }
 
-  static MinimalInjections of(Kind kind, String verdict, long seed, String only) {
-    return new MinimalInjections(kind, verdict, List.of(), List.of(), seed, only);
+  static MinimalInjections of(Kind kind, String verdict, long seed) {
+    return new MinimalInjections(kind, verdict, List.of(), List.of(), seed, "");
   }
 
   /** The lines to print. {@code describeRpc} turns an RPC's name into a description. */
