@@ -231,13 +231,15 @@ final class Previews {
   private Layout newLayout(Class<?> type, Shape shape) {
     String name = type.isHidden() ? "lambda" : type.getSimpleName();
     boolean isPlain = type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches();
+    boolean isContainer =
+        CONTAINER.matcher(name).matches() || program.contains(SolutionOutline.internalName(type));
+    Form closed = isContainer ? Form.CONTAINER : Form.OPAQUE;
     Form form =
         switch (shape.kind) {
           case DATA, OBJECT -> Form.OBJECT;
-          case SEQUENCE, SET -> isPlain ? Form.SEQUENCE : Form.CONTAINER;
-          case MAP -> isPlain ? Form.MAP : Form.CONTAINER;
-          case SCALAR, BOX, OPAQUE ->
-              CONTAINER.matcher(name).matches() ? Form.CONTAINER : Form.OPAQUE;
+          case SEQUENCE, SET -> isPlain ? Form.SEQUENCE : closed;
+          case MAP -> isPlain ? Form.MAP : closed;
+          case SCALAR, BOX, OPAQUE -> closed;
         };
     boolean hasContract =
         form == Form.OBJECT

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.explain.code.Recording.Message;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.hooks.StepHooks;

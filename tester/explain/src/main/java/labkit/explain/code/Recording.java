@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** The end of a run, oldest first. */
 final class Recording {
 
+  /** The step that sent a request or built a reply, and the server to which that went. */
+  record Message(Step step, int to) {}
+
   static final long MOMENT_NANOS = 1_200_000;
 
   final Program program;
