@@ -1,5 +1,6 @@
 package term;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static term.GradedClass.THROWING;
 
@@ -128,7 +129,8 @@ class CanariesTest {
     ReplaysFile replays = ReplaysFile.read(graded.out().resolve(THROWING), graded.result(THROWING));
 
     assertThat(FileTree.files(graded.out())).noneMatch(file -> file.endsWith("Raft.java"));
-    assertThat(replays.replays().getFirst().suspects())
+    assertThat(
+            String.join("\n", requireNonNull(replays.replays().getFirst().report()).suspectLines()))
         .contains("Rsm.java:")
         .doesNotContain("Raft.java:", "Journal.java:");
     assertThat(graded.feedback(THROWING))

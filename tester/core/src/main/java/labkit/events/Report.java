@@ -21,6 +21,7 @@ public record Report(List<Line> lines) {
   public static final String SUSPECTS_HEADING =
       "suspect lines in your code (a guess, likeliest first):";
 
+  /** The grader stores these names, so they must not change. */
   public enum Role {
     /** What the kit printed as the run ended, which goes above the message. */
     REMARK,
@@ -89,6 +90,10 @@ public record Report(List<Line> lines) {
       return new Line(role, indent, newText, source, visibility);
     }
 
+    public Line withIndent(int newIndent) {
+      return new Line(role, newIndent, text, source, visibility);
+    }
+
     public Line with(Visibility newVisibility) {
       return new Line(role, indent, text, source, newVisibility);
     }
@@ -144,7 +149,7 @@ public record Report(List<Line> lines) {
   }
 
   public Report indented(int more) {
-    return map(it -> new Line(it.role, it.indent + more, it.text, it.source, it.visibility));
+    return map(it -> it.withIndent(it.indent + more));
   }
 
   public Report with(Visibility visibility) {

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
-import labkit.events.Report.Role;
 import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
 import labkit.grader.SubmissionRunner;
@@ -14,10 +12,7 @@ import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.ReplaysFile.Replay;
-import labkit.grader.grades.ReplaysFile.Report;
-import labkit.grader.grades.RunNote;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.verdict.TaskResult;
 
@@ -54,20 +49,10 @@ record SuspectSearch(GradingSettings settings, SubmissionResult result, RaftImpl
       }
       return rerun
           .filter(it -> it.kind() == TaskResult.Kind.FAILED)
-          .map(it -> replay.withSuspects(it.report().suspectLines()).withReport(reportOn(it)))
+          .map(replay::printing)
           .orElse(replay);
     } finally {
       FileTree.delete(origins);
     }
-  }
-
-  private static Report reportOn(TaskResult rerun) {
-    return new Report(
-        StoredViolation.of(rerun.requireFailure()).encode(),
-        rerun.requireFailure().reason(),
-        Stream.concat(rerun.report().only(Role.NOTE).text().stream(), rerun.noteLines().stream())
-            .map(String::strip)
-            .limit(RunNote.MAX_KEPT)
-            .toList());
   }
 }

@@ -26,9 +26,11 @@ class FailureSimulatorTest {
 
   @Test
   void comparesFailuresWithoutNumbersOrExplanations() {
-    Failure real = fatal("one(10) failed; S1 is slow");
+    Failure real = FailureText.of(new CheckFailedError("one(10) failed").withMessage("S1 is slow"));
+    Failure simulated =
+        FailureText.of(new CheckFailedError("one(7) failed").withMessage("deadlock"));
 
-    assertThat(FailureSimulator.isSameFailure(real, fatal("one(7) failed; deadlock"))).isTrue();
+    assertThat(FailureSimulator.isSameFailure(real, simulated)).isTrue();
     assertThat(FailureSimulator.isSameFailure(real, fatal("no leader"))).isFalse();
     assertThat(FailureSimulator.isSameFailure(real, TIMEOUT)).isFalse();
     assertThat(FailureSimulator.isSameFailure(Failure.of(Failure.Kind.STANDSTILL, "a"), TIMEOUT))

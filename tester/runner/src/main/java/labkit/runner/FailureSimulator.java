@@ -20,7 +20,6 @@ import labkit.workers.AwakeClock;
 import labkit.workers.Worker;
 import labkit.workers.WorkerCommand;
 import org.apache.commons.lang3.ObjectUtils;
-import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -132,16 +131,11 @@ final class FailureSimulator implements AutoCloseable {
   static boolean isSameFailure(Failure real, Failure simulated) {
     return isHangOrSlow(real)
         ? isHangOrSlow(simulated)
-        : real.kind() == simulated.kind() && gist(real).equals(gist(simulated));
+        : real.symptom().equals(simulated.symptom());
   }
 
   private static boolean isHangOrSlow(Failure failure) {
     return failure.kind() == Failure.Kind.STANDSTILL || failure.cause() != Cause.OTHER;
-  }
-
-  /** What follows a semicolon is an explanation, which differs between the modes. */
-  private static String gist(Failure failure) {
-    return Failure.groupingKey(StringUtils.substringBefore(failure.reason(), ";"));
   }
 
   /** As much of the diagnosis as fits on the screen, without what is already there. */
@@ -152,15 +146,22 @@ final class FailureSimulator implements AutoCloseable {
       report = report.without(Role.STACK);
     }
     int rows = Math.max(MIN_ROWS, Screen.ROWS - FRAME_ROWS - Screen.rows(shown.lines()));
-    List<String> lines = new ArrayList<>();
-    report.indented(-Report.INDENT).text().forEach(line -> lines.add("| " + line));
-    while (lines.size() > 1 && (Screen.rows(lines) > rows || lines.getLast().endsWith(":"))) {
-      lines.removeLast();
+    Report quoted = report.indented(-Report.INDENT);
+    while (quoted.lines().size() > 1
+        && (Screen.rows(withMargin(quoted)) > rows
+            || quoted.lines().getLast().role() == Role.SUSPECTS_HEADING)) {
+      quoted = quoted.limit(quoted.lines().size() - 1);
     }
+    List<String> lines = new ArrayList<>(withMargin(quoted));
+
     lines.addFirst(
         "simulation: seed %d fails in the same way, and its report says:".formatted(seed));
     lines.add("| replay: " + replay);
     return Report.of(Role.SIMULATION, Report.INDENT, lines);
+  }
+
+  private static List<String> withMargin(Report report) {
+    return report.text().stream().map("| "::concat).toList();
   }
 
   /** Abandons any simulation, now and later. */

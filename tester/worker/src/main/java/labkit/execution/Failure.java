@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Why a test failed or a run was aborted.
  *
  * @param reason one line, without the kind's prefix
+ * @param gist the same without explanations; see {@link labkit.cluster.CheckFailedError#gist}
  * @param location the place in the user's code; empty if there is none
  * @param report at most one screenful of it is for the terminal
  * @param firstViolation the first invariant violation's headline; empty if none is known
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record Failure(
     Kind kind,
     String reason,
+    String gist,
     String location,
     Report report,
     String firstViolation,
@@ -68,18 +70,26 @@ public record Failure(
     Objects.requireNonNull(report);
   }
 
-  Failure(Kind kind, String reason, String location, Report report, Cause cause) {
-    this(kind, reason, location, report, "", null, null, cause, null);
+  Failure(Kind kind, String reason, String location, Report report) {
+    this(kind, reason, reason, location, report, "", null, null, Cause.OTHER, null);
   }
 
   public static Failure of(Kind kind, String reason) {
-    return new Failure(
-        kind, reason, "", Report.of(Role.MESSAGE, 0, kind.prefix + reason), Cause.OTHER);
+    return new Failure(kind, reason, "", Report.of(Role.MESSAGE, 0, kind.prefix + reason));
   }
 
   public Failure with(Report newReport) {
     return new Failure(
-        kind, reason, location, newReport, firstViolation, violationKind, certainty, cause, harm);
+        kind,
+        reason,
+        gist,
+        location,
+        newReport,
+        firstViolation,
+        violationKind,
+        certainty,
+        cause,
+        harm);
   }
 
   public Failure plus(Report more) {
@@ -88,7 +98,16 @@ public record Failure(
 
   Failure withHarm(Harm shown) {
     return new Failure(
-        kind, reason, location, report, firstViolation, violationKind, certainty, cause, shown);
+        kind,
+        reason,
+        gist,
+        location,
+        report,
+        firstViolation,
+        violationKind,
+        certainty,
+        cause,
+        shown);
   }
 
   /** What a terminal shows of the report, unwrapped. */
@@ -130,6 +149,7 @@ public record Failure(
     return new Failure(
         kind,
         reason,
+        gist,
         location,
         withDiagnosis(Stream.concat(restart, accounts).reduce(reportOn(first), Report::plus))
             .report,
@@ -204,6 +224,17 @@ public record Failure(
     return kind == Kind.RACE
         ? summary()
         : groupingKey(firstViolation.isEmpty() ? summary() : violationTitle());
+  }
+
+  /**
+   * A key that is equal for failures that a test has noticed in the same way, whatever their cause.
+   */
+  public String symptom() {
+    return switch (kind) {
+      case RACE -> summary();
+      case ASSERTION, PANIC -> groupingKey(summary());
+      case FATAL, STANDSTILL, STOPPED, NOTHING_HAPPENED -> kind + " " + groupingKey(gist);
+    };
   }
 
   /** Masks a line's numbers, and everything between its first and last quotation marks. */

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError;
-import labkit.cluster.CheckFailedError.Cause;
 import labkit.cluster.environment.DataRaces;
 import labkit.cluster.internal.CommonCause;
 import labkit.cluster.internal.DeadlockError;
@@ -69,8 +68,7 @@ public final class FailureText {
             Report report =
                 Report.of(Role.MESSAGE, 0, races.lines().getFirst())
                     .plus(Report.of(Role.STACK, 0, races.lines().stream().skip(1).toList()));
-            yield new Failure(
-                Kind.RACE, races.summary(), races.place(), fitted(report), Cause.OTHER);
+            yield new Failure(Kind.RACE, races.summary(), races.place(), fitted(report));
           }
           case AssertionError failed -> ofAssertion(failed, guess);
           default -> ofException(safe);
@@ -83,9 +81,14 @@ public final class FailureText {
     return new Failure(
         kind,
         firstLine(message(check)),
+        firstLine(check.gist()),
         locationAndCaller(check),
         report(message, placesOf(check, ""), check),
-        check.failureCause());
+        /* firstViolation= */ "",
+        /* violationKind= */ null,
+        /* certainty= */ null,
+        check.failureCause(),
+        /* harm= */ null);
   }
 
   private static Failure ofAssertion(AssertionError failed, Report guess) {
@@ -99,8 +102,7 @@ public final class FailureText {
         Kind.ASSERTION,
         parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
         place,
-        report(message, placesOf(failed, place), failed),
-        Cause.OTHER);
+        report(message, placesOf(failed, place), failed));
   }
 
   private static Failure ofException(Throwable thrown) {
@@ -109,15 +111,14 @@ public final class FailureText {
         Kind.PANIC,
         firstLine(thrown.toString()),
         locationAndCaller(thrown),
-        report(message, stack(frames(thrown).toList()), thrown),
-        Cause.OTHER);
+        report(message, stack(frames(thrown).toList()), thrown));
   }
 
   /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
   public static Failure ofFatalError(String reason, Throwable thrown) {
     Report report =
         Report.of(Role.MESSAGE, 0, Kind.PANIC.prefix + reason).plus(stack(frames(thrown).toList()));
-    return new Failure(Kind.PANIC, reason, locationAndCaller(thrown), fitted(report), Cause.OTHER);
+    return new Failure(Kind.PANIC, reason, locationAndCaller(thrown), fitted(report));
   }
 
   /** An error that the kit raises itself, so its stack trace would not help the user. */

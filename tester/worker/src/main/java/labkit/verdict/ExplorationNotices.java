@@ -49,7 +49,8 @@ public final class ExplorationNotices {
     }
     Set<String> kinds = new HashSet<>();
     for (Notice notice : run.result().warnings()) {
-      boolean repeatsViolation = violation.filter(notice.text()::startsWith).isPresent();
+      boolean repeatsViolation =
+          violation.isPresent() && notice.subject() == Notice.Subject.VIOLATION;
       if (!repeatsViolation && kinds.add(Failure.groupingKey(notice.line()))) {
         count(notice.isUndecided() ? undecidedByKind : noticesByKind, notice, script);
       }

@@ -160,11 +160,17 @@ public record TaskResult(
         .plus(details.report.without(Role.REMARK));
   }
 
-  /** The kit's remarks on the run, and its warnings. */
-  public List<String> noteLines() {
-    return Stream.concat(
-            details.report.only(Role.REMARK).text().stream(), warnings.stream().map(Notice::line))
-        .distinct()
-        .toList();
+  /** What a terminal shows of the run, without files. The remarks and warnings come last. */
+  public Report reportWithWarnings() {
+    List<String> remarks =
+        Stream.concat(
+                details.report.only(Role.REMARK).text().stream(),
+                warnings.stream().map(Notice::line))
+            .distinct()
+            .toList();
+    return report()
+        .onScreen()
+        .without(Role.REMARK, Role.FILE)
+        .plus(Report.of(Role.REMARK, 0, remarks));
   }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import labkit.events.EventLog;
 import labkit.events.Notice;
 import labkit.events.RunDetails;
-import labkit.events.Subject;
 import labkit.events.WorkDone;
 import labkit.execution.Execution;
 import labkit.execution.Failure;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ground why the run has failed, or {@link Ground#NONE}
  * @param failure without an explanation; null unless the run has failed
- * @param subject what the failure is about, as far as the harness knows
  * @param evidence of the run that decided the verdict, which may be a rerun with targeted faults
  * @param attackNote what targeted fault injection found; empty if there is nothing to tell
  * @param doubt why a check that could have failed the run did not finish; empty if all of them did
@@ -27,7 +25,6 @@ public record Verdict(
     Execution execution,
     Ground ground,
     @Nullable Failure failure,
-    Subject subject,
     RunEvidence evidence,
     Optional<Notice> attackNote,
     Optional<String> doubt) {
@@ -49,25 +46,22 @@ public record Verdict(
         execution,
         Ground.NONE,
         null,
-        Subject.NONE,
         execution.evidence(),
         Optional.empty(),
         execution.evidence().undecidedCheck());
   }
 
   Verdict failedBy(Ground why, Failure cause, RunEvidence run) {
-    Subject about = run.log().map(log -> log.diagnosis().subjects().subject()).orElse(Subject.NONE);
-    return new Verdict(execution, why, cause, about, run, attackNote, doubt);
+    return new Verdict(execution, why, cause, run, attackNote, doubt);
   }
 
   Verdict withAttackNote(Notice note) {
-    return new Verdict(execution, ground, failure, subject, evidence, Optional.of(note), doubt);
+    return new Verdict(execution, ground, failure, evidence, Optional.of(note), doubt);
   }
 
   /** Keeps the first doubt. */
   Verdict withDoubt(Optional<String> why) {
-    return new Verdict(
-        execution, ground, failure, subject, evidence, attackNote, doubt.or(() -> why));
+    return new Verdict(execution, ground, failure, evidence, attackNote, doubt.or(() -> why));
   }
 
   public TaskResult.Kind kind() {

@@ -9,15 +9,21 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import labkit.Adaptations;
 import labkit.course.copies.Copies;
 import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
@@ -57,8 +63,8 @@ public final class ClassReport {
       throws IOException {
     ClassResults all = ClassResults.read(resultsFolder);
     MissingParts missingParts = new MissingParts(all, testList);
-    ReplayCommands replays = new ReplayCommands(all, testList);
-    IOFunction<SubmissionResult, String> pages = feedback(all, missingParts, replays);
+    IOFunction<SubmissionResult, String> pages =
+        feedback(all, testList, missingParts, UnaryOperator.identity());
     for (SubmissionResult result : all.results()) {
       Path folder = all.folder(result);
       new GraderFiles(folder)
@@ -68,7 +74,6 @@ public final class ClassReport {
         new ClassView(
             all,
             missingParts,
-            replays,
             AuditGaps.find(all, testList),
             waiverNotes,
             planProblems(all, testList),
@@ -86,23 +91,32 @@ public final class ClassReport {
   /** Renders the feedback pages that {@link #write} would store. */
   public static IOFunction<SubmissionResult, String> feedback(ClassResults all, TestList testList)
       throws IOException {
-    return feedback(all, new MissingParts(all, testList), new ReplayCommands(all, testList));
+    return feedback(all, testList, new MissingParts(all, testList), UnaryOperator.identity());
   }
 
   /** Renders feedback pages that contain no secret seed, even after {@code reveal}. */
   public static IOFunction<SubmissionResult, String> feedbackWithPublicSeeds(
       ClassResults all, TestList testList) throws IOException {
-    ReplayCommands replays = new ReplayCommands(all, testList);
-    replays.dropRevealed();
-    return feedback(all, new MissingParts(all, testList), replays);
+    return feedback(all, testList, new MissingParts(all, testList), ReplaysFile::withoutRevealed);
   }
 
   private static IOFunction<SubmissionResult, String> feedback(
-      ClassResults all, MissingParts missingParts, ReplayCommands replays) {
-    return result ->
-        render(
-            "feedback.ftlh",
-            new FeedbackView(result, all.readAboutFile(result), missingParts, replays));
+      ClassResults all,
+      TestList testList,
+      MissingParts missingParts,
+      UnaryOperator<ReplaysFile> selection)
+      throws IOException {
+    Set<String> withheld =
+        testList.withheldBy(Adaptations.read(all.resultsFolder().resolve(PlanFile.NAME)));
+    // Read first, so that a damaged file stops the command before it has written any page.
+    Map<String, FeedbackView> views = new HashMap<>();
+    for (SubmissionResult result : all.results()) {
+      ReplaysFile replays = selection.apply(ReplaysFile.read(all.folder(result), result));
+      views.put(
+          result.id(),
+          new FeedbackView(result, all.readAboutFile(result), missingParts, replays, withheld));
+    }
+    return result -> render("feedback.ftlh", Objects.requireNonNull(views.get(result.id())));
   }
 
   private static String render(String template, Object view) throws IOException {

@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.command.ShellWord;
 import labkit.course.copies.Copies;
-import labkit.course.reports.FailureCause.Occurrence;
 import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -32,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class ClassView {
 
   private static final int MAX_MESSAGE_LENGTH = 300;
+  private static final int MAX_PATH_LENGTH = 500;
 
   private final ClassResults all;
   private final List<Copies> copies;
   private final MissingParts missingParts;
-  private final ReplayCommands replays;
   private final List<AuditGaps.Gap> auditGaps;
   private final List<String> waiverNotes;
   private final List<String> planProblems;
@@ -45,7 +46,6 @@ public final class ClassView {
   ClassView(
       ClassResults all,
       MissingParts missingParts,
-      ReplayCommands replays,
       List<AuditGaps.Gap> auditGaps,
       List<String> waiverNotes,
       List<String> planProblems,
@@ -55,7 +55,6 @@ public final class ClassView {
     this.auditGaps = auditGaps;
     this.all = all;
     this.missingParts = missingParts;
-    this.replays = replays;
     this.copies = copies;
     linksById =
         all.results().stream()
@@ -197,8 +196,14 @@ public final class ClassView {
         PlainText.sanitizeLine(example.failure().reason(), MAX_MESSAGE_LENGTH),
         cause.tests(),
         cause.failedRunCount(),
-        replays.forInstructor(example),
+        replayInSandbox(example),
         cause.submissions().stream().map(this::link).toList());
+  }
+
+  String replayInSandbox(Occurrence graded) {
+    return Stream.of(all.resultsFolder().toString(), graded.result().id(), graded.test().name())
+        .map(word -> ShellWord.quoteForPosix(PlainText.sanitizeLine(word, MAX_PATH_LENGTH)))
+        .collect(joining(" ", "build/grade replay ", " " + graded.failure().run()));
   }
 
   public record FailureKind(String description, int submissions, int runs) {}
@@ -216,7 +221,7 @@ public final class ClassView {
   }
 
   private Stream<Occurrence> allFailures() {
-    return all.results().stream().flatMap(replays::failures);
+    return all.results().stream().flatMap(result -> Occurrence.in(result, ReplaysFile.NONE));
   }
 
   // ---- Tests

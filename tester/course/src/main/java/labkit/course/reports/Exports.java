@@ -186,9 +186,9 @@ public final class Exports {
         new StringBuilder(FeedbackText.describeStatus(result, replays)).append('\n');
     for (TestResult test : result.tests()) {
       text.append(test.name()).append(": ").append(FeedbackText.describeOutcome(test)).append('\n');
-      test.failures().stream()
-          .flatMap(failure -> FeedbackText.replayLine(test, failure, replays).stream())
-          .forEach(line -> text.append(line).append('\n'));
+      Occurrence.in(result, test, replays)
+          .flatMap(failure -> failure.replay().stream())
+          .forEach(replay -> text.append(FeedbackText.replayLine(replay)).append('\n'));
     }
     Map<String, Double> scores = new LinkedHashMap<>();
     for (PartResult part : result.parts()) {

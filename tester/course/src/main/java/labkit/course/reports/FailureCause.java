@@ -12,40 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.ViolationKind;
 import labkit.execution.Failure;
-import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import org.apache.commons.lang3.EnumUtils;
-import org.jspecify.annotations.Nullable;
 
 /** Failures that share a cause, in one submission or across a class. */
 record FailureCause(List<Occurrence> occurrences) {
 
   private static final Pattern EASY_TO_TYPE = Pattern.compile("[A-Za-z0-9._-]+");
-
-  /**
-   * One way in which one submission failed one test.
-   *
-   * @param replayCommand empty if only a secret grading seed is known to cause the failure
-   * @param report describes the run of a public seed if possible, and otherwise the graded run
-   * @param replayedReport describes the run of the first command; null if that is not known
-   * @param suspects the lines that the command suspects; empty if none are known
-   */
-  record Occurrence(
-      SubmissionResult result,
-      TestResult test,
-      FailureGroup failure,
-      String replayCommand,
-      String suspects,
-      Report report,
-      @Nullable Report replayedReport) {
-
-    /** Whether the first command replays a run other than the one that the report describes. */
-    boolean replaysAnotherRun() {
-      return !report.equals(replayedReport);
-    }
-  }
 
   /**
    * Groups failures by their first invariant violation ({@link FailureGroup#firstWrong}), or by
@@ -55,7 +29,7 @@ record FailureCause(List<Occurrence> occurrences) {
   static Stream<FailureCause> groupIntoBugs(
       Stream<Occurrence> failures, MissingParts missingParts) {
     return groupBy(
-        failures.filter(each -> !missingParts.needsMissingPart(each.result, each.test)),
+        failures.filter(each -> !missingParts.needsMissingPart(each.result(), each.test())),
         failure ->
             failure.firstWrong().isBlank()
                 ? "ended: " + failure.kind() + " " + Failure.groupingKey(failure.reason())
@@ -66,7 +40,7 @@ record FailureCause(List<Occurrence> occurrences) {
   static Stream<FailureCause> groupBy(
       Stream<Occurrence> failures, Function<FailureGroup, String> key) {
     return failures
-        .collect(groupingBy(each -> key.apply(each.failure), LinkedHashMap::new, toList()))
+        .collect(groupingBy(each -> key.apply(each.failure()), LinkedHashMap::new, toList()))
         .values()
         .stream()
         .map(FailureCause::new);
@@ -78,7 +52,7 @@ record FailureCause(List<Occurrence> occurrences) {
 
   List<String> tests() {
     return occurrences.stream()
-        .map(each -> each.test.name())
+        .map(each -> each.test().name())
         .distinct()
         .map(FeedbackText::sanitizeName)
         .toList();
@@ -86,23 +60,23 @@ record FailureCause(List<Occurrence> occurrences) {
 
   /** Whether the headline points to the faulty code, rather than to the damage that it did. */
   boolean namesCause() {
-    FailureGroup failure = occurrences.getFirst().failure;
+    FailureGroup failure = occurrences.getFirst().failure();
     if (failure.firstWrong().isBlank()) {
-      return failure.kind().equals("RACE")
-          || (failure.kind().equals("PANIC") && failure.reason().contains("Exception"));
+      return failure.kind().equals(Failure.Kind.RACE.name())
+          || failure.kind().equals(Failure.Kind.PANIC.name());
     }
     ViolationKind kind = EnumUtils.getEnum(ViolationKind.class, failure.violationKind());
     return kind == null || !kind.isSymptom();
   }
 
   int failedRunCount() {
-    return occurrences.stream().mapToInt(each -> each.failure.count()).sum();
+    return occurrences.stream().mapToInt(each -> each.failure().count()).sum();
   }
 
   /** Prefers a failure that the student can replay. */
   Occurrence exampleForStudent() {
     return occurrences.stream()
-        .filter(each -> !each.replayCommand.isEmpty())
+        .filter(each -> each.replay().isPresent())
         .findFirst()
         .orElse(occurrences.getFirst());
   }
@@ -111,7 +85,8 @@ record FailureCause(List<Occurrence> occurrences) {
   Occurrence exampleForInstructor() {
     return Collections.max(
         occurrences,
-        Comparator.comparing((Occurrence each) -> EASY_TO_TYPE.matcher(each.result.id()).matches())
-            .thenComparingInt(each -> each.failure.count()));
+        Comparator.comparing(
+                (Occurrence each) -> EASY_TO_TYPE.matcher(each.result().id()).matches())
+            .thenComparingInt(each -> each.failure().count()));
   }
 }

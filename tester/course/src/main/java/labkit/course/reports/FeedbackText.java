@@ -1,20 +1,19 @@
 package labkit.course.reports;
 
-import static labkit.events.Report.SUSPECTS_HEADING;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Plurals;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Violation.Certainty;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
-import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
@@ -136,25 +135,15 @@ final class FeedbackText {
    * A test's result, then its failures with their replay commands. Messages are cut to {@code
    * maxLength}; 0 omits the failures.
    */
-  static String describeDetails(TestResult test, ReplaysFile replays, int maxLength) {
+  static String describeDetails(
+      SubmissionResult result, TestResult test, ReplaysFile replays, int maxLength) {
     List<String> lines = new ArrayList<>();
     String score = PlainText.formatScore(test.points(), test.maxPoints());
     lines.add(describeOutcome(test) + ": " + score + " points");
     if (maxLength > 0) {
-      for (FailureGroup failure : test.failures().stream().limit(MAX_FAILURES_PER_TEST).toList()) {
-        Report report = replays.reportOn(test.name(), failure);
-        lines.add(describeFailure(failure, report, maxLength));
-        String suspects = suspects(test, failure, replays);
-        if (!suspects.isEmpty()) {
-          lines.add("  " + SUSPECTS_HEADING);
-          PlainText.sanitize(suspects, maxLength).lines().forEach(it -> lines.add("    " + it));
-        }
-        report.noteLines().forEach(it -> lines.add("  " + PlainText.sanitizeLine(it, maxLength)));
-        replayLine(test, failure, replays).ifPresent(lines::add);
-        if (!replays.replayedReport(test.name(), failure).equals(Optional.of(report))) {
-          lines.add("  That command replays a different run that fails in the same way.");
-        }
-      }
+      Occurrence.in(result, test, replays)
+          .limit(MAX_FAILURES_PER_TEST)
+          .forEach(failure -> lines.addAll(describe(failure, maxLength)));
       if (test.failures().size() > MAX_FAILURES_PER_TEST) {
         lines.add(
             "and " + (test.failures().size() - MAX_FAILURES_PER_TEST) + " more kinds of failure");
@@ -163,32 +152,32 @@ final class FeedbackText {
     return String.join("\n", lines);
   }
 
-  static Optional<String> replayLine(TestResult test, FailureGroup failure, ReplaysFile replays) {
-    return replays.replayFor(test.name(), failure).map(FeedbackText::replayLine);
+  private static List<String> describe(Occurrence failure, int maxLength) {
+    StoredViolation violation = failure.violation();
+    String headline = violation.headline().isBlank() ? failure.failure().kind() : violation.title();
+    Report report = failure.report(maxLength);
+    List<String> details = new ArrayList<>(report.only(Role.MESSAGE, Role.DIAGNOSIS).text());
+    if (!report.suspectLines().isEmpty()) {
+      details.add(Report.SUSPECTS_HEADING);
+      report.suspectLines().forEach(line -> details.add("  " + line));
+    }
+    details.addAll(report.only(Role.NOTE, Role.REMARK).indented(-Report.INDENT).text());
+
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        pluralize(failure.failure().count(), "run")
+            + ": "
+            + PlainText.sanitizeLine(headline, maxLength));
+    details.forEach(line -> lines.add("  " + line));
+    failure.replay().map(FeedbackText::replayLine).ifPresent(lines::add);
+    if (failure.replaysAnotherRun()) {
+      lines.add("  That command replays a different run that fails in the same way.");
+    }
+    return lines;
   }
 
-  /** The lines that the replay of a public seed suspects; empty if none are known. */
-  static String suspects(TestResult test, FailureGroup failure, ReplaysFile replays) {
-    return replays
-        .withoutRevealed()
-        .replayFor(test.name(), failure)
-        .map(ReplaysFile.Replay::suspects)
-        .map(lines -> PlainText.sanitize(lines, MAX_MESSAGE_LENGTH))
-        .orElse("");
-  }
-
-  private static String replayLine(ReplaysFile.Replay replay) {
-    return "  replay: " + PlainText.sanitizeLine(replay.command(), MAX_MESSAGE_LENGTH);
-  }
-
-  private static String describeFailure(FailureGroup failure, Report report, int maxLength) {
-    String headline =
-        report.firstWrong().isBlank()
-            ? failure.kind()
-            : PlainText.sanitizeLine(
-                StoredViolation.decode(report.firstWrong()).title(), maxLength);
-    String reason = PlainText.sanitizeLine(report.reason(), maxLength);
-    return "%s: %s\n  %s".formatted(pluralize(failure.count(), "run"), headline, reason);
+  static String replayLine(ReplaysFile.Replay replay) {
+    return "  replay: " + Occurrence.commandOf(replay);
   }
 
   /** The first invariant violation, with a label unless it is certain; empty if there is none. */
@@ -214,7 +203,7 @@ final class FeedbackText {
       case "PANIC" -> "an exception was thrown or the process died";
       case "RACE" -> "a data race was detected";
       case "STOPPED" -> "the run was stopped";
-      case "CRASHED" -> "the test process died";
+
       case "NOT_DETERMINISTIC" -> "the same seed produced different runs";
       case "NOTHING_HAPPENED" -> "the solution sent too few RPCs";
       case "SKIPPED" -> "the test was skipped";

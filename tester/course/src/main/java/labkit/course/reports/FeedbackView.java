@@ -7,16 +7,16 @@ import static labkit.course.reports.FeedbackText.sanitizeName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.course.reports.FailureCause.Occurrence;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.ViolationKind;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
-import labkit.grader.grades.ReplaysFile.Report;
-import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -30,7 +30,8 @@ public record FeedbackView(
     SubmissionResult result,
     Optional<AboutFile> about,
     MissingParts missingParts,
-    ReplayCommands replays) {
+    ReplaysFile replays,
+    Set<String> withheldTests) {
 
   /** Old wording in stored results. It is replaced because it implies that a test failed. */
   private static final Pattern LEGACY_WORDING =
@@ -140,7 +141,7 @@ public record FeedbackView(
 
   /** Whether students can run none of these tests. */
   public boolean areWithheld(List<String> tests) {
-    return tests.stream().allMatch(replays::isWithheld);
+    return withheldTests.containsAll(tests);
   }
 
   /**
@@ -149,6 +150,7 @@ public record FeedbackView(
    * @param part the earliest part in which the bug shows
    * @param violation the first invariant violation; empty if none was detected
    * @param heading says whether the violation is certain, suspected or merely observed
+   * @param message the failure's message, and the evidence for the violation
    * @param suspects the lines that the replay suspects; empty if none are known
    * @param runs how many runs failed because of the bug
    * @param replay the command that reproduces the failure; empty if it is known only for a secret
@@ -160,32 +162,25 @@ public record FeedbackView(
       String violation,
       String heading,
       String kind,
-      String reason,
+      String message,
       String suspects,
       String notes,
       List<String> tests,
       int runs,
       String replay,
-      boolean replaysAnotherRun) {
-
-    /** Stored results keep only a violation's headline, and not its kind. */
-    public boolean mayBeBadLuck() {
-      return violation.startsWith(ViolationKind.UNLUCKY_ELECTIONS.headline());
-    }
-  }
+      boolean replaysAnotherRun,
+      boolean mayBeBadLuck) {}
 
   public List<Bug> bugs() {
-    return inOrderToFix(result, replays.failures(result), missingParts)
-        .map(FeedbackView::bug)
-        .toList();
+    return inOrderToFix(result, replays, missingParts).map(FeedbackView::bug).toList();
   }
 
   /** The replay that the page would show for the first bug that has one. */
   public static Optional<ReplaysFile.Replay> firstReplay(
       SubmissionResult result, ReplaysFile replays, MissingParts missingParts) {
-    return inOrderToFix(result, ReplayCommands.failures(result, replays), missingParts)
+    return inOrderToFix(result, replays, missingParts)
         .map(FailureCause::exampleForStudent)
-        .flatMap(it -> replays.replayFor(it.test().name(), it.failure()).stream())
+        .flatMap(it -> it.replay().stream())
         .findFirst();
   }
 
@@ -196,9 +191,9 @@ public record FeedbackView(
    * come last.
    */
   private static Stream<FailureCause> inOrderToFix(
-      SubmissionResult result, Stream<Occurrence> failures, MissingParts missingParts) {
+      SubmissionResult result, ReplaysFile replays, MissingParts missingParts) {
     List<String> partOrder = result.tests().stream().map(TestResult::part).distinct().toList();
-    return FailureCause.groupIntoBugs(failures, missingParts)
+    return FailureCause.groupIntoBugs(Occurrence.in(result, replays), missingParts)
         .sorted(
             Comparator.comparing((FailureCause cause) -> costsNoPoints(result, cause))
                 .thenComparing(cause -> !cause.namesCause())
@@ -220,20 +215,20 @@ public record FeedbackView(
 
   private static Bug bug(FailureCause cause) {
     Occurrence example = cause.exampleForStudent();
-    Report report = example.report();
-    StoredViolation violation = StoredViolation.decode(report.firstWrong());
+    Report report = example.report(MAX_MESSAGE_LENGTH);
     return new Bug(
         sanitizeName(earliestPart(cause)),
-        PlainText.sanitizeLine(violation.headline(), MAX_MESSAGE_LENGTH),
-        violation.certainty().heading,
+        PlainText.sanitizeLine(example.violation().headline(), MAX_MESSAGE_LENGTH),
+        example.violation().certainty().heading,
         FeedbackText.describeKind(example.failure().kind()),
-        PlainText.sanitize(report.reason().strip(), MAX_MESSAGE_LENGTH),
-        example.suspects(),
-        PlainText.sanitize(String.join("\n", report.noteLines()), MAX_MESSAGE_LENGTH),
+        String.join("\n", report.only(Role.MESSAGE, Role.DIAGNOSIS).text()),
+        String.join("\n", report.suspectLines()),
+        String.join("\n", report.only(Role.NOTE, Role.REMARK).indented(-Report.INDENT).text()),
         cause.tests(),
         cause.failedRunCount(),
-        example.replayCommand(),
-        example.replaysAnotherRun());
+        String.join("\n", example.commands()),
+        example.replaysAnotherRun(),
+        ViolationKind.UNLUCKY_ELECTIONS.name().equals(example.failure().violationKind()));
   }
 
   /**
@@ -250,7 +245,7 @@ public record FeedbackView(
                 PlainText.sanitizeLine(group.note().text(), MAX_MESSAGE_LENGTH),
                 group.tests().stream().map(FeedbackText::sanitizeName).toList(),
                 group.runs(),
-                replays.forNote(result, group.example())))
+                replays.replayFor(group.example()).map(Occurrence::commandOf).orElse("")))
         .toList();
   }
 

@@ -68,7 +68,7 @@ final class GradescopeOutput {
               test.points(),
               test.maxPoints(),
               test.hasPassed() ? "passed" : "failed",
-              FeedbackText.describeDetails(test, replays, FeedbackText.MAX_MESSAGE_LENGTH),
+              FeedbackText.describeDetails(result, test, replays, FeedbackText.MAX_MESSAGE_LENGTH),
               "text",
               visibility.toString()));
     }

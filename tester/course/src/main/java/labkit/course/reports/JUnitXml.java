@@ -54,7 +54,7 @@ record JUnitXml(XMLStreamWriter out) {
             hasFailed ? "failure" : "error",
             hasFailed ? test.failures().getFirst().kind() : "undecided",
             FeedbackText.describeOutcome(test), // mentions any runs that are still missing
-            FeedbackText.describeDetails(test, replays, MAX_MESSAGE_LENGTH));
+            FeedbackText.describeDetails(result, test, replays, MAX_MESSAGE_LENGTH));
       }
       out.writeEndElement();
     }

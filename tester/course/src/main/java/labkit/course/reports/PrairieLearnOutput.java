@@ -54,7 +54,7 @@ final class PrairieLearnOutput {
                 test.maxPoints(),
                 test.points(),
                 FeedbackText.describeOutcome(test),
-                FeedbackText.describeDetails(test, replays, maxDetailLength)))
+                FeedbackText.describeDetails(result, test, replays, maxDetailLength)))
         .toList();
   }
 

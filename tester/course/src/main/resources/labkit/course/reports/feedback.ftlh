@@ -7,7 +7,7 @@
 <#if bug.violation?has_content>
 <p class="faint">Later in the same run, <bdi>${bug.kind}</bdi>:</p>
 </#if>
-<pre>${bug.reason}</pre>
+<pre>${bug.message}</pre>
 <#if bug.suspects?has_content>
 <p class="label">Suspect lines in your code (a guess, likeliest first):</p>
 <pre>${bug.suspects}</pre>
@@ -21,7 +21,7 @@
 <@page.replay bug/>
 <#elseif view.areWithheld(bug.tests)>
 <p>Your handout does not include ${(bug.tests?size == 1)?then("this test", "these tests")}, so you cannot replay this failure.</p>
-<#elseif bug.mayBeBadLuck()>
+<#elseif bug.mayBeBadLuck>
 <p>This may not be a bug. Shorter election timeouts make it much less likely.</p>
 <#else>
 <p>No public seed is known to reproduce this failure. To look for one, run ${(bug.tests?size == 1)?then("this test", "these tests")} with <code>SEEDS=1-1000</code>.</p>

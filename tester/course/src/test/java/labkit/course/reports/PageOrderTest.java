@@ -8,13 +8,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalDouble;
 import labkit.ProjectLayout;
+import labkit.events.Report;
+import labkit.events.Report.Line;
+import labkit.events.Report.Role;
+import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.execution.Failure;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
-import labkit.grader.grades.ReplaysFile.Report;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.Cost;
@@ -24,6 +28,7 @@ import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +56,16 @@ class PageOrderTest {
     result.write(out.resolve("ada"));
     Replay replay =
         new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1")
-            .withSuspects(List.of("Raft.vote (Raft.java:9)", "  | if (a <b) {"));
+            .printing(
+                failure(
+                    "stale vote",
+                    "no agreement",
+                    new Line(
+                        Role.SUSPECT,
+                        6,
+                        "Raft.vote (Raft.java:9)",
+                        "if (a <b) {",
+                        Report.Visibility.ALWAYS)));
     new ReplaysFile(result.submissionHash(), List.of(replay)).write(out.resolve("ada"));
 
     assertThat(visibleText(feedback(result)))
@@ -73,15 +87,20 @@ class PageOrderTest {
     result.write(out.resolve("ada"));
     Replay replay =
         new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1")
-            .withReport(new Report("S2 votes twice", "two leaders", List.of("note: unread RPC")));
+            .printing(
+                failure(
+                    "S2 votes twice",
+                    "two leaders",
+                    new Line(Role.STACK, 4, "Raft.java:7 (precompiled, not yours)"),
+                    new Line(Role.NOTE, 4, "note: unread RPC")));
     ReplaysFile replays = new ReplaysFile(result.submissionHash(), List.of(replay));
     replays.write(out.resolve("ada"));
 
     for (String text :
-        List.of(feedback(result), FeedbackText.describeDetails(test, replays, 100))) {
+        List.of(feedback(result), FeedbackText.describeDetails(result, test, replays, 100))) {
       assertThat(text)
           .containsSubsequence("S2 votes twice", "two leaders", "note: unread RPC", "SEED=7")
-          .doesNotContain("S1 votes", "uspect lines");
+          .doesNotContain("S1 votes", "uspect lines", "Raft.java");
     }
   }
 
@@ -93,14 +112,46 @@ class PageOrderTest {
     Replay replay = new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1");
 
     List<String> unknown = pagesWith(result, replay);
-    List<String> known =
-        pagesWith(result, replay.withReport(new Report("S2 votes twice", "?", List.of())));
+    List<String> known = pagesWith(result, replay.printing(failure("S2 votes twice", "?")));
 
     assertThat(List.of(unknown.getFirst(), known.getFirst()))
         .as("the instructor's command replays the graded run")
         .allMatch(page -> page.contains("S1 votes twice") && !page.contains("a different run"));
     assertThat(unknown.getLast()).contains("a different run");
     assertThat(known.getLast()).contains("S2 votes twice").doesNotContain("a different run");
+  }
+
+  @Test
+  void feedbackShowsWhatAnEarlierKitStoredAboutAReplay() throws IOException {
+    SubmissionResult result =
+        result("ada", List.of(part("3B", 4.5, "")), failed(BACKUP, 5, "S1 votes twice"));
+    String start =
+        "{'submission': 'files', 'lines': [{'test': 'TestBackup3B', 'run': 1, 'seed': 'public', 'line': 'make SEED=7', 'suspects': 'Raft.java:9 | vote();\\n  set votedFor'";
+    String report =
+        ", 'report': {'firstWrong': 'S2 votes twice', 'reason': 'two leaders', 'noteLines': ['note: odd']}";
+    Path file = Files.createDirectories(out.resolve("ada")).resolve(ReplaysFile.NAME);
+
+    Files.writeString(file, (start + report + "}]}").replace('\'', '"'));
+    assertThat(feedback(result))
+        .containsSubsequence(
+            "S2 votes twice",
+            "two leaders",
+            ">Raft.java:9 | vote();\n  set votedFor<",
+            "note: odd");
+    Files.writeString(file, (start + "}]}").replace('\'', '"'));
+    assertThat(feedback(result))
+        .containsSubsequence("S1 votes twice", "no agreement", "Raft.java:9", "a different run");
+  }
+
+  private static TaskResult failure(String violation, String reason, Line... more) {
+    Failure failure =
+        Failure.of(Failure.Kind.FATAL, reason)
+            .explainedBy(
+                List.of(
+                    new Violation(
+                        0, 0, Violation.Certainty.SURE, "rule", violation, "", List.of())))
+            .plus(new Report(List.of(more)));
+    return TaskResult.of(1, TaskResult.Kind.FAILED, null, failure, 0);
   }
 
   /** The class report's list of bugs, and the student's feedback. */
@@ -221,7 +272,8 @@ class PageOrderTest {
   void unluckyElectionsDoNotSendTheStudentLookingForASeed() throws IOException {
     String headline = "suspicious: " + ViolationKind.UNLUCKY_ELECTIONS.headline();
     SubmissionResult result =
-        result("ada", List.of(part("3A", 0, "")), failed(ELECTION, 1, headline));
+        result(
+            "ada", List.of(part("3A", 0, "")), failed(ELECTION, 1, headline, "UNLUCKY_ELECTIONS"));
 
     assertThat(visibleText(feedback(result))).contains("may not be a bug").doesNotContain("SEEDS=");
   }

@@ -1,10 +1,15 @@
 package labkit.grader.grades;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.io.IOException;
+import java.util.List;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.events.Screen;
 
 /**
  * Versions the grader's stored files. The format number is the first field of each JSON file and
@@ -34,6 +39,8 @@ public final class FileFormat {
   static final int WITH_SKIPPED_RUNS = 2;
 
   private static final int LATEST = WITH_SKIPPED_RUNS;
+
+  private static final Gson GSON = new Gson();
 
   private static final String FORMAT_FIELD = "format";
   private static final String SKIPPED_FIELD = "skipped";
@@ -93,8 +100,36 @@ public final class FileFormat {
       if (result.get("why") instanceof JsonArray why && why.contains(LEGACY_OUTDATED)) {
         result.addProperty(OUTDATED_FIELD, true);
       }
+    } else if (type == ReplaysFile.class
+        && json instanceof JsonObject file
+        && file.get("lines") instanceof JsonArray replays) {
+      replays.asList().stream()
+          .filter(JsonElement::isJsonObject)
+          .forEach(it -> upgradeReplay(it.getAsJsonObject()));
     }
     return json;
+  }
+
+  /** What a replay printed, as kits before 2.0.0 stored it beside its {@code suspects}. */
+  private record LegacyReport(String firstWrong, String reason, List<String> noteLines) {}
+
+  /** Leaves a malformed field in place, so that it is reported. */
+  private static void upgradeReplay(JsonObject replay) {
+    Report report = Report.EMPTY;
+    if (replay.has("report")
+        && JsonShape.problems(replay.get("report"), LegacyReport.class).isEmpty()) {
+      LegacyReport legacy = GSON.fromJson(replay.remove("report"), LegacyReport.class);
+      replay.addProperty("firstWrong", legacy.firstWrong);
+      report =
+          Report.of(Role.MESSAGE, 0, legacy.reason).plus(Report.of(Role.NOTE, 0, legacy.noteLines));
+    }
+    if (replay.get("suspects") instanceof JsonPrimitive) {
+      List<String> suspects = replay.remove("suspects").getAsString().lines().toList();
+      report = report.plus(Report.of(Role.SUSPECT, Report.INDENT + Screen.HANG, suspects));
+    }
+    if (!report.isEmpty()) {
+      replay.add("printed", GSON.toJsonTree(report));
+    }
   }
 
   static String linePrefix(int format) {

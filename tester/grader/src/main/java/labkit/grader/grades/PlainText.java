@@ -3,6 +3,8 @@ package labkit.grader.grades;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
+import labkit.events.Report;
+import labkit.events.Report.Line;
 
 /** Prepares numbers, and untrusted text from a submission, for a terminal, page or table. */
 public final class PlainText {
@@ -37,6 +39,17 @@ public final class PlainText {
   /** Like {@link #sanitize}, but also collapses all whitespace into single spaces. */
   public static String sanitizeLine(String text, int maxLength) {
     return sanitize(text.strip().replaceAll("\\s+", " "), maxLength);
+  }
+
+  /** Makes each line of a report a single printable one, and keeps its indentation. */
+  public static Report sanitize(Report report, int maxLineLength) {
+    return report.map(it ->
+        new Line(
+            it.role(),
+            it.indent() + it.text().length() - it.text().stripLeading().length(),
+            sanitizeLine(it.text(), maxLineLength),
+            it.source() == null ? null : sanitizeLine(it.source(), maxLineLength),
+            it.visibility()));
   }
 
   /** Such as {@code 30.24 of 34}. */

@@ -7,7 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import labkit.Adaptations;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.events.Screen;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +43,9 @@ public record ReplaysFile(
    *
    * @param run which of the test's seeds had it during grading, counting from 1
    * @param note the note's grouping key; null for a failure
-   * @param suspects the lines of the solution that the command suspects; null if none were sought
-   * @param report what else the command prints; null if unknown
+   * @param firstWrong the first violation in the command's run, whose servers and values may differ
+   *     from the graded run's; see {@link StoredViolation}. Null unless the report has a message.
+   * @param report as much of what the command prints as the feedback may show; null if unknown
    */
   public record Replay(
       String test,
@@ -48,23 +53,44 @@ public record ReplaysFile(
       SeedSource seed,
       @SerializedName("line") String command,
       @Nullable String note,
-      @Nullable String suspects,
-      @Nullable Report report) {
+      @Nullable String firstWrong,
+      @SerializedName("printed") @Nullable Report report) {
+
+    private static final int MAX_LINES = 2 * Screen.ROWS;
+    private static final int MAX_LINE_LENGTH = 1000;
 
     public Replay(String test, int run, SeedSource seed, String command, @Nullable String note) {
-      this(test, run, seed, command, note, /* suspects= */ null, /* report= */ null);
+      this(test, run, seed, command, note, /* firstWrong= */ null, /* report= */ null);
     }
 
     public Replay(String test, int run, SeedSource seed, String command) {
       this(test, run, seed, command, /* note= */ null);
     }
 
-    public Replay withSuspects(List<String> lines) {
-      return new Replay(test, run, seed, command, note, String.join("\n", lines), report);
+    /**
+     * Adds what the command prints. Its seed must be public, because a report shows values from the
+     * run. Stack frames are left out, because they may be in the kit's solution or a withheld test.
+     */
+    public Replay printing(TaskResult failed) {
+      Report redacted =
+          failed
+              .reportWithWarnings()
+              .only(Role.MESSAGE, Role.DIAGNOSIS, Role.SUSPECT, Role.FACT, Role.NOTE, Role.REMARK)
+              .limit(MAX_LINES);
+      String violation = StoredViolation.of(failed.requireFailure()).encode();
+      return new Replay(
+          test,
+          run,
+          seed,
+          command,
+          note,
+          PlainText.sanitizeLine(violation, MAX_LINE_LENGTH),
+          PlainText.sanitize(redacted, MAX_LINE_LENGTH));
     }
 
-    public Replay withReport(Report printed) {
-      return new Replay(test, run, seed, command, note, suspects, printed);
+    private Replay withoutSuspects() {
+      Report rest = report == null ? null : report.without(Role.SUSPECT, Role.FACT);
+      return new Replay(test, run, seed, command, note, firstWrong, rest);
     }
 
     private boolean isFor(NotedRuns noted) {
@@ -75,9 +101,6 @@ public record ReplaysFile(
       return note == null && run == failure.run() && test.equals(testName);
     }
   }
-
-  /** A replay fails in the same way as the graded run, but its servers and values may differ. */
-  public record Report(String firstWrong, String reason, List<String> noteLines) {}
 
   public enum SeedSource {
     /** A seed that grading does not use, so students may see it, and that fails in the same way. */
@@ -96,26 +119,6 @@ public record ReplaysFile(
 
   public Optional<Replay> replayFor(NotedRuns noted) {
     return replays.stream().filter(it -> it.isFor(noted) && !it.command().isEmpty()).findFirst();
-  }
-
-  /** The report that a failure's suspect lines belong to, or else the graded run's. */
-  public Report reportOn(String test, FailureGroup failure) {
-    return withoutRevealed()
-        .replayFor(test, failure)
-        .map(Replay::report)
-        .orElse(gradedReport(failure));
-  }
-
-  /** What a failure's command prints; empty if that is not known. */
-  public Optional<Report> replayedReport(String test, FailureGroup failure) {
-    Optional<Replay> replay = replayFor(test, failure);
-    return replay.isEmpty() || replay.get().seed() == SeedSource.REVEALED
-        ? Optional.of(gradedReport(failure))
-        : replay.map(Replay::report);
-  }
-
-  private static Report gradedReport(FailureGroup failure) {
-    return new Report(failure.firstWrong(), failure.reason(), List.of());
   }
 
   public boolean wasSearched(NotedRuns noted) {
@@ -161,7 +164,7 @@ public record ReplaysFile(
         stored.replays.stream()
             .filter(it -> !needsNewSearch || it.seed() == SeedSource.REVEALED)
             .filter(it -> !adaptations.withheldTests().contains(it.test()))
-            .map(it -> showsSuspects ? it : it.withSuspects(List.of()))
+            .map(it -> showsSuspects ? it : it.withoutSuspects())
             .toList());
   }
 

@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.execution.Failure;
@@ -31,42 +30,40 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
 
   /** Known as soon as the run ends, whereas the explanation takes a second run. */
   List<String> message(StoredRun failure) {
-    return detail(String.join(" ", cache.reportOn(failure).report().only(Role.MESSAGE).text()));
+    return rows(cache.reportOn(failure).report().only(Role.MESSAGE));
   }
 
   /** What follows the message. The last row is the replay command. */
   List<String> explanation(StoredRun failure) {
-    RunKey key = failure.key();
-    FailureReport report = cache.reportOn(failure);
-    Optional<FailedScenario> scenario = Optional.ofNullable(report.scenario());
-    List<String> rows = new ArrayList<>();
-    report
-        .report()
-        .without(Role.MESSAGE)
-        .limit(Screen.ROWS)
-        .text()
-        .forEach(line -> rows.addAll(nested(line)));
-    scenario
-        .map(FailedScenario::description)
-        .filter(it -> !it.isEmpty())
-        .ifPresent(it -> rows.addAll(detail("scenario: " + it)));
-
-    List<String> notes =
-        Stream.concat(report.notes().stream(), codeNotes.get().stream().map("note: "::concat))
-            .toList();
-    Set<String> kinds = new HashSet<>();
-    List<String> shown =
-        notes.stream().filter(it -> kinds.add(Failure.groupingKey(it))).limit(MAX_NOTES).toList();
-    shown.forEach(note -> rows.addAll(detail(note)));
-    if (notes.stream().map(Failure::groupingKey).distinct().count() > shown.size()) {
-      rows.addAll(detail("the replay and the check-submission target print more notes"));
+    FailureReport known = cache.reportOn(failure);
+    FailedScenario scenario = known.scenario();
+    Report report = known.report().without(Role.MESSAGE, Role.REMARK).limit(Screen.ROWS);
+    if (scenario != null && !scenario.description().isEmpty()) {
+      report = report.plus(Role.TRIGGER, 0, "scenario: " + scenario.description());
     }
-    if (!report.timelineChecksum().isEmpty()) {
+    List<String> rows = new ArrayList<>(rows(report.plus(notes(known))));
+    if (!known.timelineChecksum().isEmpty()) {
       rows.add(INDENT + "timeline: " + publishTimeline(failure).toUri() + "#view=code");
     }
-    String replay = scenario.map(it -> replays.forScenario(key, it)).orElse(replays.forRun(key));
-    rows.add(INDENT + "replay: " + replay);
+    RunKey key = failure.key();
+    String replay = scenario == null ? replays.forRun(key) : replays.forScenario(key, scenario);
+    rows.addAll(Report.replay(Report.INDENT, replay).text());
     return rows;
+  }
+
+  /** The first few kinds of note on the run and on the code. */
+  private Report notes(FailureReport failure) {
+    Set<String> kinds = new HashSet<>();
+    Report notes =
+        failure
+            .notes()
+            .plus(Report.of(Role.NOTE, 0, codeNotes.get().stream().map("note: "::concat).toList()))
+            .filter(line -> kinds.add(Failure.groupingKey(line.text())));
+    return kinds.size() <= MAX_NOTES
+        ? notes
+        : notes
+            .limit(MAX_NOTES)
+            .plus(Role.NOTE, 0, "the replay and the check-submission target print more notes");
   }
 
   /**
@@ -89,20 +86,19 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
     }
   }
 
-  /** One line of text that the student's code may have influenced, as indented rows. */
+  /** Lines that the student's code may have influenced, as indented rows. */
+  private static List<String> rows(Report report) {
+    return PlainText.sanitize(report, MAX_DETAIL_LENGTH)
+        .map(line -> line.withIndent(Math.clamp(line.indent(), Report.INDENT, 2 * Report.INDENT)))
+        .rows(columns());
+  }
+
   static List<String> detail(String text) {
-    return wrap(INDENT, PlainText.sanitizeLine(text.strip(), MAX_DETAIL_LENGTH));
+    return rows(Report.of(Role.DETAIL, 0, text.strip()));
   }
 
-  /** Likewise, but keeps any deeper indentation, which sets source text apart from the rest. */
-  private static List<String> nested(String text) {
-    int depth = text.length() - text.stripLeading().length();
-    String indent = " ".repeat(Math.clamp(depth, INDENT.length(), 2 * INDENT.length()));
-    return wrap(indent, PlainText.sanitizeLine(text, MAX_DETAIL_LENGTH));
-  }
-
-  static List<String> wrap(String indent, String text) {
-    return Screen.wrap(indent + text, indent.isEmpty() ? 0 : 2, columns());
+  static List<String> wrap(String text) {
+    return Screen.wrap(text, 0, columns());
   }
 
   /** Indents all rows but the first. */

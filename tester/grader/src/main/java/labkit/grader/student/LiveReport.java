@@ -227,6 +227,6 @@ final class LiveReport {
   }
 
   private void remark(String line) {
-    status.print(err, FailureLines.wrap("", line));
+    status.print(err, FailureLines.wrap(line));
   }
 }

@@ -1,7 +1,5 @@
 package labkit.grader.student;
 
-import static labkit.grader.student.FailureLines.INDENT;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Plurals;
+import labkit.events.Report;
+import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.NotedRuns;
@@ -54,30 +54,30 @@ record NoteLines(
    * ones are shown even if they do not fit.
    */
   List<String> describe(int maxRows) {
-    List<NoteGroup> notes = notes(_ -> true);
-    List<List<String>> skips = describeSkips();
-    int rowsForNotes = maxRows - (skips.isEmpty() ? 0 : Screen.rows(skips.getFirst()));
+    List<Report> skips = describeSkips();
+    int rowsForNotes = maxRows - (skips.isEmpty() ? 0 : rows(skips.getFirst()).size());
+    List<Report> worst =
+        notes(_ -> true).stream().limit(NoteGroup.MAX_SHOWN).map(this::describe).toList();
     List<String> rows = new ArrayList<>();
-    List<List<String>> worst =
-        notes.stream().limit(NoteGroup.MAX_SHOWN).map(this::describe).toList();
     int shown =
         addWhileFitting(rows, worst, MIN_NOTES_SHOWN, rowsForNotes - 1)
             + addWhileFitting(rows, skips, /* min= */ 1, maxRows - 1);
-    List<List<String>> all = new ArrayList<>();
+
+    List<Report> all = new ArrayList<>();
     notedRuns(_ -> true).stream()
         .sorted(Comparator.comparing(it -> it.note().severity()))
         .forEach(it -> all.add(describe(new NoteGroup(it, List.of(it.test()), it.count()))));
-    standing.build().codeNotes().forEach(it -> all.add(wrap("note: " + it)));
+    standing.build().codeNotes().forEach(it -> all.add(note("note: " + it)));
     all.addAll(skips);
     if (save(all) && all.size() > shown) {
-      rows.addAll(wrap("All notes and skipped runs are listed in " + file));
+      rows.addAll(rows(note("All notes and skipped runs are listed in " + file)));
     }
     return rows;
   }
 
-  private boolean save(List<List<String>> items) {
+  private boolean save(List<Report> items) {
     try {
-      Files.write(file, items.stream().flatMap(List::stream).toList());
+      Files.write(file, rows(items.stream().reduce(Report.EMPTY, Report::plus)));
       return true;
     } catch (IOException _) {
       return false; // the worst ones are still printed
@@ -85,26 +85,24 @@ record NoteLines(
   }
 
   /** Returns how many it has added. */
-  private static int addWhileFitting(
-      List<String> rows, List<List<String>> items, int min, int maxRows) {
+  private static int addWhileFitting(List<String> rows, List<Report> items, int min, int maxRows) {
     for (int i = 0; i < items.size(); i++) {
-      if (i >= min && Screen.rows(rows) + Screen.rows(items.get(i)) > maxRows) {
+      List<String> more = rows(items.get(i));
+      if (i >= min && Screen.rows(rows) + Screen.rows(more) > maxRows) {
         return i;
       }
-      rows.addAll(items.get(i));
+      rows.addAll(more);
     }
     return items.size();
   }
 
-  private List<String> describe(NoteGroup group) {
-    List<String> rows = new ArrayList<>(wrap(group.line()));
+  private Report describe(NoteGroup group) {
     RunKey raced = raceNotes.get(group.example());
     String replay =
         raced == null
             ? replays.forNote(keyOf(group.example()), group.note())
             : replays.forRaceDetection(raced);
-    rows.add(INDENT + "replay: " + replay);
-    return rows;
+    return note(group.line()).plus(Report.replay(Report.INDENT, replay));
   }
 
   /** Both Rafts may have a run with this seed. */
@@ -121,7 +119,7 @@ record NoteLines(
   }
 
   /** Tests with the largest share of skipped runs come first. */
-  private List<List<String>> describeSkips() {
+  private List<Report> describeSkips() {
     Map<String, Integer> seeds =
         standing
             .settings()
@@ -133,7 +131,7 @@ record NoteLines(
             Comparator.comparingDouble(
                 it -> -(double) it.count() / seeds.getOrDefault(it.test(), 1)))
         .map(it ->
-            wrap(
+            note(
                 "%s skipped %d of %s (%sseed %d): %s"
                     .formatted(
                         it.test(),
@@ -145,8 +143,12 @@ record NoteLines(
         .toList();
   }
 
-  private static List<String> wrap(String text) {
-    return FailureLines.wrapHanging(PlainText.sanitizeLine(text, MAX_TEXT_LENGTH));
+  private static Report note(String text) {
+    return Report.of(Role.NOTE, 0, PlainText.sanitizeLine(text, MAX_TEXT_LENGTH));
+  }
+
+  private static List<String> rows(Report report) {
+    return report.rows(FailureLines.columns());
   }
 
   private List<NoteGroup> notes(Predicate<PartProgress> filter) {

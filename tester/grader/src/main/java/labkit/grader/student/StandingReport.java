@@ -332,7 +332,7 @@ final class StandingReport {
   }
 
   private void addWrapped(String text) {
-    lines.addAll(FailureLines.wrap("", text));
+    lines.addAll(FailureLines.wrap(text));
   }
 
   private void addWrapped(String text, String command) {

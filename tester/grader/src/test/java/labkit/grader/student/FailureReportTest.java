@@ -34,10 +34,13 @@ class FailureReportTest {
   void saysWhyItHasNoLinesUntilARerunSucceeds() {
     FailureReport report = report("Fatal: no").withoutTraces().withoutTraces();
 
-    assertThat(report.notes()).singleElement().asString().contains("no timeline", "was killed");
+    assertThat(report.notes().text())
+        .singleElement()
+        .asString()
+        .contains("no timeline", "was killed");
     assertThat(report.lacksTraces()).isTrue();
-    assertThat(report.withTraces(Optional.of(failure("Fatal: no")), "").notes()).isEmpty();
-    assertThat(report.withTraces(Optional.empty(), "").notes())
+    assertThat(report.withTraces(Optional.of(failure("Fatal: no")), "").notes().text()).isEmpty();
+    assertThat(report.withTraces(Optional.empty(), "").notes().text())
         .singleElement()
         .asString()
         .contains("too slow");

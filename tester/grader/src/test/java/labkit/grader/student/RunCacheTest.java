@@ -30,9 +30,8 @@ class RunCacheTest extends ScriptedRunnerTestBase {
       new FailureReport(
           FAILURE.key(),
           Report.of(Report.Role.MESSAGE, 0, "Fatal: no"),
-          List.of(),
           null,
-          false,
+          FailureReport.Rerun.DONE,
           "");
 
   @TempDir private Path root;

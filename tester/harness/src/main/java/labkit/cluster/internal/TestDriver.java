@@ -198,7 +198,7 @@ public final class TestDriver {
       lines.add("where the threads are now:");
       threads.forEach(line -> lines.add("  " + line));
     }
-    return CheckFailedError.outOfTime(String.join("\n", lines), frames);
+    return CheckFailedError.outOfTime(String.join("\n", lines), frames).withGist("time limit");
   }
 
   private void warnOfLeakedThreads() throws InterruptedException {

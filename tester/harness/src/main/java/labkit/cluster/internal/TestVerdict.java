@@ -160,25 +160,35 @@ public final class TestVerdict {
       return failure;
     }
     String message = String.valueOf(failure.getMessage());
-    String explainedMessage = messagePrefix + explain(message);
+    String diagnosed = diagnose(message);
+    String explainedMessage = messagePrefix + explain(diagnosed);
     if (explainedMessage.equals(message)) {
       return failure;
     }
     if (failure instanceof CheckFailedError check) {
-      return check.withMessage(explainedMessage);
+      // A diagnosis has found another failure behind the check's, whereas an explanation only
+      // rewords it.
+      return check
+          .withGist(diagnosed.equals(message) ? check.gist() : diagnosed)
+          .withMessage(explainedMessage);
     }
     AssertionError explained = new AssertionError(explainedMessage, failure.getCause());
     explained.setStackTrace(failure.getStackTrace());
     return explained;
   }
 
-  private String explain(String original) {
-    String message = original;
+  private String diagnose(String original) {
     for (UnaryOperator<String> diagnosis : diagnoses) {
-      if (message.equals(original)) {
-        message = rewriteSafely(diagnosis, message);
+      String message = rewriteSafely(diagnosis, original);
+      if (!message.equals(original)) {
+        return message;
       }
     }
+    return original;
+  }
+
+  private String explain(String diagnosed) {
+    String message = diagnosed;
     for (UnaryOperator<String> explanation : explanations) {
       message = rewriteSafely(explanation, message);
     }

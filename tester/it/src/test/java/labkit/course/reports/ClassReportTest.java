@@ -35,7 +35,6 @@ class ClassReportTest {
     return new ClassView(
         all,
         new MissingParts(all, TestList.read(CURRENT)),
-        new ReplayCommands(all, TestList.read(CURRENT)),
         List.of(),
         List.of(),
         List.of(),
@@ -150,9 +149,10 @@ class ClassReportTest {
 
   /** The instructor's replay command for a submission's first failure. */
   private String instructorReplay(String id) throws IOException {
-    ReplayCommands replays = new ReplayCommands(ClassResults.read(out), TestList.read(CURRENT));
+
     SubmissionResult result = SubmissionResult.read(out.resolve(id));
-    return replays.forInstructor(replays.failures(result).findFirst().orElseThrow());
+    return view()
+        .replayInSandbox(Occurrence.in(result, ReplaysFile.NONE).findFirst().orElseThrow());
   }
 
   @Test

@@ -1,0 +1,74 @@
+package labkit.course.reports;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.events.Report;
+import labkit.events.Report.Role;
+import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
+import labkit.grader.grades.ReplaysFile.Replay;
+import labkit.grader.grades.StoredViolation;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.TestResult;
+import labkit.grader.grades.TestResult.FailureGroup;
+
+/** One way in which one submission failed one test, and what its student is told about it. */
+record Occurrence(
+    SubmissionResult result, TestResult test, FailureGroup failure, ReplaysFile replays) {
+
+  private static final int MAX_COMMAND_LENGTH = 500;
+
+  /** A submission's failures, in test order. */
+  static Stream<Occurrence> in(SubmissionResult result, ReplaysFile replays) {
+    return result.tests().stream().flatMap(test -> in(result, test, replays));
+  }
+
+  static Stream<Occurrence> in(SubmissionResult result, TestResult test, ReplaysFile replays) {
+    return test.failures().stream().map(failure -> new Occurrence(result, test, failure, replays));
+  }
+
+  /** The graded run's once its seed has been revealed, and until then a public seed's, if any. */
+  Optional<Replay> replay() {
+    return replays.replayFor(test.name(), failure);
+  }
+
+  private Optional<Replay> publicReplay() {
+    return replays.withoutRevealed().replayFor(test.name(), failure);
+  }
+
+  /** The command of {@link #replay}, followed by the public seed's if that is another. */
+  List<String> commands() {
+    return Stream.concat(replay().stream(), publicReplay().stream())
+        .map(Occurrence::commandOf)
+        .distinct()
+        .toList();
+  }
+
+  static String commandOf(Replay replay) {
+    return PlainText.sanitizeLine(replay.command(), MAX_COMMAND_LENGTH);
+  }
+
+  /** Otherwise {@link #violation} and the report's message are the graded run's. */
+  private boolean describesPublicRun() {
+    return publicReplay().map(Replay::firstWrong).isPresent();
+  }
+
+  StoredViolation violation() {
+    return StoredViolation.decode(
+        publicReplay().map(Replay::firstWrong).orElse(failure.firstWrong()));
+  }
+
+  Report report(int maxLineLength) {
+    Report graded =
+        describesPublicRun() ? Report.EMPTY : Report.of(Role.MESSAGE, 0, failure.reason());
+    return PlainText.sanitize(
+        graded.plus(publicReplay().map(Replay::report).orElse(Report.EMPTY)), maxLineLength);
+  }
+
+  /** Whether the first command replays a run other than the one that the report describes. */
+  boolean replaysAnotherRun() {
+    boolean replaysPublicRun = replay().equals(publicReplay());
+    return describesPublicRun() ? commands().size() > 1 : replay().isPresent() && replaysPublicRun;
+  }
+}
