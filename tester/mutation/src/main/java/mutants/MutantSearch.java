@@ -136,8 +136,7 @@ record MutantSearch(
         if (seed != plan.seeds.getFirst() && TestName.of(test).isExploration()) {
           continue; // its scenarios have seeds of their own
         }
-        ReplayLine replay =
-            new ReplayLine(lab.name(), lab.testClass(), List.of("SIM=1"), "-run '^" + test + "$'");
+        ReplayLine replay = ReplayLine.of(lab.name(), test).with("SIM=1");
         TaskResult result =
             plan.reportEffort.isPresent() && TestName.of(test).isExploration()
                 ? process.exploreUntilFailure(test, replay)

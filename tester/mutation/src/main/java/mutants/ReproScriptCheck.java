@@ -60,7 +60,7 @@ record ReproScriptCheck(
         new WantedFiles(
             WantedFiles.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT);
     ReplayLine replay =
-        new ReplayLine("make", "", new ScriptCommand("make", "", ""), testClass, List.of(), "");
+        new ReplayLine("make", List.of(), List.of(), null, "", new ScriptCommand("make", "", ""));
     try (SimulationWorker worker =
         SimulationWorker.forReports(classes, testClass, Minimization.IF_CHEAP, files)) {
       return worker.run(detector.test(), detector.seed(), replay).requireFailure();

@@ -80,8 +80,7 @@ class TaskRunnerTest {
 
   @Test
   void printsFailureIfMinimizationIsInterrupted() {
-    runner.run(
-        new Task(1, "TestX", 7, new ReplayLine("rsm1", "some.Tests", List.of(), "")), List::of);
+    runner.run(new Task(1, "TestX", 7, ReplayLine.of("rsm1", "TestX")), List::of);
 
     assertThat(printed).startsWith("seed 7: Fatal: an entry is lost").endsWith("signal: interrupt");
   }

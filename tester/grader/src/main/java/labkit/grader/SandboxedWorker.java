@@ -86,8 +86,7 @@ public record SandboxedWorker(Sandbox sandbox, Process process, Worker worker)
   /** Creates a task whose replay command includes a make variable, such as {@code SIM=1}. */
   static Task newTask(int number, Lab lab, String test, long seed, String makeVariable) {
     String method = TestList.methodName(test);
-    String flags = "-run '^" + method + "$'";
-    ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(makeVariable), flags);
+    ReplayLine replay = ReplayLine.of(lab.name(), method).with(makeVariable);
     return new Task(number, method, seed, replay).searching(Search.UNTIL_FAILURE);
   }
 

@@ -44,7 +44,7 @@ class RunResultConverterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TestBasic4A, 1f2e3d4c5b, 'HASH=1f2e3d '",
+    "TestBasic4A, 1f2e3d4c5b, HASH=1f2e3d",
     "TestExploreCalls4A, 1f2e3d4c5b, ''",
     "TestBasic4A, 1;ls, ''"
   })

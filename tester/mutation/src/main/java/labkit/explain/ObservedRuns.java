@@ -71,7 +71,7 @@ public final class ObservedRuns {
   }
 
   public Run run(String test, long seed) {
-    Task task = new Task(seed, test, seed, new ReplayLine(null, "", List.of(), ""));
+    Task task = new Task(seed, test, seed, ReplayLine.NONE);
     VerdictExplainer explainer = new VerdictExplainer(setup, task, new Explanations.Progress() {});
     Explanation.Account report =
         explainer.explain(judge.judge(task), judge.mustPersist(task), judge.rerunsOf(task));

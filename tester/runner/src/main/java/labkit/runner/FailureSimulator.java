@@ -103,7 +103,7 @@ final class FailureSimulator implements AutoCloseable {
         TaskResult simulated = simulating.run(new Run(test, seed));
         if (simulated.kind() == TaskResult.Kind.FAILED
             && isSameFailure(real.requireFailure(), simulated.requireFailure())) {
-          String replay = new SuggestedCommands(flags).simulatedReplay(test, seed);
+          String replay = reporter.commands.replay(test).forSimulation(seed);
           return real.withSimulation(diagnosis(real, simulated, seed, replay));
         }
       }

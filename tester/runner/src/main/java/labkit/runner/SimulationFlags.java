@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.execution.SimulatedTestExecutor.Runs;
 import labkit.simulator.choices.Fault;
 import labkit.simulator.choices.InjectionList;
@@ -110,9 +111,10 @@ final class SimulationFlags {
     return variables;
   }
 
-  /** The flags of a replay command, each followed by a space. */
-  String replayFlags() {
-    return (twice ? "-twice " : "") + (stale ? "-stale " : "");
+  List<String> replayFlags() {
+    return Stream.of(twice ? "-twice" : "", stale ? "-stale" : "")
+        .filter(it -> !it.isEmpty())
+        .toList();
   }
 
   SimulationSetup setup(Flags flags) {

@@ -22,11 +22,7 @@ import org.junit.jupiter.api.Test;
 class ExplorationTest {
 
   private static final Task TASK =
-      new Task(
-          7,
-          "TestExploreSample4A",
-          99,
-          new ReplayLine("rsm1", "rsm.ScriptTest", List.of("SIM=1"), "-run X"));
+      new Task(7, "TestExploreSample4A", 99, ReplayLine.of("rsm1", "X").with("SIM=1"));
 
   private static TaskResult explore(int scenarios, Task task, Function<Task, Trial> runner) {
     return explore(scenarios, task, runner, new ArrayList<>());
@@ -143,8 +139,7 @@ class ExplorationTest {
         explore(
             2, TASK.searching(Search.UNTIL_FAILURE), task -> trial(task, Kind.FAILED, List.of()));
     assertThat(result.details().scenario())
-        .isEqualTo(
-            new FailedScenario(new Search.Run(1, 0), "First.", "make SCRIPT=sample-1 SEED=1 rsm1"));
+        .isEqualTo(new FailedScenario(new Search.Run(1, 0), "First.", "sample-1"));
   }
 
   @Test

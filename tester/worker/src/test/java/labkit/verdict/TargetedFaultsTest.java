@@ -57,7 +57,7 @@ class TargetedFaultsTest {
   }
 
   private static Task task(String test) {
-    return new Task(1, test, 1, new ReplayLine(null, "", List.of(), ""));
+    return new Task(1, test, 1, ReplayLine.NONE);
   }
 
   @Test

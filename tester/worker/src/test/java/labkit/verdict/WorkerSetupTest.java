@@ -3,7 +3,6 @@ package labkit.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
 import labkit.events.TraceLevel;
 import labkit.script.ScriptFile;
 import labkit.verdict.WorkerSetup.MonitorMode;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WorkerSetupTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-  private static final ReplayLine REPLAY = new ReplayLine(null, "", List.of(), "");
+  private static final ReplayLine REPLAY = ReplayLine.NONE;
 
   @ParameterizedTest
   @CsvSource({

@@ -34,7 +34,7 @@ class WorkerHolderTest {
     Worker first = holder.ensure(this::start);
     assertThat(holder.ensure(this::start)).isSameAs(first);
 
-    first.run(new Task(1, "TestX", 1, new ReplayLine("rsm1", "some.Tests", List.of(), "")));
+    first.run(new Task(1, "TestX", 1, ReplayLine.of("rsm1", "TestX")));
 
     assertThat(holder.ensure(this::start)).isNotSameAs(first);
   }

@@ -28,8 +28,7 @@ class WorkerTest {
   private static final WorkerSetup SETUP =
       WorkerSetup.forSweep("some.Tests", SimulationSetup.defaults(Duration.ofSeconds(1)));
 
-  private static final ReplayLine REPLAY =
-      new ReplayLine("rsm1", "some.Tests", List.of(), "-run TestX");
+  private static final ReplayLine REPLAY = ReplayLine.of("rsm1", "TestX");
 
   private final List<String> printed = new ArrayList<>();
 

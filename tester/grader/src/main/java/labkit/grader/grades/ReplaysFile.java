@@ -67,6 +67,10 @@ public record ReplaysFile(
       this(test, run, seed, command, /* note= */ null);
     }
 
+    public Replay withCommand(String found) {
+      return new Replay(test, run, seed, found, note);
+    }
+
     /**
      * Adds what the command prints. Its seed must be public, because a report shows values from the
      * run. Stack frames are left out, because they may be in the kit's solution or a withheld test.

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import labkit.Lab;
 import labkit.TestName;
+import labkit.command.HandoutGrader.Request;
 import labkit.execution.TestFinder.Found;
 import labkit.files.CacheFolder;
 import labkit.grader.GradingSettings;
@@ -34,16 +35,16 @@ final class CompiledSolution implements RunCache.Code {
 
   private final GradingSettings settings;
   private final Submission submission;
-  private final ReplayCommands replays;
+  private final Request request;
   private final Path folder;
   private final Map<Lab, Boolean> compiledLabs = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Map<RaftImplementation, CodeFingerprints> codeByRaft = new HashMap<>();
 
-  CompiledSolution(GradingSettings settings, Submission submission, ReplayCommands replays) {
+  CompiledSolution(GradingSettings settings, Submission submission, Request request) {
     this.settings = settings;
-    this.replays = replays;
+    this.request = request;
     this.submission = submission;
     folder = settings.resultsFolder().submissionFolder(submission.id());
   }
@@ -149,7 +150,7 @@ final class CompiledSolution implements RunCache.Code {
         new ShortHash()
             .add(fingerprint.text())
             .add(settings.plan().adaptations().toResource())
-            .add(replays.program(raft));
+            .add(HandoutCourse.replayProgram(request, raft));
     return new Place(identity, byBehavior, byBehavior + "-" + report);
   }
 }

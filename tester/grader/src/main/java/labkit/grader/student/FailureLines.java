@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import labkit.ProjectLayout;
 import labkit.events.Report;
@@ -19,9 +20,14 @@ import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.verdict.FailedScenario;
+import labkit.verdict.ReplayLine;
 
 /** Lays out one failure for {@code make grade}: what happened, why, where, and how to replay it. */
-record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String>> codeNotes) {
+record FailureLines(
+    Function<RunKey, ReplayLine> replays,
+    Path timelines,
+    RunCache cache,
+    Supplier<List<String>> codeNotes) {
 
   static final String INDENT = "    ";
 
@@ -45,8 +51,11 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
     if (!known.timelineChecksum().isEmpty()) {
       rows.add(INDENT + "timeline: " + publishTimeline(failure).toUri() + "#view=code");
     }
-    RunKey key = failure.key();
-    String replay = scenario == null ? replays.forRun(key) : replays.forScenario(key, scenario);
+    ReplayLine line = replays.apply(failure.key());
+    String replay =
+        scenario == null
+            ? line.forSimulation(failure.key().seedNumber())
+            : line.forScenario(scenario.script());
     rows.addAll(Report.replay(Report.INDENT, replay).text());
     return rows;
   }
@@ -71,11 +80,11 @@ record FailureLines(ReplayCommands replays, RunCache cache, Supplier<List<String
    */
   private Path publishTimeline(StoredRun failure) {
     Path cached = cache.timelineFile(failure);
-    Path folder = replays.request().project().timelines();
+
     try {
-      GeneratedFolder generated = GeneratedFolder.open(folder);
+      GeneratedFolder generated = GeneratedFolder.open(timelines);
       String name = TestList.methodName(failure.key().test()) + ".html";
-      Path page = generated.writableName(folder.resolve(name));
+      Path page = generated.writableName(timelines.resolve(name));
       Path code = ProjectLayout.codeFileOf(cached);
       boolean isCodeInPlace =
           Files.notExists(code)

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -12,13 +13,16 @@ import labkit.command.HandoutGrader.Request;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PublishedTests;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.WorkingCopy;
 import labkit.solution.InputFiles;
+import labkit.verdict.ReplayLine;
 
 /** What a handout knows about how its course grades. */
 record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
@@ -79,5 +83,21 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
         Stream.of(PlanFile.NAME, "labs", "allowed", "kit-files", "jvm.args", "sim.args")
             .map(handout::buildFile)
             .toList());
+  }
+
+  /** The command that runs a test on the student's solution and this Raft. */
+  ReplayLine replayLine(Request request, String test, RaftImplementation raft) {
+    return testList.replayLine(test).startingWith(replayProgram(request, raft));
+  }
+
+  Function<RunKey, ReplayLine> replayLines(Request request) {
+    return key -> replayLine(request, key.test(), key.raft());
+  }
+
+  /** How every such command begins. */
+  static String replayProgram(Request request, RaftImplementation raft) {
+    String givenRaft =
+        raft == RaftImplementation.GIVEN ? "RAFT=" + request.project().givenJar("raft") : "";
+    return (request.program() + " " + request.variables() + givenRaft).strip();
   }
 }

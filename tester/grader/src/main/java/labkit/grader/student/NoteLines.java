@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,10 +23,14 @@ import labkit.grader.grades.RunNote;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.verdict.ReplayLine;
 
 /** Lays out what keeps a pass of {@code make grade} from being clean: notes and skipped runs. */
 record NoteLines(
-    Standing standing, Map<NotedRuns, RunKey> raceNotes, ReplayCommands replays, Path file) {
+    Standing standing,
+    Map<NotedRuns, RunKey> raceNotes,
+    Function<RunKey, ReplayLine> replays,
+    Path file) {
 
   private static final int MIN_NOTES_SHOWN = 2;
   private static final int MAX_TEXT_LENGTH = 500;
@@ -98,10 +103,12 @@ record NoteLines(
 
   private Report describe(NoteGroup group) {
     RunKey raced = raceNotes.get(group.example());
+    RunKey key = raced == null ? keyOf(group.example()) : raced;
     String replay =
         raced == null
-            ? replays.forNote(keyOf(group.example()), group.note())
-            : replays.forRaceDetection(raced);
+            ? replays.apply(key).forNote(key.seedNumber(), group.note().scenario())
+            : replays.apply(key).with("RACE=1").forSimulation(key.seedNumber());
+
     return note(group.line()).plus(Report.replay(Report.INDENT, replay));
   }
 

@@ -141,7 +141,7 @@ final class SelfGrading {
     boolean isRepeated =
         !request.isWatching()
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
-    code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
+    code = new CompiledSolution(settings, submission, request);
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
     int jobs = Math.min(request.jobs(), settings.machine().limits().maxParallelRuns());
     team = new WorkerTeam(MemoryBudget.of(plan.limits()), jobs, new TeamListener());
@@ -155,7 +155,11 @@ final class SelfGrading {
     live =
         new LiveReport(
             order,
-            new FailureLines(new ReplayCommands(course, request), cache, () -> build().codeNotes()),
+            new FailureLines(
+                course.replayLines(request),
+                request.project().timelines(),
+                cache,
+                () -> build().codeNotes()),
             code::isCompiled,
             status,
             System.out::println,
@@ -412,7 +416,7 @@ final class SelfGrading {
   private void addTraces(StoredRun failure, SubmissionRunner runner) {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
-      String program = new ReplayCommands(course, request).program(failure.key().raft());
+      String program = HandoutCourse.replayProgram(request, failure.key().raft());
       RunRequest whole = runs.request(failure.key(), runner).replayedBy(program);
       RunRequest failed =
           report.failedScenario().map(Search::only).map(whole::searching).orElse(whole);

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import labkit.Lab;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
+import labkit.events.Report;
 import labkit.events.Screen;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.IntakeFile;
@@ -42,7 +43,6 @@ final class StandingReport {
   private final Standing standing;
   private final HandoutCourse course;
   private final Request request;
-  private final ReplayCommands replays;
   private final LiveReport live;
   private final NoteLines noteLines;
   private final List<String> lines = new ArrayList<>();
@@ -57,9 +57,10 @@ final class StandingReport {
     this.standing = standing;
     this.course = course;
     this.request = request;
-    replays = new ReplayCommands(course, request);
     this.live = live;
-    noteLines = new NoteLines(standing, races.notes(standing.parts()), replays, notesFile);
+    noteLines =
+        new NoteLines(
+            standing, races.notes(standing.parts()), course.replayLines(request), notesFile);
   }
 
   /** Takes the fingerprints of the command's files when it began, and now. */
@@ -289,7 +290,8 @@ final class StandingReport {
     addDetails(details);
     Lab lab = course.testList().lab(finding.test());
     RaftImplementation raft = standing.settings().plan().rafts(lab).getLast(); // as in the finding
-    lines.add(INDENT + "replay: " + replays.forAudit(finding.test(), raft));
+    String replay = course.replayLine(request, finding.test(), raft).with("PROCESS=all").command();
+    lines.addAll(Report.replay(Report.INDENT, replay).text());
   }
 
   private void addSuccess() {

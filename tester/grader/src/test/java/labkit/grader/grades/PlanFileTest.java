@@ -344,7 +344,7 @@ class PlanFileTest {
     assertThat(plan.parts().getLast().tests())
         .contains(new PlannedTest("TestManyClientsReliable", 2, 20, 0))
         .contains(new PlannedTest("TestContractNames2", 1, 5, 1));
-    assertThat(testList.replayCommand("", "TestTortureLock2", 7))
+    assertThat(testList.replayLine("TestTortureLock2").forSimulation(7))
         .isEqualTo("make SIM=1 SEED=7 RUN=\"-run '^TestTortureLock2$'\" torture2");
   }
 

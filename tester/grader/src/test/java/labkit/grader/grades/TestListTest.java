@@ -83,7 +83,8 @@ class TestListTest {
         .map(tests::lab)
         .containsExactly(child, parent, heir);
     assertThat(planned(tests, "child")).containsExactly("TestParent@child", "TestChild");
-    assertThat(tests.replayCommand("", "TestParent@child", 1)).endsWith("'^TestParent$'\" child");
+    assertThat(tests.replayLine("TestParent@child").forSimulation(1))
+        .endsWith("'^TestParent$'\" child");
   }
 
   private static List<String> planned(TestList tests, String lab) {

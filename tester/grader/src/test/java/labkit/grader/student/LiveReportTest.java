@@ -241,7 +241,7 @@ class LiveReportTest {
   void showsTheCompilersWarningWithAFailure() throws IOException {
     RunCache empty = new RunCache(Path.of(""), new RunCacheTest.Lines("", true), List.of());
     FailureLines lines =
-        new FailureLines(SampleHandout.replays(), empty, () -> List.of("javac warns"));
+        new FailureLines(SampleHandout.replays(), Path.of(""), empty, () -> List.of("javac warns"));
     assertThat(lines.explanation(RunFixtures.failed("TestInitialElection3A", 1, "no")))
         .contains("    note: javac warns");
   }
@@ -260,14 +260,16 @@ class LiveReportTest {
       cache.read();
       cache.update(FAILS_4A, FailureReport.of(FAILS_4A, result));
 
-      assertThat(new FailureLines(SampleHandout.replays(), cache, List::of).explanation(FAILS_4A))
+      assertThat(
+              new FailureLines(SampleHandout.replays(), Path.of(""), cache, List::of)
+                  .explanation(FAILS_4A))
           .startsWith("    Rsm.java:7", "      | index++;");
     }
   }
 
   private LiveReport report(LikeliestFirst order) throws IOException {
     RunCache unused = new RunCache(Path.of(""), new RunCacheTest.Lines("", true), List.of());
-    FailureLines lines = new FailureLines(SampleHandout.replays(), unused, List::of);
+    FailureLines lines = new FailureLines(SampleHandout.replays(), Path.of(""), unused, List::of);
     return new LiveReport(order, lines, _ -> true, status, printed::add, printed::add);
   }
 

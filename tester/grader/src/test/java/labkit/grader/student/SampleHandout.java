@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.command.HandoutGrader;
@@ -16,7 +17,9 @@ import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.PublishedTests;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
+import labkit.verdict.ReplayLine;
 
 /** A handout that grades two tests of Part 4A and one of 4B. */
 final class SampleHandout {
@@ -41,18 +44,18 @@ final class SampleHandout {
 
   private SampleHandout() {}
 
-  static ReplayCommands replays() throws IOException {
-    return new ReplayCommands(
-        new HandoutCourse(
-            PLAN, TestList.read(ProjectLayout.CURRENT), new PublishedTests(List.of(), Map.of(), 0)),
-        new HandoutGrader.Request(
-            ProjectLayout.CURRENT,
-            Path.of("mine"),
-            Pattern.compile(""),
-            /* jobs= */ 1,
-            "./lab",
-            "SOLUTION=mine ",
-            /* isTerminal= */ false,
-            /* isWatching= */ false));
+  static Function<RunKey, ReplayLine> replays() throws IOException {
+    return new HandoutCourse(
+            PLAN, TestList.read(ProjectLayout.CURRENT), new PublishedTests(List.of(), Map.of(), 0))
+        .replayLines(
+            new HandoutGrader.Request(
+                ProjectLayout.CURRENT,
+                Path.of("mine"),
+                Pattern.compile(""),
+                /* jobs= */ 1,
+                "./lab",
+                "SOLUTION=mine ",
+                /* isTerminal= */ false,
+                /* isWatching= */ false));
   }
 }

@@ -191,7 +191,8 @@ class AnyNumberOfThreadsTest {
           StatusLine status =
               new StatusLine(
                   new ProgressLine(OutputStream.nullOutputStream(), false, Duration.ofDays(1)))) {
-        FailureLines lines = new FailureLines(SampleHandout.replays(), cache, List::of);
+        FailureLines lines =
+            new FailureLines(SampleHandout.replays(), Path.of(""), cache, List::of);
         LiveReport live = new LiveReport(order, lines, _ -> true, status, printed::add, _ -> {});
         AtomicReference<SubmissionRuns> self = new AtomicReference<>();
         SubmissionRuns runs =
