@@ -252,7 +252,7 @@ class ReportsTest {
         Files.writeString(source, RealState.withProbes(Files.readString(source)));
       }
     }
-    Path classes = SolutionSources.instrument(SolutionSources.compileFiles(sources, folder));
+    Path classes = SolutionSources.compileFiles(sources, folder);
     return log(classes, mutant.detector());
   }
 

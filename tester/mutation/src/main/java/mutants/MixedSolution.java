@@ -83,8 +83,7 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
 
   List<CheckedRun> check(List<Integer> seeds) throws IOException, InterruptedException {
     Path folder = Path.of("target", "report-checks", this + "-" + test);
-    Path classes =
-        SolutionSources.instrument(SolutionSources.compileForLab(sources(), lab, folder));
+    Path classes = SolutionSources.compileForLab(sources(), lab, folder, _ -> List.of());
     Path results = folder.resolve("runs.jsonl");
     Path output = folder.resolve("output.log");
     Gson gson = new Gson();

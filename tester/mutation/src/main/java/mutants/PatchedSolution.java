@@ -13,9 +13,7 @@ import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.ShortHash;
 import labkit.solution.AllowList;
-import labkit.solution.Finding;
 import labkit.solution.Verifier;
-import org.apache.commons.lang3.Validate;
 import org.apache.commons.lang3.function.Failable;
 
 /**
@@ -98,12 +96,12 @@ public record PatchedSolution(
    *     bug should see a failing test rather than a refusal
    */
   Path compileAndVerifyItsLab() {
-    return Failable.get(() -> {
-      Path classes = SolutionSources.compileForLab(sources(), detector.lab(), folderOfItsLab());
-      List<Finding> rejections = Verifier.verify(AllowList.read(ProjectLayout.CURRENT), classes);
-      Validate.validState(rejections.isEmpty(), "the verifier rejects %s: %s", title, rejections);
-      return SolutionSources.instrument(classes);
-    });
+    return Failable.get(() ->
+        SolutionSources.compileForLab(
+            sources(),
+            detector.lab(),
+            folderOfItsLab(),
+            classes -> Verifier.verify(AllowList.read(ProjectLayout.CURRENT), classes)));
   }
 
   Path folderOfItsLab() {

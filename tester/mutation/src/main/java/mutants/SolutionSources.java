@@ -3,27 +3,25 @@ package mutants;
 import static labkit.ProjectLayout.CURRENT;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.files.FileTree;
+import labkit.solution.Build;
+import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
-import labkit.solution.TaskInstrumenter;
-import labkit.usercode.ClassList;
-import labkit.usercode.SolutionSource;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.lang3.Validate;
 import org.apache.commons.lang3.function.Failable;
 
 /** Writes and compiles sources. A solution's copy is a folder with src and classes in it. */
@@ -81,49 +79,53 @@ public final class SolutionSources {
             .filter(file -> file.toString().endsWith(".java"))
             .filter(file -> !KitFiles.isContract(sourceRoot.relativize(file)))
             .toList();
-    instrument(compileFiles(files, into));
+    compileFiles(files, into);
   }
 
   /** Makes a copy that is compiled and instrumented as by make, and returns its class folder. */
   static Path compile(Map<Path, String> sources, Path copy) {
-    return Failable.get(() -> instrument(compileFiles(write(sources, sourcesIn(copy)), copy)));
+    return Failable.get(() -> compileFiles(write(sources, sourcesIn(copy)), copy));
   }
 
   /**
    * Skips other labs' packages and keeps what the suspect lines need, as a student's build does.
-   * Returns the class folder, which is not yet instrumented.
+   *
+   * @param verifier given the class folder, returns the reasons to refuse it
    */
-  static Path compileForLab(Map<Path, String> sources, Lab lab, Path copy) throws IOException {
+  static Path compileForLab(
+      Map<Path, String> sources, Lab lab, Path copy, IOFunction<Path, List<?>> verifier)
+      throws IOException {
     FileTree.delete(copy);
-    Set<String> unused = lab.otherPackages();
     Map<Path, String> needed = new TreeMap<>(sources);
-    needed.keySet().removeIf(file -> unused.contains(file.getName(0).toString()));
+    needed.keySet().removeIf(file -> lab.otherPackages().contains(file.getName(0).toString()));
     List<Path> files = write(needed, sourcesIn(copy));
-    Path classes = compileFiles(files, copy);
-    ClassList.SOLUTION.write(classes, ClassList.namesIn(classes));
-    SolutionSource.copy(files, classes);
+    Path classes = build(files, copy, verifier);
+    Build.writeOrigins(classes, _ -> true, files, Optional.empty(), classes);
     return classes;
   }
 
   /** Returns the copy's class folder. */
-  static Path compileFiles(List<Path> sourceFiles, Path copy) throws IOException {
-    Path classes = Files.createDirectories(copy.resolve("classes"));
-    StringWriter messages = new StringWriter();
-    List<String> options =
-        List.of("-g", "-parameters", "-proc:none", "-nowarn", "-d", classes.toString());
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-      var sources = files.getJavaFileObjectsFromPaths(sourceFiles);
-      if (!compiler.getTask(messages, files, null, options, null, sources).call()) {
-        throw new IllegalStateException(copy + " does not compile:\n" + messages);
-      }
-    }
-    return classes;
+  static Path compileFiles(List<Path> files, Path copy) throws IOException {
+    return build(files, copy, _ -> List.of());
   }
 
-  /** Instruments a class folder in place, and returns it. */
-  static Path instrument(Path classes) throws IOException {
-    TaskInstrumenter.instrumentFolder(classes, KitJar.classPath());
-    return classes;
+  private static Path build(List<Path> files, Path copy, IOFunction<Path, List<?>> verifier)
+      throws IOException {
+    Path folder = Files.createDirectories(copy.resolve("classes"));
+    Optional<Build.Rejection> rejection =
+        new Build(folder, List.of(), KitJar.classPath()) {
+          @Override
+          protected Optional<String> compile(Set<String> omitted) {
+            return Compilation.compileSilently(
+                files, List.of(), List.of("-nowarn", "-d", folder.toString()));
+          }
+
+          @Override
+          protected List<String> verify() throws IOException {
+            return verifier.apply(folder).stream().map(String::valueOf).toList();
+          }
+        }.run();
+    Validate.validState(rejection.isEmpty(), "cannot build %s: %s", copy, rejection.orElse(null));
+    return folder;
   }
 }

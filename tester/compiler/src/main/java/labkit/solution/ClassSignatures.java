@@ -18,7 +18,7 @@ import java.lang.reflect.AccessFlag;
 import java.nio.file.Path;
 
 /** Reduces classes to what other code can compile against: no method bodies or private members. */
-public final class ClassSignatures {
+final class ClassSignatures {
 
   /** Rebuilds the constant pool, so that removed code leaves no trace in it. */
   private static final ClassFile WITH_FRESH_POOL =
@@ -27,7 +27,7 @@ public final class ClassSignatures {
   private ClassSignatures() {}
 
   /** Returns a string that changes whenever a signature in the folder changes. */
-  public static String of(Path folder) throws IOException {
+  static String of(Path folder) throws IOException {
     StringBuilder signatures = new StringBuilder();
     for (ClassModel model : SolutionClasses.readAll(folder)) {
       byte[] stripped = WITH_FRESH_POOL.transformClass(model, ClassSignatures::keepVisible);

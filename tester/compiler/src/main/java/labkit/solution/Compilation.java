@@ -4,8 +4,7 @@ import com.sun.source.util.JavacTask;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,39 +45,28 @@ public record Compilation(
               .majorVersion()
           - 44;
 
-  /** Every compilation needs these, so that all JDKs accept the same language and API. */
-  public static final List<String> RELEASE_FLAGS =
-      Runtime.version().feature() == RELEASE
-          ? List.of()
-          : List.of("--release", Integer.toString(RELEASE));
-
   public static final List<String> FLAGS = flags("-g");
 
   /** Omits local variable names, which would give away a package that students get precompiled. */
   static final List<String> FLAGS_FOR_HANDOUT = flags("-g:source,lines");
 
   private static List<String> flags(String debugFlag) {
-    List<String> flags = new ArrayList<>(RELEASE_FLAGS);
+    List<String> flags = new ArrayList<>();
+    if (Runtime.version().feature() != RELEASE) { // all JDKs must accept the same language and API
+      flags.addAll(List.of("--release", Integer.toString(RELEASE)));
+    }
     flags.addAll(List.of(debugFlag, "-parameters", "-proc:none", "-encoding", "UTF-8"));
     return List.copyOf(flags);
   }
 
   /**
-   * Compiles, and prints errors as javac does.
-   *
-   * @param notes collects notes for the user; if compilation fails, they become the exception's
-   *     message
+   * Returns javac's errors, if any. Otherwise adds its warnings and the kit's remarks to the notes.
    */
-  void compileInto(Path folder, List<String> notes) throws SolutionRejectedException, IOException {
-    compileInto(folder, notes, new PrintWriter(System.err, true, System.err.charset()));
-  }
-
-  /** The same, but javac's messages go to {@code output}. */
-  void compileInto(Path folder, List<String> notes, Writer output)
-      throws SolutionRejectedException, IOException {
+  Optional<String> compileInto(Path folder, List<String> notes) throws IOException {
     if (solution.isEmpty() && tests.isEmpty()) {
-      return; // a Raft-only lab with a precompiled Raft
+      return Optional.empty(); // a Raft-only lab with a precompiled Raft
     }
+    StringWriter output = new StringWriter();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
       List<JavaFileObject> files =
@@ -89,16 +77,29 @@ public record Compilation(
           (JavacTask) compiler.getTask(output, manager, null, options(folder), null, files);
       DeclarationCheck declarations = new DeclarationCheck(solution, task);
       task.addTaskListener(declarations);
-      for (Path file : solution) { // first, because the encoding may be the cause of an error
-        if (!SourceText.of(file).isValid()) {
-          notes.add("note: " + file + SourceText.PROBLEM);
-        }
+      List<String> undecodable =
+          solution.stream()
+              .filter(file -> !SourceText.of(file).isValid())
+              .map(file -> "note: " + file + SourceText.PROBLEM)
+              .toList();
+      if (!task.call()) { // the encoding may be the cause
+        return Optional.of((output + String.join("\n", undecodable)).stripTrailing());
       }
-      if (!task.call()) {
-        throw new SolutionRejectedException(notes);
-      }
+      notes.addAll(undecodable);
       notes.addAll(declarations.notes());
+      notes.addAll(output.toString().lines().toList());
+      return Optional.empty();
     }
+  }
+
+  /** The same, but prints the notes. */
+  void compileOrThrow(Path folder) throws SolutionRejectedException, IOException {
+    List<String> notes = new ArrayList<>();
+    Optional<String> errors = compileInto(folder, notes);
+    if (errors.isPresent()) {
+      throw new SolutionRejectedException(List.of(errors.get()));
+    }
+    notes.forEach(System.err::println);
   }
 
   /** Decodes the file for javac, which rejects a byte order mark and invalid bytes. */
@@ -122,10 +123,13 @@ public record Compilation(
     return options;
   }
 
-  /** Compiles without printing; returns the compiler's output if there were errors. */
+  /**
+   * Compiles with {@link #FLAGS} and more options, and returns the compiler's output if there were
+   * errors.
+   */
   public static Optional<String> compileSilently(
       List<Path> files, List<Path> libraries, List<String> options) {
-    List<String> arguments = new ArrayList<>(RELEASE_FLAGS);
+    List<String> arguments = new ArrayList<>(FLAGS);
     arguments.addAll(options);
     arguments.addAll(List.of("-cp", classPath(libraries)));
     files.forEach(file -> arguments.add(file.toString()));

@@ -118,9 +118,13 @@ public final class LabTestCheck {
   /** Why these test classes do not compile; empty if they do. */
   private static Optional<String> errors(
       List<String> tests, List<Path> sources, List<Path> classPath) {
-    List<String> options = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
-    options.add("-XDshould-stop.ifNoError=FLOW"); // writes no classes
-    options.addAll(List.of("-sourcepath", Compilation.classPath(sources)));
+    // Stopping after flow analysis writes no classes.
+    List<String> options =
+        List.of(
+            "-nowarn",
+            "-XDshould-stop.ifNoError=FLOW",
+            "-sourcepath",
+            Compilation.classPath(sources));
     List<Path> files =
         tests.stream().map(test -> find(test.replace('.', '/') + ".java", sources)).toList();
     Locale userLocale = Locale.getDefault();

@@ -3,7 +3,6 @@ package labkit.solution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -112,10 +111,7 @@ public final class SolutionCommand {
       SolutionSources solution, BuildRequest request, Path folder, List<String> flags)
       throws SolutionRejectedException, IOException {
     solution.notes().forEach(System.err::println);
-    List<String> notes = new ArrayList<>();
-    new Compilation(
-            request.project(), solution.files().values(), List.of(), request.libraries(), flags)
-        .compileInto(folder, notes);
-    notes.forEach(System.err::println);
+    new Compilation(request.project(), solution.paths(), List.of(), request.libraries(), flags)
+        .compileOrThrow(folder);
   }
 }

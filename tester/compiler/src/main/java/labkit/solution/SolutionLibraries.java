@@ -63,8 +63,7 @@ final class SolutionLibraries {
   }
 
   /** Returns a note for each jar that the compiled classes need, since the grader has none. */
-  static List<String> describeUse(List<Path> jars, Path classes)
-      throws SolutionRejectedException, IOException {
+  static List<String> describeUse(List<Path> jars, Path classes) throws IOException {
     List<String> notes = new ArrayList<>();
     for (Path jar : jars) {
       Set<String> entries = Set.copyOf(entries(jar));
@@ -92,7 +91,7 @@ final class SolutionLibraries {
     List<String> kitClasses = new ArrayList<>();
     List<String> kitLibraryClasses = new ArrayList<>();
     List<String> natives = new ArrayList<>();
-    for (String entry : entries(jar)) {
+    for (String entry : entriesOrThrow(jar)) {
       if (entry.equals(PROCESSOR_SERVICE_FILE)) {
         notes.add(
             ("note: %s contains an annotation processor, which the kit does not run, so its"
@@ -131,9 +130,15 @@ final class SolutionLibraries {
     }
   }
 
-  private static List<String> entries(Path jar) throws SolutionRejectedException {
+  private static List<String> entries(Path jar) throws IOException {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream().map(ZipEntry::getName).sorted().toList();
+    }
+  }
+
+  private static List<String> entriesOrThrow(Path jar) throws SolutionRejectedException {
+    try {
+      return entries(jar);
     } catch (IOException e) {
       String problem = e instanceof ZipException ? " is not a valid jar: " : " cannot be read: ";
       throw SolutionRejectedException.usageError(jar + problem + e.getMessage());

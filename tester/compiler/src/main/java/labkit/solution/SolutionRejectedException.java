@@ -20,11 +20,9 @@ public final class SolutionRejectedException extends Exception {
     return new SolutionRejectedException(2, reason);
   }
 
-  /** Prints the reasons, if any, and returns the exit status. Javac prints its own errors. */
+  /** Prints the reasons, and returns the exit status. */
   public int report() {
-    if (!String.valueOf(getMessage()).isEmpty()) {
-      System.err.println(getMessage());
-    }
+    System.err.println(getMessage());
     return status;
   }
 }

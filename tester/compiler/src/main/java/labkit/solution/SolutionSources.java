@@ -90,7 +90,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
    * whatever it needs, if the remaining files use it: Lab 4 may reuse Lab 2's store, for example,
    * and a Raft that has been extended for Lab 6 may use classes from that lab.
    */
-  Collection<Path> filesWithout(Collection<String> packages) {
+  SolutionSources withoutOtherLabs(Collection<String> packages) {
     Map<String, List<Path>> all = byTopLevelPackage();
     Set<String> wanted = new HashSet<>(all.keySet());
     wanted.removeAll(packages);
@@ -103,15 +103,15 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     all.keySet().removeAll(wanted);
     Set<String> omitted = new HashSet<>(packages);
     omitted.removeAll(reachable(alsoUsed, all));
-    return outside(omitted);
+    return without(omitted);
   }
 
-  /** The files of these packages and of those that they mention, directly or transitively. */
-  Collection<Path> filesUsedBy(Set<String> packages) {
+  /** The top-level packages that these do not mention, even indirectly. */
+  Set<String> packagesUnusedBy(Set<String> packages) {
     Map<String, List<Path>> all = byTopLevelPackage();
     Set<String> unused = new HashSet<>(all.keySet());
     unused.removeAll(reachable(packages, all));
-    return outside(unused);
+    return unused;
   }
 
   private Map<String, List<Path>> byTopLevelPackage() {
@@ -123,10 +123,15 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         roots, packages, file -> SourceText.of(requireNonNull(files.get(file))), Long.MAX_VALUE);
   }
 
-  private Collection<Path> outside(Collection<String> packages) {
+  SolutionSources without(Collection<String> packages) {
     Map<Path, Path> remaining = new TreeMap<>(files);
     remaining.keySet().removeIf(file -> packages.stream().anyMatch(file::startsWith));
-    return remaining.values();
+    return new SolutionSources(remaining, notes);
+  }
+
+  /** The files' locations. */
+  List<Path> paths() {
+    return List.copyOf(files.values());
   }
 
   /** Gathers the files of one or more source roots, setting aside those that belong to the kit. */

@@ -4,12 +4,12 @@
  *
  * <p>Start with {@link labkit.solution.SourceFolder}, which defines a solution's files, and {@link
  * labkit.solution.InputFiles}, which tells when they have changed. {@link
- * labkit.solution.SolutionSources} selects those that a lab needs, and {@link
- * labkit.solution.SolutionBuild} compiles and caches them. {@link labkit.solution.Verifier} finds
- * uses of APIs that {@code build/allowed} does not list, and {@link
- * labkit.solution.VerifierCommand} rejects all but the harmless ones, so that a solution cannot
- * forge a result or reach outside its process. {@link labkit.solution.SharedStatics} points out
- * legal code that is likely to be a bug.
+ * labkit.solution.SolutionSources} selects those that a lab needs. {@link labkit.solution.Build}
+ * has the steps of every build, and {@link labkit.solution.SolutionBuild} runs and caches them for
+ * make. {@link labkit.solution.Verifier} finds uses of APIs that {@code build/allowed} does not
+ * list, and {@link labkit.solution.VerifierCommand} rejects all but the harmless ones, so that a
+ * solution cannot forge a result or reach outside its process. {@link
+ * labkit.solution.SharedStatics} points out legal code that is likely to be a bug.
  */
 @NullMarked
 package labkit.solution;

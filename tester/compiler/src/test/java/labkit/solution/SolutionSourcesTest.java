@@ -111,7 +111,8 @@ class SolutionSourcesTest {
     }
     assertThat(
             new SolutionSources(files, List.of())
-                .filesWithout(List.of("rsm", "kvraft", "production")))
+                .withoutOtherLabs(List.of("rsm", "kvraft", "production"))
+                .paths())
         .hasSize(expectedFiles);
   }
 
@@ -193,7 +194,8 @@ class SolutionSourcesTest {
     BuildRequest request =
         new BuildRequest(ProjectLayout.CURRENT, folder, Optional.empty(), List.of(), List.of());
 
-    assertThat(SolutionSources.of(request).filesUsedBy(Set.of("raft")))
+    SolutionSources sources = SolutionSources.of(request);
+    assertThat(sources.without(sources.packagesUnusedBy(Set.of("raft"))).paths())
         .containsExactly(folder.resolve("raft/Raft.java"), folder.resolve("wal/Wal.java"));
   }
 

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.files.SourceText;
@@ -54,7 +53,7 @@ class SourceTextTest {
   @ParameterizedTest
   @MethodSource("encodedFiles")
   void compilesEveryEncoding(EncodedFile encoded) throws Exception {
-    compile(encoded.bytes());
+    assertThat(compile(encoded.bytes())).isEmpty();
 
     assertThat(Files.readAllBytes(folder.resolve("classes/raft/Greeting.class")))
         .containsSequence("Grüße".getBytes(UTF_8));
@@ -68,22 +67,23 @@ class SourceTextTest {
     "windows-1251, int срок; String s = \"срок\";"
   })
   void compilesAnotherEncodingWithANote(Charset encoding, String members) throws Exception {
-    compile("package raft; class Greeting { %s\n}".formatted(members).getBytes(encoding));
+    assertThat(
+            compile("package raft; class Greeting { %s\n}".formatted(members).getBytes(encoding)))
+        .isEmpty();
 
     assertThat(notes).singleElement().asString().contains("Greeting.java", "save it as UTF-8");
   }
 
   @Test
-  void explainsTheErrorsInUtf16WithoutAMark() {
-    assertThatThrownBy(() -> compile(TEXT.replace("üß", "uss").getBytes(UTF_16LE)))
-        .isInstanceOf(SolutionRejectedException.class)
-        .hasMessageContainingAll("Greeting.java", "save it as UTF-8");
+  void explainsTheErrorsInUtf16WithoutAMark() throws Exception {
+    assertThat(compile(TEXT.replace("üß", "uss").getBytes(UTF_16LE)).orElseThrow())
+        .contains("Greeting.java", "save it as UTF-8");
   }
 
-  private void compile(byte[] source) throws Exception {
+  private Optional<String> compile(byte[] source) throws Exception {
     Path file = Files.write(folder.resolve("Greeting.java"), source);
     List<String> flags = List.of("-encoding", "UTF-8", "-proc:none");
-    new Compilation(ProjectLayout.CURRENT, List.of(file), List.of(), List.of(), flags)
-        .compileInto(Files.createDirectory(folder.resolve("classes")), notes, Writer.nullWriter());
+    return new Compilation(ProjectLayout.CURRENT, List.of(file), List.of(), List.of(), flags)
+        .compileInto(Files.createDirectory(folder.resolve("classes")), notes);
   }
 }

@@ -34,18 +34,6 @@ import labkit.solution.CompilerErrors;
 @InvalidatesStoredRunsIfChanged
 public final class SandboxedCompiler {
 
-  /** Used for both the kit's code and submissions. */
-  static final List<String> OPTIONS =
-      List.of(
-          "-g",
-          "-parameters",
-          "-proc:none",
-          "-implicit:none",
-          "-Xmaxwarns",
-          "5",
-          "-encoding",
-          "UTF-8");
-
   private static final String ANNOTATIONS_JAR_PREFIX = "jspecify";
 
   /** Javac reports a full disk as a compile error. Only a long name is the submission's fault. */
@@ -133,8 +121,8 @@ public final class SandboxedCompiler {
     Files.write(files, sources);
     ReadableFiles.setPermissions(files, "r--r--r--");
     List<String> arguments = new ArrayList<>(List.of("com.sun.tools.javac.Main"));
-    arguments.addAll(Compilation.RELEASE_FLAGS);
-    arguments.addAll(OPTIONS);
+    arguments.addAll(Compilation.FLAGS);
+    arguments.addAll(List.of("-implicit:none", "-Xmaxwarns", "5"));
     arguments.addAll(
         List.of(
             "-cp",

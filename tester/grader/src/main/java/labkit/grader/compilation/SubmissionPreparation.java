@@ -1,12 +1,10 @@
 package labkit.grader.compilation;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.Lab;
 import labkit.files.FileTree;
+import labkit.grader.compilation.SandboxedBuild.Request;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
@@ -22,7 +21,8 @@ import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.sandbox.InconclusiveException;
 import labkit.grader.sandbox.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.solution.TaskInstrumenter;
+import labkit.solution.Build;
+import labkit.solution.Build.Rejection;
 
 /**
  * Compiles submissions and checks that they use only allowed classes. Not thread-safe, and needs
@@ -38,21 +38,6 @@ public record SubmissionPreparation(
 
   /** An empty file that is written last. */
   private static final Path STAMP = Path.of("classes", "stamp");
-
-  private record Job(
-      Submission submission,
-      Path folder,
-      List<String> allowed,
-      List<Lab> labs,
-      Set<String> notes,
-      Set<String> codeNotes,
-      Map<RaftImplementation, List<String>> compileErrors,
-      SandboxedCompiler javac) {
-
-    boolean hasPackage(String name) {
-      return submission.hasPackage(name) || submission.isSupplied(name);
-    }
-  }
 
   /**
    * The outcome of compiling and verifying a submission.
@@ -86,57 +71,105 @@ public record SubmissionPreparation(
   /** The same, but writes only the sources and their classes. */
   public Prepared build(Submission submission, Path folder, List<String> allowed, List<Lab> labs)
       throws IOException {
-    Job job =
-        new Job(
-            submission,
-            folder,
-            allowed,
-            labs,
-            new LinkedHashSet<>(submission.notes()),
-            new LinkedHashSet<>(),
-            new EnumMap<>(RaftImplementation.class),
-            new SandboxedCompiler(sandbox));
-    IntakeFile intake =
-        submission.isRefused()
-            ? submission.intake(
-                kit.hash(),
-                submission.needsReview() ? Status.REVIEW : Status.REFUSED,
-                submission.refusals())
-            : compileWithUnchangedKit(job);
-    Collection<List<String>> errors = job.compileErrors.values();
-    return new Prepared(
-        intake,
-        new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)),
-        errors.isEmpty() || errors.contains(List.of()) ? List.of() : errors.iterator().next(),
-        truncated(job.codeNotes));
-  }
-
-  /** A change to the kit voids the outcome, and explains any exception. */
-  private IntakeFile compileWithUnchangedKit(Job job) throws IOException {
-    try {
-      return compileAndVerify(job);
-    } finally {
-      kit.snapshot().requireUnchanged();
-    }
-  }
-
-  private IntakeFile compileAndVerify(Job job) throws IOException {
-    job.notes.addAll(missingPackages(job));
-    Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
-    Files.deleteIfExists(job.folder.resolve(STAMP));
-    new StoredCode(job.folder).reset(job.submission);
-    for (RaftImplementation raft : rafts) {
-      Optional<IntakeFile> rejection = compileAndVerify(job, raft);
-      if (rejection.isPresent()) {
-        FileTree.delete(job.folder.resolve("classes"));
-        return rejection.get();
+    Set<String> notes = new LinkedHashSet<>(submission.notes());
+    Set<String> codeNotes = new LinkedHashSet<>();
+    List<String> errors = new ArrayList<>();
+    IntakeFile intake;
+    if (submission.isRefused()) {
+      Status status = submission.needsReview() ? Status.REVIEW : Status.REFUSED;
+      intake = submission.intake(kit.hash(), status, submission.refusals());
+    } else {
+      List<SandboxedBuild> builds = new ArrayList<>();
+      try {
+        intake = buildForEachRaft(submission, folder, allowed, labs, builds);
+      } finally { // a change to the kit voids the outcome, and explains any exception
+        kit.snapshot().requireUnchanged();
+      }
+      errors.addAll(missingPackages(submission, labs));
+      notes.addAll(errors);
+      if (lacksRaft(submission)) {
+        notes.add(
+            "the submission has no raft package, so only its results on the kit's Raft count");
+      }
+      for (SandboxedBuild build : builds) {
+        notes.addAll(build.untestedLabs());
+        notes.addAll(build.codeNotes());
+        codeNotes.addAll(build.codeNotes());
+      }
+      if (builds.stream().noneMatch(build -> build.untestedLabs().isEmpty())) {
+        errors.addAll(builds.getFirst().untestedLabs());
       }
     }
-    if (!job.javac.wasCutShort()) {
-      Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), "");
+    AboutFile about = new AboutFile(submission.id(), submission.name(), allowed, truncated(notes));
+    return new Prepared(intake, about, errors, truncated(codeNotes));
+  }
+
+  /** Stops at the first rejection. Adds each build that it begins to {@code builds}. */
+  private IntakeFile buildForEachRaft(
+      Submission submission,
+      Path folder,
+      List<String> allowed,
+      List<Lab> labs,
+      List<SandboxedBuild> builds)
+      throws IOException {
+    Files.deleteIfExists(folder.resolve(IntakeFile.NAME)); // stale until this method completes
+    Files.deleteIfExists(folder.resolve(STAMP));
+    new StoredCode(folder).reset(submission);
+    for (RaftImplementation raft : rafts) {
+      boolean lacksRaft = raft == RaftImplementation.OWN && lacksRaft(submission);
+      Request request =
+          new Request(kit.onRaft(submission, raft), raft, folder, allowed, labs, lacksRaft);
+      Rejection rejection = build(request, builds).orElse(null);
+      if (rejection != null) {
+        FileTree.delete(folder.resolve("classes"));
+        List<String> why = rejection.reasons();
+        return switch (rejection.step()) {
+          case COMPILE ->
+              submission.intake(
+                  kit.hash(),
+                  Status.NOT_COMPILED,
+                  List.of(IntakeFile.COMPILE_ERROR_PREFIX + why.getFirst()));
+          case VERIFY -> submission.intake(kit.hash(), Status.REFUSED, truncated(why));
+          case COMPILE_TESTS -> submission.intake(kit.hash(), Status.NOT_COMPILED, why);
+        };
+      }
     }
-    return job.submission.intake(
-        kit.hash(), Status.GRADED, List.of()); // here, GRADED means runnable
+    if (builds.stream().noneMatch(SandboxedBuild::wasCutShort)) {
+      Files.writeString(FileTree.withParents(folder.resolve(STAMP)), "");
+    }
+    return submission.intake(kit.hash(), Status.GRADED, List.of()); // here, GRADED means runnable
+  }
+
+  private Optional<Rejection> build(Request request, List<SandboxedBuild> builds)
+      throws IOException {
+    Path classes = KitClasses.classesFolder(request.folder(), request.raft());
+    FileTree.delete(classes);
+    Path scratch = sandbox.newFolder(); // not in the results, because it may hold supplied code
+    try {
+      Path sources = scratch.resolve("src");
+      Submission.write(request.submission().filesToCompile(), sources);
+      builds.add(new SandboxedBuild(kit, sandbox, request, Files.createDirectories(sources)));
+      if (!request.lacksRaft()) {
+        return builds.getLast().run();
+      }
+      boolean isWorthTrying =
+          request.labs().stream().anyMatch(lab -> !lab.packages().contains(RAFT));
+      Optional<Rejection> rejection = isWorthTrying ? builds.getLast().run() : Optional.empty();
+      Files.createDirectories(classes); // if it is empty, every run on the missing Raft fails
+      return rejection.filter(it -> it.step() != Build.Step.COMPILE);
+    } finally {
+      FileTree.delete(scratch);
+    }
+  }
+
+  /** Whether the submission can do without a Raft of its own, and does. */
+  private boolean lacksRaft(Submission submission) {
+    return rafts.containsAll(Set.of(RaftImplementation.OWN, RaftImplementation.GIVEN))
+        && !hasPackage(submission, RAFT);
+  }
+
+  private static boolean hasPackage(Submission submission, String name) {
+    return submission.hasPackage(name) || submission.isSupplied(name);
   }
 
   /** False if the compiler has crashed or reached a limit, so that it should be tried again. */
@@ -144,66 +177,10 @@ public record SubmissionPreparation(
     return Files.exists(folder.resolve(STAMP));
   }
 
-  /** Builds against the OWN (student's) or GIVEN (kit's) Raft. Returns the rejection, if any. */
-  private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft)
-      throws IOException {
-    Submission built = kit.onRaft(job.submission, raft);
-    Path scratch = sandbox.newFolder(); // not in the results, because it may hold supplied code
-    try {
-      Path sources = scratch.resolve("src");
-      Submission.write(built.filesToCompile(), sources);
-      return compileAndVerify(job, raft, Files.createDirectories(sources));
-    } finally {
-      FileTree.delete(scratch);
-    }
-  }
-
-  private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft, Path sources)
-      throws IOException {
-    Path classes = KitClasses.classesFolder(job.folder, raft);
-    FileTree.delete(classes);
-    List<Path> givenJars = kit.givenJars(sources, job.labs);
-    List<String> errors = new ArrayList<>(missingPackages(job));
-    job.compileErrors.put(raft, errors);
-    LabCompiler compiler =
-        new LabCompiler(kit.project(), sandbox, job.javac, job.labs, errors, givenJars);
-    if (raft == RaftImplementation.OWN
-        && !job.hasPackage(RAFT)
-        && rafts.contains(RaftImplementation.GIVEN)) {
-      job.notes.add(
-          "the submission has no raft package, so only its results on the kit's Raft count");
-      if (!compileWithoutRaft(job, sources, classes)) {
-        Files.createDirectories(classes); // left empty, so every run on the missing Raft fails
-        return Optional.empty();
-      }
-    } else {
-      Optional<String> error = compiler.compile(sources, classes);
-      if (error.isPresent()) {
-        return rejectIfAny(
-            job, Status.NOT_COMPILED, List.of(IntakeFile.COMPILE_ERROR_PREFIX + error.get()));
-      }
-    }
-    job.notes.addAll(errors);
-    new StoredCode(job.folder).storeSupplied(kit.onRaft(job.submission, raft), classes);
-    SandboxedVerifier.Findings verified =
-        new SandboxedVerifier(sandbox).verify(classes, job.allowed);
-    job.codeNotes.addAll(job.javac.warnings());
-    job.codeNotes.addAll(verified.notes());
-    job.notes.addAll(job.codeNotes);
-    List<String> problems =
-        verified.refusals().isEmpty() ? instrumentExecutorTasks(classes) : verified.refusals();
-    if (!problems.isEmpty()) {
-      return rejectIfAny(job, Status.REFUSED, truncated(problems));
-    }
-    List<String> testErrors = compiler.compileTests(kit.testSources(), classes);
-    job.notes.addAll(errors);
-    return rejectIfAny(job, Status.NOT_COMPILED, testErrors);
-  }
-
-  private static List<String> missingPackages(Job job) {
+  private static List<String> missingPackages(Submission submission, List<Lab> labs) {
     Map<String, List<String>> missing = new LinkedHashMap<>();
-    for (Lab lab : job.labs) {
-      if (!job.hasPackage(lab.testPackage())) {
+    for (Lab lab : labs) {
+      if (!hasPackage(submission, lab.testPackage())) {
         missing.computeIfAbsent(lab.testPackage(), _ -> new ArrayList<>()).add(lab.name());
       }
     }
@@ -214,21 +191,6 @@ public record SubmissionPreparation(
         .toList();
   }
 
-  /** Compiles the labs that don't use Raft. Returns false if there are none or none compiles. */
-  private boolean compileWithoutRaft(Job job, Path sources, Path classes) throws IOException {
-    return job.labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
-        && new LabCompiler(
-                kit.project(), sandbox, job.javac, job.labs, new ArrayList<>(), List.of())
-            .compile(sources, classes)
-            .isEmpty();
-  }
-
-  private Optional<IntakeFile> rejectIfAny(Job job, Status status, List<String> why) {
-    return why.isEmpty()
-        ? Optional.empty()
-        : Optional.of(job.submission.intake(kit.hash(), status, why));
-  }
-
   private static List<String> truncated(Collection<String> messages) {
     List<String> all = new ArrayList<>(messages);
     int more = all.size() - MAX_MESSAGES;
@@ -237,21 +199,5 @@ public record SubmissionPreparation(
       all.add("and %d more".formatted(more));
     }
     return all;
-  }
-
-  /**
-   * Makes the tasks' exceptions reach the test. Returns an error if a class cannot be rewritten, as
-   * when a method is too large for the added calls.
-   */
-  private static List<String> instrumentExecutorTasks(Path classes) throws IOException {
-    try {
-      TaskInstrumenter.instrumentFolder(classes, List.of());
-      return List.of();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    } catch (IllegalArgumentException | IllegalStateException e) {
-      return List.of(
-          "the submission's classes cannot be instrumented for simulation: " + e.getMessage());
-    }
   }
 }

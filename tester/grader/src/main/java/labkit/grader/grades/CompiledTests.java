@@ -119,8 +119,7 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
     reference.keySet().stream()
         .filter(file -> packages.contains(file.getName(0).toString()))
         .forEach(file -> roots.add(copies.resolve(file)));
-    List<String> options = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
-    options.addAll(List.of("-Xmaxerrs", "3", "-Xprefer:source"));
+    List<String> options = new ArrayList<>(List.of("-nowarn", "-Xmaxerrs", "3", "-Xprefer:source"));
     options.addAll(List.of("-sourcepath", copies.toString(), "-d", into.toString()));
     Optional<String> errors = Compilation.compileSilently(List.copyOf(roots), List.of(), options);
     if (errors.isPresent()) {

@@ -11,35 +11,50 @@ import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.sandbox.Sandbox;
+import labkit.grader.sandbox.Sandboxes;
+import labkit.grader.submissions.Submission;
+import labkit.grader.submissions.WorkingCopy;
+import labkit.solution.Build;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab is still tested if an unrelated lab does not compile. */
 @Tag("long")
-class LabCompilerTest {
+class SandboxedBuildTest {
 
   @TempDir private Path folder;
 
   private final List<String> notes = new ArrayList<>();
 
-  private Optional<String> compile(String broken) throws IOException {
+  private Optional<Build.Rejection> compile(String broken) throws IOException {
     for (String name : List.of("kvsrv", "raft", "rsm", "kvraft")) {
       String text = "package " + name + "; class A {" + (name.equals(broken) ? "" : "}");
       Files.writeString(FileTree.withParents(folder.resolve("src", name, "A.java")), text);
     }
     List<Lab> labs =
         Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[234]")).toList();
-    try (Sandbox sandbox = Sandbox.forOwnCode()) {
-      return new LabCompiler(
-              ProjectLayout.CURRENT,
+    Submission submission = WorkingCopy.read(folder.resolve("src"), labs);
+    try (Sandbox sandbox = Sandboxes.withoutVerifier()) {
+      SandboxedBuild build =
+          new SandboxedBuild(
+              KitClasses.open(ProjectLayout.CURRENT),
               sandbox,
-              new SandboxedCompiler(sandbox),
-              labs,
-              notes,
-              List.of())
-          .compile(folder.resolve("src"), folder.resolve("classes/own"));
+              new SandboxedBuild.Request(
+                  submission,
+                  RaftImplementation.OWN,
+                  folder,
+                  List.of(),
+                  labs,
+                  /* lacksRaft= */ false),
+              folder.resolve("src"));
+      // These classes lack what the tests need, so the last step fails.
+      Optional<Build.Rejection> rejection =
+          build.run().filter(it -> it.step() != Build.Step.COMPILE_TESTS);
+      notes.addAll(build.untestedLabs());
+      return rejection;
     }
   }
 
