@@ -21,8 +21,8 @@ import labkit.usercode.UserCode;
 
 /**
  * Turns a solution's sources into classes that a worker can run: compiles, verifies and instruments
- * them, and then compiles the tests. Every command builds in this way, and a subclass decides only
- * where javac and the verifier run, and what it tells the user.
+ * them, and then compiles the tests. Make, both graders and the mutation tools build in this way. A
+ * subclass decides only where javac and the verifier run, and what it tells the user.
  */
 public abstract class Build {
 
@@ -36,7 +36,7 @@ public abstract class Build {
     COMPILE_TESTS
   }
 
-  /** The step at which a build has stopped. Javac's whole output counts as one reason. */
+  /** The step at which a build has stopped. Javac's errors count as one reason. */
   public record Rejection(Step step, List<String> reasons) {}
 
   protected final Path classes;

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code RAFT=} with a solution that extends its own Raft, as in Lab 6. */
+/**
+ * Code that does not compile as a whole, as with {@code RAFT=} and a solution that extends its own
+ * Raft.
+ */
 @Tag("long")
 class OtherRaftTest {
 
@@ -44,5 +47,21 @@ class OtherRaftTest {
     assertThat(ShellCommand.run("./lab " + variables + folder + " class-path rsm1").text())
         .containsOnlyOnce("Typo.java:1: error:")
         .doesNotContain("leave out RAFT");
+  }
+
+  @Test
+  void leavesOutABrokenPackageThatTheLabDoesNotUse(@TempDir Path folder) throws Exception {
+    SolutionSources.writePackages(folder, "kvsrv");
+    Files.writeString(
+        Files.createDirectory(folder.resolve("scratch")).resolve("Typo.java"),
+        "package scratch; class Typo {");
+
+    ShellCommand.Result printed =
+        ShellCommand.run("./lab SOLUTION=" + folder + " class-path kvsrv1");
+
+    assertThat(printed.text())
+        .containsSubsequence("left out: ", "Typo.java")
+        .doesNotContain("error:");
+    assertThat(printed.status()).isZero();
   }
 }

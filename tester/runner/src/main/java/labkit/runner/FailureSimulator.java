@@ -153,7 +153,6 @@ final class FailureSimulator implements AutoCloseable {
       quoted = quoted.limit(quoted.lines().size() - 1);
     }
     List<String> lines = new ArrayList<>(withMargin(quoted));
-
     lines.addFirst(
         "simulation: seed %d fails in the same way, and its report says:".formatted(seed));
     lines.add("| replay: " + replay);

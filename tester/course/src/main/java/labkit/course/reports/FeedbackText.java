@@ -203,7 +203,7 @@ final class FeedbackText {
       case "PANIC" -> "an exception was thrown or the process died";
       case "RACE" -> "a data race was detected";
       case "STOPPED" -> "the run was stopped";
-
+      case "CRASHED" -> "the test process died";
       case "NOT_DETERMINISTIC" -> "the same seed produced different runs";
       case "NOTHING_HAPPENED" -> "the solution sent too few RPCs";
       case "SKIPPED" -> "the test was skipped";

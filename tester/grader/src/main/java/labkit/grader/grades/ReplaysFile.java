@@ -76,11 +76,12 @@ public record ReplaysFile(
      * run. Stack frames are left out, because they may be in the kit's solution or a withheld test.
      */
     public Replay printing(TaskResult failed) {
+      Report printed = failed.reportWithWarnings();
       Report redacted =
-          failed
-              .reportWithWarnings()
-              .only(Role.MESSAGE, Role.DIAGNOSIS, Role.SUSPECT, Role.FACT, Role.NOTE, Role.REMARK)
-              .limit(MAX_LINES);
+          printed
+              .only(Role.MESSAGE, Role.DIAGNOSIS, Role.SUSPECT, Role.FACT)
+              .limit(MAX_LINES)
+              .plus(printed.only(Role.NOTE, Role.REMARK).limit(RunNote.MAX_KEPT));
       String violation = StoredViolation.of(failed.requireFailure()).encode();
       return new Replay(
           test,
