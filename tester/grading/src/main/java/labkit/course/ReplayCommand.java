@@ -15,7 +15,7 @@ import labkit.UsageException;
 import labkit.command.ShellWord;
 import labkit.course.HiddenSeedReplays.GradedRun;
 import labkit.engine.Runner;
-import labkit.execution.Failure;
+import labkit.events.Report.Role;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
@@ -152,21 +152,24 @@ final class ReplayCommand extends GraderCommand.Subcommand {
   }
 
   private String makeCommand(TestList tests, Path folder, GradedRun run) {
-    String variables = storedCodeVariables(folder, run) + "ISOLATION=none " + run.hashVariable();
-    String command = tests.replayCommand(variables, test, run.seed());
+    String command =
+        tests
+            .replayLine(test)
+            .startingWith(makeOnStoredCode(folder, run))
+            .with("ISOLATION=none", run.hashVariable())
+            .forSimulation(run.seed());
     return MakeVariables.invokedInKit()
         ? command
         : "cd %s && %s"
             .formatted(ShellWord.quote(Path.of("").toAbsolutePath().toString()), command);
   }
 
-  /** The variables that select the stored code, each followed by a space. */
-  private static String storedCodeVariables(Path folder, GradedRun run) {
+  private static String makeOnStoredCode(Path folder, GradedRun run) {
     StoredCode code = new StoredCode(folder);
-    String solution = "SOLUTION=" + ShellWord.quote(code.sources().toString()) + " ";
+    String make = "make SOLUTION=" + ShellWord.quote(code.sources().toString());
     return run.raft() == RaftImplementation.OWN
-        ? solution
-        : solution + "RAFT=" + ShellWord.quote(code.kitRaft().toString()) + " ";
+        ? make
+        : make + " RAFT=" + ShellWord.quote(code.kitRaft().toString());
   }
 
   private List<String> audit(GradingSettings settings) throws IOException {
@@ -198,7 +201,7 @@ final class ReplayCommand extends GraderCommand.Subcommand {
             .write(
                 test,
                 run.seed(),
-                "make " + storedCodeVariables(folder, run).strip(),
+                makeOnStoredCode(folder, run),
                 written -> hasPage.set(RunFiles.copyUntrustedPage(written, page)))
             .orElseThrow(() -> new UsageException("the run crashed or took too long"));
     String outcome =
@@ -208,14 +211,8 @@ final class ReplayCommand extends GraderCommand.Subcommand {
           case UNDECIDED -> "is undecided";
           case FAILED, WORKER_EXITED -> "failed";
         };
-    List<String> lines = new ArrayList<>();
-    if (result.isFailure()) {
-      Failure failure = result.requireFailure();
-      lines.add(failure.reason());
-      if (!failure.firstViolation().isEmpty()) {
-        lines.add("first wrong: " + failure.firstViolation());
-      }
-    }
+    List<String> lines =
+        new ArrayList<>(result.report().onScreen().only(Role.MESSAGE, Role.DIAGNOSIS).text());
     String seed = isSecret && !TestName.of(test).isExploration() ? " with SEED=" + run.seed() : "";
     lines.add(test + " " + outcome + seed + (hasPage.get() ? "; open " + page : ""));
     return lines;

@@ -145,7 +145,7 @@ final class SelfGrading {
     boolean isRepeated =
         !request.isWatching()
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
-    code = new CompiledSolution(settings, submission, new ReplayCommands(course, request));
+    code = new CompiledSolution(settings, submission, request);
     order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
     memory = settings.rules().memory();
     threads =
@@ -158,7 +158,11 @@ final class SelfGrading {
     live =
         new LiveReport(
             order,
-            new FailureLines(new ReplayCommands(course, request), cache, () -> build().codeNotes()),
+            new FailureLines(
+                course.replayLines(request),
+                request.project().timelines(),
+                cache,
+                () -> build().codeNotes()),
             code::isCompiled,
             status,
             System.out::println,
@@ -393,7 +397,7 @@ final class SelfGrading {
   private void addTraces(StoredRun failure, Runner runner) {
     FailureReport report = cache.reportOn(failure);
     if (report.lacksTraces()) {
-      String program = new ReplayCommands(course, request).program(failure.key().raft());
+      String program = HandoutCourse.replayProgram(request, failure.key().raft());
       GradedRequest whole = runs.request(failure.key()).replayedBy(program);
       GradedRequest failed =
           report.failedScenario().map(Search::only).map(whole::searching).orElse(whole);
