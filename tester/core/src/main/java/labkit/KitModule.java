@@ -18,7 +18,7 @@ public enum KitModule {
   INVARIANTS(Decides.RUNS, "labkit/messages", "labkit/monitors"),
   HARNESS(Decides.RUNS, "labkit/cluster", "labkit/processes"),
   WORKER(Decides.RUNS, "labkit/execution", "labkit/verdict", "labkit/workers"),
-  ANALYSIS(Decides.NOTHING, "labkit/advice", "labkit/report", "labkit/timeline"),
+  ANALYSIS(Decides.NOTHING, "labkit/advice", "labkit/index", "labkit/report", "labkit/timeline"),
   VIEWER(Decides.NOTHING, "labkit/viewer"),
   EXPLAIN(Decides.NOTHING, "labkit/explain"),
   SERVE(Decides.NOTHING, "labkit/serve"),

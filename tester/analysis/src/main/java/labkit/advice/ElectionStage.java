@@ -48,16 +48,8 @@ final class ElectionStage {
     this.nowNanos = nowNanos;
     facts = raft.facts();
     able = raft.able(nowNanos);
-    int lastLedTerm = 0;
-    long since = raft.calmSinceNanos();
-    for (ServerFacts server : able) {
-      RaftProgress.Term led = raft.server(server.id).led;
-      if (led != null) {
-        since = Math.max(since, led.lastSeenNanos);
-        lastLedTerm = Math.max(lastLedTerm, led.number);
-      }
-    }
-    sinceNanos = since;
+    int lastLedTerm = raft.termsLedBy(able).mapToInt(it -> it.number).reduce(0, Math::max);
+    sinceNanos = raft.leaderlessSinceNanos(able);
     campaigns =
         elections.campaignsByTerm.tailMap(lastLedTerm, false).values().stream()
             .flatMap(term -> term.values().stream())

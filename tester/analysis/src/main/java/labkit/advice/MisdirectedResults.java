@@ -5,65 +5,42 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import labkit.JsonValues;
 import labkit.events.ContractEvent.Executed;
 import labkit.events.Event;
 import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.messages.CommandReader;
-import labkit.monitors.facts.ClientExchange;
-import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.ClusterFacts;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Traces a wrong answer to the result of another operation, or of a second execution. It compares
  * only the values in messages and commands, because a solution chooses their types and field names.
  */
-final class MisdirectedResults extends Monitor {
+final class MisdirectedResults {
 
   private static final int MAX_TEXT_LENGTH = 60;
 
-  private record Attempt(Event.Called call, ClientExchange request) {}
-
   private record Execution(long eventNumber, Executed event) {}
 
-  private final Findings findings;
+  private final HintLog hints;
   private final List<Execution> executions = new ArrayList<>();
-  private final Map<Integer, Event.Called> callsByClient = new HashMap<>();
+  private final Map<Integer, Rpc> lastAttempts = new HashMap<>(); // by operation
 
-  // By operation.
-  private final Map<Integer, Attempt> lastAttempts = new HashMap<>();
-  private final Map<Integer, Long> callEventNumbers = new HashMap<>();
-  private final Map<Integer, Long> replyEventNumbers = new HashMap<>();
-
-  MisdirectedResults(Findings findings) {
-    this.findings = findings;
+  MisdirectedResults(HintLog hints) {
+    this.hints = hints;
   }
 
-  @Override
-  public void onClientRequestSent(ClientExchange request) {
-    Event.Called call = callsByClient.get(request.client);
-    if (call != null) {
-      lastAttempts.put(call.operation(), new Attempt(call, request));
-    }
+  void onSent(Rpc request) {
+    lastAttempts.put(callOf(request).called.operation(), request);
   }
 
-  @Override
-  public void onClientReplySent(ClientExchange request) {
-    Optional.ofNullable(callsByClient.get(request.client))
-        .map(call -> lastAttempts.get(call.operation()))
-        .filter(it -> it.request.equals(request))
-        .ifPresent(it -> replyEventNumbers.put(it.call.operation(), facts.eventNumber()));
-  }
-
-  @Override
-  public void onEvent(Event event) {
-    switch (event) {
-      case Event.Called called -> {
-        callsByClient.put(called.client(), called);
-        callEventNumbers.put(called.operation(), facts.eventNumber());
-      }
-      case Executed executed -> executions.add(new Execution(facts.eventNumber(), executed));
+  void onEvent(RecordedEvent recorded, ClusterFacts facts) {
+    switch (recorded.event()) {
+      case Executed executed -> executions.add(new Execution(recorded.number(), executed));
       case Event.Returned returned when !facts.latestViolations().isEmpty() ->
           trace(returned.operation());
       case Event.NotLinearizable verdict -> verdict.operations().reversed().forEach(this::trace);
@@ -72,37 +49,37 @@ final class MisdirectedResults extends Monitor {
   }
 
   private void trace(int operation) {
-    Attempt wrong = lastAttempts.get(operation);
-    if (wrong == null || findings.divergence().isPresent()) {
+    Rpc wrong = lastAttempts.get(operation);
+    if (wrong == null || wrong.answered().isEmpty() || hints.divergence().isPresent()) {
       return;
     }
-    List<String> reply = JsonValues.of(wrong.request.reply().text());
+    Event.Called call = callOf(wrong).called;
+    List<String> reply = JsonValues.of(wrong.replyJson().orElseThrow().text());
     List<Executed> sources =
         executions.stream()
-            .filter(it -> it.eventNumber > wrong.request.deliveryEventNumber())
-            .filter(it -> it.eventNumber < replyEventNumbers.getOrDefault(operation, 0L))
+            .filter(it -> it.eventNumber > wrong.delivered().orElse(wrong.start).number())
+            .filter(it -> it.eventNumber < wrong.answered().orElseThrow().number())
             .map(Execution::event)
-            .filter(it -> it.server() == wrong.request.server)
+            .filter(it -> it.server() == wrong.to())
             .filter(it -> !reply.isEmpty() && valuesOf(it.result()).equals(reply))
             .toList();
     if (sources.size() != 1) {
       return;
     }
     List<Event.Called> owners = callsBehind(sources.getFirst());
-    if (owners.equals(List.of(wrong.call))) {
-      findEarlierExecution(wrong.call, sources.getFirst());
+    if (owners.equals(List.of(call))) {
+      findEarlierExecution(callOf(wrong), sources.getFirst());
     }
-    if (owners.stream().map(Event.Called::text).distinct().count() == 1
-        && !owners.contains(wrong.call)) {
+    if (owners.stream().map(Event.Called::text).distinct().count() == 1 && !owners.contains(call)) {
       Event.Called owner = owners.getFirst();
 
-      findings.setDivergence(
+      hints.setDivergence(
           "S%d's reply to client %d's %s equals what doOp() had just returned for %s %s"
               .formatted(
-                  wrong.request.server,
-                  wrong.call.client(),
-                  OneLine.of(wrong.call.text(), MAX_TEXT_LENGTH),
-                  owners.size() == 1 && owner.client() == wrong.call.client()
+                  wrong.to(),
+                  call.client(),
+                  OneLine.of(call.text(), MAX_TEXT_LENGTH),
+                  owners.size() == 1 && owner.client() == call.client()
                       ? "that client's earlier"
                       : "another call,",
                   OneLine.of(owner.text(), MAX_TEXT_LENGTH)));
@@ -110,20 +87,20 @@ final class MisdirectedResults extends Monitor {
   }
 
   /** A retry can put a request in the log twice, and then its reply may be the second result. */
-  private void findEarlierExecution(Event.Called call, Executed last) {
+  private void findEarlierExecution(Call call, Executed last) {
     List<String> request = valuesOf(last.request());
     executions.stream()
-        .filter(it -> it.eventNumber > callEventNumbers.getOrDefault(call.operation(), 0L))
+        .filter(it -> it.eventNumber > call.start.number())
         .map(Execution::event)
         .filter(it -> it.server() == last.server() && it.index() > 0 && it.index() < last.index())
         .filter(it -> valuesOf(it.request()).equals(request))
         .filter(it -> !valuesOf(it.result()).equals(valuesOf(last.result())))
         .findFirst()
         .ifPresent(first ->
-            findings.setDivergence(
+            hints.setDivergence(
                 "doOp() ran client %d's request more than once on S%d: entry %d returned %s, and entry %d returned %s"
                     .formatted(
-                        call.client(),
+                        call.called.client(),
                         last.server(),
                         first.index(),
                         CommandReader.describe(first.result()),
@@ -135,11 +112,13 @@ final class MisdirectedResults extends Monitor {
   private List<Event.Called> callsBehind(Executed executed) {
     List<String> command = valuesOf(executed.request());
     Map<Integer, List<Event.Called>> byLength = new HashMap<>();
-    for (Attempt attempt : lastAttempts.values()) {
-      List<String> request = JsonValues.of(attempt.request.sent.request().text());
+    for (Rpc attempt : lastAttempts.values()) {
+      List<String> request = JsonValues.of(attempt.sent.request().text());
       List<String> unmatched = new ArrayList<>(command);
       if (!request.isEmpty() && request.stream().allMatch(unmatched::remove)) {
-        byLength.computeIfAbsent(request.size(), _ -> new ArrayList<>()).add(attempt.call);
+        byLength
+            .computeIfAbsent(request.size(), _ -> new ArrayList<>())
+            .add(callOf(attempt).called);
       }
     }
     return byLength.keySet().stream()
@@ -150,5 +129,9 @@ final class MisdirectedResults extends Monitor {
 
   private static List<String> valuesOf(@Nullable Object object) {
     return JsonValues.of(CommandReader.json(object));
+  }
+
+  private static Call callOf(Rpc attempt) {
+    return attempt.calls.getLast();
   }
 }

@@ -10,6 +10,8 @@ import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.RecordValue;
 import labkit.events.Response.Code;
+import labkit.index.Call;
+import labkit.index.RunIndex;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -22,7 +24,7 @@ import labkit.monitors.facts.ServerFacts;
  *
  * <p>Events do not say which request a submit() or a new entry belongs to, so they are paired in
  * order of arrival. That is good enough for averages. A claim about one stuck call rests only on
- * {@link Submit}, which is exact.
+ * the index, which is exact.
  */
 final class Operations extends Monitor {
 
@@ -47,6 +49,9 @@ final class Operations extends Monitor {
     final EnumMap<Stage, StageTimes.Mark> marks = new EnumMap<>(Stage.class);
     private int index;
 
+    /** The submit() call that it is paired with, if any. */
+    private int submit = ContractEvent.NONE;
+
     private Attempt(int server, Origin origin, long sinceNanos, int lastIndexBefore) {
       this.server = server;
       this.origin = origin;
@@ -55,23 +60,10 @@ final class Operations extends Monitor {
     }
   }
 
-  /** A submit() call that has not returned. */
-  static final class Submit {
-    final long sinceNanos;
-    private final Optional<Attempt> attempt;
-    Optional<ContractEvent.StartReturned> start = Optional.empty();
-
-    private Submit(long sinceNanos, Optional<Attempt> attempt) {
-      this.sinceNanos = sinceNanos;
-      this.attempt = attempt;
-    }
-  }
-
   /** What a server has done since its start. */
   static final class Server {
     private final Map<Key, Attempt> attempts = new LinkedHashMap<>();
 
-    final Map<Integer, Submit> submits = new LinkedHashMap<>();
     boolean areSubmitsVisible;
 
     /** When start() last returned for a command that could not be traced to its submit(). */
@@ -95,18 +87,18 @@ final class Operations extends Monitor {
     }
   }
 
-  private record Call(int client, long nanos, Optional<Integer> target) {}
-
   /** Raft's tests may start many commands that are never applied. */
   private static final int MAX_OPEN_ENTRIES = 100;
 
+  final RunIndex run;
   private final RaftProgress raft;
   private final StageTimes times;
   private final Map<Integer, Server> servers = new HashMap<>();
-  private final Map<Integer, Call> calls = new HashMap<>();
+
   private final Map<Integer, Attempt> lastAnsweredByClient = new HashMap<>();
 
-  Operations(RaftProgress raft, StageTimes times) {
+  Operations(RaftProgress raft, RunIndex run, StageTimes times) {
+    this.run = run;
     this.raft = raft;
     this.times = times;
   }
@@ -120,8 +112,11 @@ final class Operations extends Monitor {
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Called called -> onCalled(called);
-      case Event.Returned returned -> onReturned(returned);
+      case Event.Called called ->
+          submittedTo(called)
+              .ifPresent(id -> begin(id, new Key(Origin.SUBMIT, called.operation()), Stage.CALLED));
+      case Event.Returned returned ->
+          run.call(returned.operation()).ifPresent(it -> onReturned(it, returned));
       case Event.Lost _ ->
           facts.clientRequest().ifPresent(it -> server(it.server).attempts.remove(Key.of(it)));
       case Event.Crashed(int id) -> servers.remove(id);
@@ -134,26 +129,19 @@ final class Operations extends Monitor {
     }
   }
 
-  private void onCalled(Event.Called called) {
-    Optional<Integer> target = called.target().filter(_ -> called.request() instanceof RecordValue);
-    calls.put(called.operation(), new Call(called.client(), facts.nowNanos(), target));
-    target.ifPresent(id -> begin(id, new Key(Origin.SUBMIT, called.operation()), Stage.CALLED));
+  private static Optional<Integer> submittedTo(Event.Called called) {
+    return called.target().filter(_ -> called.request() instanceof RecordValue);
   }
 
-  private void onReturned(Event.Returned returned) {
-    Call call = calls.remove(returned.operation());
-    if (call == null) {
-      return;
-    }
+  private void onReturned(Call call, Event.Returned returned) {
+    Key key = new Key(Origin.SUBMIT, returned.operation());
     Optional<Attempt> attempt =
-        call.target.isPresent()
-            ? end(
-                call.target.get(),
-                new Key(Origin.SUBMIT, returned.operation()),
-                returned.response().equals(Code.WRONG_LEADER))
-            : Optional.ofNullable(lastAnsweredByClient.remove(call.client));
+        submittedTo(call.called)
+            .map(id -> end(id, key, returned.response().equals(Code.WRONG_LEADER)))
+            .orElseGet(
+                () -> Optional.ofNullable(lastAnsweredByClient.remove(call.called.client())));
     attempt.ifPresent(it -> {
-      it.marks.put(Stage.CALLED, new StageTimes.Mark(call.nanos, List.of()));
+      it.marks.put(Stage.CALLED, new StageTimes.Mark(call.start.nanos(), List.of()));
       mark(it, Stage.RETURNED);
       times.add(it.server, it.marks);
     });
@@ -211,36 +199,36 @@ final class Operations extends Monitor {
   private void onContractEvent(ContractEvent event, Server server) {
     switch (event) {
       case ContractEvent.SubmitCalled called -> {
-        Optional<Attempt> attempt =
-            server.attempts.values().stream()
-                .filter(it -> !it.marks.containsKey(Stage.SUBMITTED))
-                .findFirst();
-        attempt.ifPresent(it -> mark(it, Stage.SUBMITTED));
-        server.submits.put(called.call(), new Submit(facts.nowNanos(), attempt));
         server.areSubmitsVisible = true;
+        server.attempts.values().stream()
+            .filter(it -> !it.marks.containsKey(Stage.SUBMITTED))
+            .findFirst()
+            .ifPresent(it -> {
+              it.submit = called.call();
+              mark(it, Stage.SUBMITTED);
+            });
       }
-      case ContractEvent.StartReturned start -> {
-        Submit submit = server.submits.get(start.call());
-        if (submit == null) {
+      case ContractEvent.StartReturned start
+          when !run.server(start.server()).isSubmitPending(start.call()) ->
           server.untracedStartNanos = facts.nowNanos();
-        } else {
-          submit.start = Optional.of(start);
-          submit.attempt.ifPresent(it -> {
-            it.index = Math.max(0, start.index());
-            mark(it, Stage.STARTED);
-          });
-        }
-      }
+      case ContractEvent.StartReturned start ->
+          attemptOf(start, server)
+              .ifPresent(it -> {
+                it.index = Math.max(0, start.index());
+                mark(it, Stage.STARTED);
+              });
       case ContractEvent.Executed executed -> {
         server.lastExecuted = executed.index();
         markUpTo(executed.index(), server, Stage.EXECUTED);
       }
       case ContractEvent.OfSubmit returned ->
-          Optional.ofNullable(server.submits.remove(returned.call()))
-              .flatMap(it -> it.attempt)
-              .ifPresent(it -> mark(it, Stage.SUBMIT_RETURNED));
+          attemptOf(returned, server).ifPresent(it -> mark(it, Stage.SUBMIT_RETURNED));
       case ContractEvent.SnapshotCalled _, ContractEvent.Restored _ -> {}
     }
+  }
+
+  private static Optional<Attempt> attemptOf(ContractEvent.OfSubmit step, Server server) {
+    return server.attempts.values().stream().filter(it -> it.submit == step.call()).findFirst();
   }
 
   // ---- Raft

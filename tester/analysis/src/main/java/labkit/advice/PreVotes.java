@@ -1,13 +1,12 @@
 package labkit.advice;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import labkit.events.Event;
-import labkit.events.MessageJson;
 import labkit.events.ViolationKind;
-import labkit.messages.RaftMessage;
+import labkit.index.Rpc;
+import labkit.index.RunIndex;
 import labkit.messages.RaftReply;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -18,49 +17,40 @@ final class PreVotes extends Monitor {
 
   private static final int MIN_DENIALS = 3;
 
-  private record Request(int from, int to, RaftMessage message) {}
-
   /** The latest of a voter's consecutive denials of one candidate's pre-votes for one term. */
-  private record Denials(
-      Request last, int replyTerm, int count, long nanos, boolean isLogUpToDate) {}
+  private record Denials(Rpc last, int replyTerm, int count, long nanos, boolean isLogUpToDate) {}
 
   private final RaftProgress raft;
-  private final Map<Long, Request> unanswered = new HashMap<>();
+  private final RunIndex index;
   private final Map<Link, Denials> denials = new LinkedHashMap<>();
 
-  PreVotes(RaftProgress raft) {
+  PreVotes(RaftProgress raft, RunIndex index) {
+    this.index = index;
     this.raft = raft;
   }
 
   /** The other callbacks leave out the RPCs that are not in the paper. */
   @Override
   public void onEvent(Event event) {
-    switch (event) {
-      case Event.Sent sent when facts.hasRpcsBeyondPaper() && sent.to() >= 0 -> {
-        RaftMessage message = RaftMessage.of(sent.method(), sent.request());
-        if (message.isPreVote() && message.term >= 0) {
-          unanswered.put(sent.rpc(), new Request(sent.from().number(), sent.to(), message));
-        }
-      }
-      case Event.Answered(long rpc, _, MessageJson reply) ->
-          Optional.ofNullable(unanswered.remove(rpc))
-              .ifPresent(it -> onReply(it, RaftReply.of(it.message, reply)));
-      case Event.Lost(long rpc, _, _) -> unanswered.remove(rpc);
-      default -> {}
+    if (event instanceof Event.Answered answered && facts.hasRpcsBeyondPaper()) {
+      index
+          .rpcOf(answered)
+          .filter(it -> it.request().isPreVote() && it.request().term >= 0)
+          .ifPresent(it -> onReply(it, it.reply(answered)));
     }
   }
 
-  private void onReply(Request request, RaftReply reply) {
-    Link link = new Link(request.from, request.to);
+  private void onReply(Rpc rpc, RaftReply reply) {
+    Link link = new Link(rpc.from().number(), rpc.to());
     Denials before = denials.remove(link);
     if (reply.isNo() && reply.term() >= 0) {
       boolean isRepeat =
           before != null
-              && before.last.message.term == request.message.term
+              && before.last.request().term == rpc.request().term
               && before.nanos > raft.calmSinceNanos();
       int count = before != null && isRepeat ? before.count + 1 : 1;
-      boolean isUpToDate = Elections.isUpToDate(request.message, facts.server(request.to));
-      denials.put(link, new Denials(request, reply.term(), count, facts.nowNanos(), isUpToDate));
+      boolean isUpToDate = Elections.isUpToDate(rpc.request(), facts.server(rpc.to()));
+      denials.put(link, new Denials(rpc, reply.term(), count, facts.nowNanos(), isUpToDate));
     }
   }
 
@@ -74,9 +64,10 @@ final class PreVotes extends Monitor {
   }
 
   private Optional<Evidence> explain(Denials denied) {
-    Request rpc = denied.last;
-    int term = rpc.message.term;
-    ServerFacts voter = facts.server(rpc.to);
+    Rpc rpc = denied.last;
+    int candidate = rpc.from().number();
+    int term = rpc.request().term;
+    ServerFacts voter = facts.server(rpc.to());
     Event.StateObserved state = raft.server(voter.id).observed;
     int voterTerm = state == null ? voter.termBeforeRestart() : state.term();
     Evidence evidence;
@@ -85,15 +76,15 @@ final class PreVotes extends Monitor {
     } else if (term <= denied.replyTerm) {
       evidence =
           Evidence.of(
-              ViolationKind.PRE_VOTE_FOR_OLD_TERM, rpc.from, term, voter.id, denied.replyTerm);
+              ViolationKind.PRE_VOTE_FOR_OLD_TERM, candidate, term, voter.id, denied.replyTerm);
     } else if (denied.isLogUpToDate) {
-      evidence = Evidence.of(ViolationKind.PRE_VOTE_DENIED_WITHOUT_REASON, voter, rpc.from);
+      evidence = Evidence.of(ViolationKind.PRE_VOTE_DENIED_WITHOUT_REASON, voter, candidate);
     } else {
       return Optional.empty();
     }
     return Optional.of(
         evidence
-            .involving(rpc.from, voter.id)
-            .because("%s has denied S%d %d times in a row", voter, rpc.from, denied.count));
+            .involving(candidate, voter.id)
+            .because("%s has denied S%d %d times in a row", voter, candidate, denied.count));
   }
 }

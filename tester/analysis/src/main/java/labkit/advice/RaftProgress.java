@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.events.Assumption;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
@@ -111,6 +112,16 @@ final class RaftProgress extends Monitor {
   /** When the test last changed the network, or started or stopped a server. */
   long calmSinceNanos() {
     return calmSinceNanos;
+  }
+
+  /** When one of these servers last acted as leader, or else the start of the calm period. */
+  long leaderlessSinceNanos(List<ServerFacts> some) {
+    return termsLedBy(some).mapToLong(it -> it.lastSeenNanos).reduce(calmSinceNanos, Math::max);
+  }
+
+  /** Each server's latest term as leader, even if that is over. */
+  Stream<Term> termsLedBy(List<ServerFacts> some) {
+    return some.stream().flatMap(it -> Stream.ofNullable(server(it.id).led));
   }
 
   long lastAppliedNanos() {

@@ -20,15 +20,15 @@ final class ReplicaResults extends Monitor {
   /** The first request that some replica has executed for an entry, which may hold a batch. */
   private record Execution(ContractEvent.Executed event, String result, String replica) {}
 
-  private final Findings findings;
+  private final HintLog hints;
   private final Map<Integer, Execution> firstByIndex = new HashMap<>();
   private final Map<Integer, Integer> lastIndexByServer = new HashMap<>();
 
   /** By server, what its state last came from if not from the log, as a clause. */
   private final Map<Integer, String> originByServer = new HashMap<>();
 
-  ReplicaResults(Findings findings) {
-    this.findings = findings;
+  ReplicaResults(HintLog hints) {
+    this.hints = hints;
   }
 
   @Override
@@ -43,7 +43,7 @@ final class ReplicaResults extends Monitor {
       case ContractEvent.Executed executed when executed.index() > 0 -> {
         Integer previous = lastIndexByServer.put(executed.server(), executed.index());
         boolean isFirstOfBatch = previous == null || previous != executed.index();
-        if (isFirstOfBatch && executed.result() != null && findings.divergence().isEmpty()) {
+        if (isFirstOfBatch && executed.result() != null && hints.divergence().isEmpty()) {
           CommandReader.text(executed.result()).ifPresent(result -> compare(executed, result));
         }
       }
@@ -60,7 +60,7 @@ final class ReplicaResults extends Monitor {
     }
     Optional<String> request = CommandReader.text(executed.request());
     if (request.isPresent() && request.equals(CommandReader.text(first.event.request()))) {
-      findings.setDivergence(
+      hints.setDivergence(
           "the results of doOp() first differ at entry %d, %s: %s on %s, but %s on %s"
               .formatted(
                   executed.index(),

@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import labkit.advice.Operations.Attempt;
-import labkit.advice.Operations.Submit;
 import labkit.advice.RaftProgress.Term;
 import labkit.events.Assumption;
 import labkit.events.ContractEvent.StartReturned;
 import labkit.events.ThreadPosition;
 import labkit.events.ViolationKind;
+import labkit.index.Lifetime.Submit;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.ServerFacts;
 
@@ -55,23 +55,24 @@ record ServiceStages(
   private Unanswered follow(Attempt attempt) {
     ServerFacts server = raft.facts().server(attempt.server);
     Operations.Server service = operations.server(server.id);
+    List<Submit> submits = operations.run.server(server.id).pendingSubmits();
     Optional<Submit> submit =
-        service.submits.values().stream()
-            .filter(it ->
-                it.sinceNanos >= attempt.sinceNanos && raft.isOverdue(it.sinceNanos, nowNanos))
+        submits.stream()
+            .filter(it -> it.called().nanos() >= attempt.sinceNanos)
+            .filter(it -> raft.isOverdue(it.called().nanos(), nowNanos))
             .findFirst();
     Request request =
         new Request(
             attempt, server, submit.isPresent() || attempt.origin == Operations.Origin.SUBMIT);
     if (submit.isEmpty()) {
-      return service.areSubmitsVisible && service.submits.isEmpty() && logsEveryRequest()
+      return service.areSubmitsVisible && submits.isEmpty() && logsEveryRequest()
           ? request.stuck(ViolationKind.NO_REPLY, "no submit() call is in progress")
           : fromOutside(request);
     }
-    if (submit.get().start.isPresent()) {
-      return afterStart(request, submit.get().start.get());
+    if (submit.get().start().isPresent()) {
+      return afterStart(request, submit.get().start().get());
     }
-    return service.untracedStartNanos >= submit.get().sinceNanos
+    return service.untracedStartNanos >= submit.get().called().nanos()
         ? fromOutside(request)
         : request.stuck(
             ViolationKind.OPERATION_NOT_STARTED, "no call to start() has returned for it");

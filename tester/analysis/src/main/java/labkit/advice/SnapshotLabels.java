@@ -21,15 +21,15 @@ final class SnapshotLabels extends Monitor {
 
   private record Origin(Evidence evidence, long nanos) {}
 
-  private final Findings findings;
+  private final HintLog hints;
   private final Map<Integer, Integer> indexBySize = new HashMap<>();
   private final Map<Mismatch, Origin> origins = new HashMap<>();
 
   /** By server, the last index of the snapshot bytes on its disk. */
   private final Map<Integer, Integer> savedContents = new HashMap<>();
 
-  SnapshotLabels(Findings findings) {
-    this.findings = findings;
+  SnapshotLabels(HintLog hints) {
+    this.hints = hints;
   }
 
   @Override
@@ -92,7 +92,7 @@ final class SnapshotLabels extends Monitor {
       int content = savedContents.getOrDefault(server, label);
       Origin origin = origins.get(new Mismatch(label, content));
       if (origin != null) {
-        findings.add(
+        hints.add(
             origin
                 .evidence
                 .because(

@@ -8,6 +8,7 @@ import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.index.RunIndex;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -20,7 +21,8 @@ import labkit.monitors.facts.ServerFacts;
 final class StaleReads extends Monitor {
 
   private final RaftProgress raft;
-  private final Findings findings;
+  private final RunIndex index;
+  private final HintLog hints;
 
   /** By server, the last entry that had been applied anywhere when it started. */
   private final Map<Integer, Integer> appliedBeforeStart = new HashMap<>();
@@ -28,11 +30,10 @@ final class StaleReads extends Monitor {
   /** By client, what was wrong with the server that answered it last. */
   private final Map<Integer, Violation> suspects = new HashMap<>();
 
-  private final Map<Integer, Integer> clientsByOperation = new HashMap<>();
-
-  StaleReads(RaftProgress raft, Findings findings) {
+  StaleReads(RaftProgress raft, RunIndex index, HintLog hints) {
     this.raft = raft;
-    this.findings = findings;
+    this.index = index;
+    this.hints = hints;
   }
 
   @Override
@@ -93,15 +94,16 @@ final class StaleReads extends Monitor {
     } else if (event instanceof Event.RuleBroken) {
       suspects.clear(); // the test knows which rule it set out to break
     } else if (event instanceof Event.Called called) {
-      clientsByOperation.put(called.operation(), called.client());
+
       suspects.remove(called.client());
     } else if (event instanceof Event.Returned returned) {
-      Optional.ofNullable(clientsByOperation.remove(returned.operation()))
-          .map(suspects::remove)
+      index
+          .call(returned.operation())
+          .map(it -> suspects.remove(it.called.client()))
           .filter(_ ->
               facts.latestViolations().stream()
                   .anyMatch(it -> it.kind() == ViolationKind.STALE_READ))
-          .ifPresent(findings::add);
+          .ifPresent(hints::add);
     }
   }
 }

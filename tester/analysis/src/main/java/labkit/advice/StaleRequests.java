@@ -13,13 +13,13 @@ import labkit.monitors.facts.ServerFacts;
 /** A server rejects a request from an earlier term, and is not affected by it (§5.1). */
 final class StaleRequests extends Monitor {
 
-  private final Findings findings;
+  private final HintLog hints;
 
   /** By leader, a stale request that it has answered, and has sent nothing since. */
   private final Map<Integer, RaftExchange> lastByLeader = new HashMap<>();
 
-  StaleRequests(Findings findings) {
-    this.findings = findings;
+  StaleRequests(HintLog hints) {
+    this.hints = hints;
   }
 
   @Override
@@ -59,7 +59,7 @@ final class StaleRequests extends Monitor {
             rpc.kind.paperName,
             rpc.term,
             rpc.replyTerm());
-    findings.add(
+    hints.add(
         evidence
             .blaming(rpc.delivery())
             .toViolation(Violation.Certainty.SUSPECTED, id(), facts.nowNanos()));

@@ -5,12 +5,13 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import labkit.events.Caller;
 import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.events.Notice;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,63 +28,47 @@ final class UnpausedRetries {
 
   private record Attempt(int server, String method, int contentHash) {}
 
-  /** A client's outermost call, such as acquire() rather than its Get. */
-  private static final class Call {
-    final Event.Called event;
-    long lastActiveNanos;
-
-    // Since the last pause.
+  /** The requests of a client's outermost call, such as acquire(), since its last pause. */
+  private static final class Burst {
+    final Call call;
+    final long sinceNanos;
     final Map<Attempt, Integer> sends = new HashMap<>();
     int requests;
-    long sinceNanos;
+    long lastActiveNanos;
 
-    Call(Event.Called event) {
-      this.event = event;
+    Burst(Call call, long sinceNanos) {
+      this.call = call;
+      this.sinceNanos = sinceNanos;
     }
   }
 
-  private record Burst(String sender, int requests, long nanos, @Nullable CodePosition position) {}
+  private record Longest(Burst burst, int requests, RecordedEvent last) {}
 
-  private final Map<Integer, Call> callsByClient = new HashMap<>();
-  private @Nullable Burst longest;
+  private final Map<Integer, Burst> burstsByClient = new HashMap<>();
+  private @Nullable Longest longest;
 
-  void onEvent(RecordedEvent recorded) {
-    switch (recorded.event()) {
-      case Event.Called called -> callsByClient.putIfAbsent(called.client(), new Call(called));
-      case Event.Returned returned -> end(returned.operation());
-      case Event.Abandoned(int operation) -> end(operation);
-      case Event.Sent sent -> callOf(sent.from()).ifPresent(it -> onSent(it, sent, recorded));
-      // A call that fails has taken a while, which is as good as a pause.
-      case Event.Arrived arrived ->
-          callOf(arrived.caller()).ifPresent(it -> it.lastActiveNanos = recorded.nanos());
-      default -> {}
+  void onRpcEvent(RecordedEvent recorded, Rpc rpc) {
+    Burst burst = burstsByClient.get(rpc.from().number());
+    // A call that fails has taken a while, which is as good as a pause.
+    if (recorded.event() instanceof Event.Arrived && burst != null) {
+      burst.lastActiveNanos = recorded.nanos();
     }
-  }
-
-  private void end(int operation) {
-    callsByClient.values().removeIf(call -> call.event.operation() == operation);
-  }
-
-  private Optional<Call> callOf(Caller caller) {
-    return caller.kind() == Caller.Kind.CLIENT
-        ? Optional.ofNullable(callsByClient.get(caller.number()))
-        : Optional.empty();
-  }
-
-  private void onSent(Call call, Event.Sent sent, RecordedEvent recorded) {
-    if (call.requests == 0 || recorded.nanos() - call.lastActiveNanos >= MIN_PAUSE_NANOS) {
-      call.sends.clear();
-      call.requests = 0;
-      call.sinceNanos = recorded.nanos();
+    if (!(recorded.event() instanceof Event.Sent sent)) {
+      return;
     }
-    call.lastActiveNanos = recorded.nanos();
-    call.requests++;
+    if (burst == null
+        || !burst.call.equals(rpc.calls.getFirst())
+        || recorded.nanos() - burst.lastActiveNanos >= MIN_PAUSE_NANOS) {
+      burst = new Burst(rpc.calls.getFirst(), recorded.nanos());
+      burstsByClient.put(rpc.from().number(), burst);
+    }
+    burst.lastActiveNanos = recorded.nanos();
+    burst.requests++;
     Attempt attempt =
         new Attempt(sent.to(), sent.method(), Arrays.hashCode(sent.request().bytes()));
-    int repeats = call.sends.merge(attempt, 1, Integer::sum);
-    if (repeats >= MIN_REPEATS && (longest == null || longest.requests < call.requests)) {
-      long nanos = recorded.nanos() - call.sinceNanos;
-      longest = new Burst(senderOf(call.event), call.requests, nanos, recorded.position());
+    int repeats = burst.sends.merge(attempt, 1, Integer::sum);
+    if (repeats >= MIN_REPEATS && (longest == null || longest.requests < burst.requests)) {
+      longest = new Longest(burst, burst.requests, recorded);
     }
   }
 
@@ -97,18 +82,17 @@ final class UnpausedRetries {
   }
 
   Optional<Notice> notice() {
-    return Optional.ofNullable(longest).map(burst -> Notice.note(describe(burst)));
+    return Optional.ofNullable(longest).map(it -> Notice.note(describe(it)));
   }
 
-  private static String describe(Burst burst) {
+  private static String describe(Longest longest) {
+    CodePosition position = longest.last.position();
     return String.format(
         Locale.ROOT,
         "a %s retries without pausing%s: it sent %d requests in %.2f s during one call; sleep briefly before trying again",
-        burst.sender,
-        burst.position == null
-            ? ""
-            : " " + new CodePosition("", burst.position.frames()).describeMethods(),
-        burst.requests,
-        burst.nanos / 1e9);
+        senderOf(longest.burst.call.called),
+        position == null ? "" : " " + new CodePosition("", position.frames()).describeMethods(),
+        longest.requests,
+        (longest.last.nanos() - longest.burst.sinceNanos) / 1e9);
   }
 }

@@ -20,11 +20,11 @@ final class UnwonTerms extends Monitor {
   /** The first message that told a leader of a term later than the one that it had won. */
   private record News(int wonTerm, RecordedEvent event, String source) {}
 
-  private final Findings findings;
+  private final HintLog hints;
   private final Map<ServerTerm, News> news = new HashMap<>();
 
-  UnwonTerms(Findings findings) {
-    this.findings = findings;
+  UnwonTerms(HintLog hints) {
+    this.hints = hints;
   }
 
   @Override
@@ -73,7 +73,7 @@ final class UnwonTerms extends Monitor {
       return;
     }
 
-    findings.add(
+    hints.add(
         evidenceAbout(server, ViolationKind.LEADS_UNWON_TERM, term)
             .because(
                 "it led term %d and learned of term %d from %s, yet %s\n"

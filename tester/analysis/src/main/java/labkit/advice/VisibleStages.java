@@ -37,11 +37,7 @@ record VisibleStages(RaftProgress raft, long nowNanos, List<ThreadPosition> thre
   }
 
   private Optional<Holdup> leaderless(List<ServerFacts> able) {
-    long since =
-        able.stream()
-            .flatMap(it -> Optional.ofNullable(raft.server(it.id).led).stream())
-            .mapToLong(it -> it.lastSeenNanos)
-            .reduce(raft.calmSinceNanos(), Math::max);
+    long since = raft.leaderlessSinceNanos(able);
     if (!isOverdue(since) || able.stream().anyMatch(it -> raft.server(it.id).observed == null)) {
       return Optional.empty();
     }

@@ -5,7 +5,6 @@ import static labkit.advice.Holdup.seconds;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,18 +14,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.Plurals;
 import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
+import labkit.events.ServerId;
 import labkit.events.ViolationKind;
-import labkit.messages.MessageFields;
-import labkit.messages.ShardStep;
+import labkit.index.Call;
+import labkit.index.Rpc;
+import labkit.index.RunIndex;
+import labkit.messages.RaftMessage;
 import labkit.monitors.clients.ShardMonitors;
-import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
+import org.jspecify.annotations.Nullable;
 
 /** Follows each client's call as far as the servers: whom it has tried, and what they replied. */
 final class WaitingCalls {
@@ -37,81 +40,111 @@ final class WaitingCalls {
   /** A client that has sent nothing for this long seems to have given up. */
   private static final long SILENCE_NANOS = 5 * SECOND;
 
+  private static final long MAX_LEADER_SILENCE_NANOS = 2 * SECOND;
   private static final int MAX_CALL_TEXT_LENGTH = 50;
   private static final int MAX_OUTCOMES = 3;
 
-  private record Call(Event.Called event, long nanos, Map<Integer, Tries> triesByServer) {}
-
-  /** A call's finished requests to one server. */
+  /** A call's requests to one server. */
   private static final class Tries {
+    Rpc lastSent;
+
+    // Only those that have ended.
     int count;
     final Set<String> outcomes = new TreeSet<>();
-    ClientExchange last;
+    @Nullable Rpc lastEnded;
 
-    Tries(ClientExchange first) {
-      last = first;
+    Tries(Rpc first) {
+      lastSent = first;
+    }
+
+    void onEnded(Rpc rpc) {
+      count++;
+      lastEnded = rpc;
+      if (outcomes.size() < MAX_OUTCOMES) {
+        Optional<String> code = rpc.replyField("err").filter(it -> !it.isEmpty());
+        outcomes.add(rpc.lost().isPresent() ? "no reply" : OneLine.of(code.orElse("a reply"), 20));
+      }
     }
   }
 
   /** The servers that a client can reach, if not all. */
   private record Reach(List<Integer> servers, boolean reachesAll, long sinceNanos) {}
 
-  /** The outstanding calls by operation number, oldest first. */
-  private final Map<Integer, Call> calls = new LinkedHashMap<>();
+  private record Leader(int server, long lastSentNanos) {}
 
-  /** By client and server, the last request sent. */
-  private final Map<Integer, Map<Integer, ClientExchange>> lastRequests = new HashMap<>();
+  private final RunIndex index;
+  private final ShardMonitors shards;
+
+  /** By pending call and server. */
+  private final Map<Call, Map<Integer, Tries>> tries = new HashMap<>();
 
   private final Map<Integer, Reach> reachByClient = new HashMap<>();
-  private final Map<Integer, Long> stopNanosByServer = new HashMap<>();
+  private final Set<Integer> networkClients = new HashSet<>();
 
-  private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
-  private final RunningServers servers = new RunningServers();
-  private final ShardMonitors shards;
+  /** By group, the last server to send an AppendEntries. */
+  private final Map<Integer, Leader> leaders = new TreeMap<>();
+
+  private final Map<String, RaftMessage.Kind> kindsByMethod = new HashMap<>();
   private long nanos; // the time of the latest event
 
-  WaitingCalls(ShardMonitors shards) {
+  WaitingCalls(RunIndex index, ShardMonitors shards) {
+    this.index = index;
     this.shards = shards;
   }
 
   void onEvent(RecordedEvent recorded) {
     nanos = Math.max(nanos, recorded.nanos());
-    Optional<ClientExchange> request =
-        requests.update(recorded.event(), recorded.number(), recorded.nanos());
     switch (recorded.event()) {
-      case Event.Called called ->
-          calls.put(called.operation(), new Call(called, recorded.nanos(), new TreeMap<>()));
-      case Event.Returned returned -> calls.remove(returned.operation());
-      case Event.Crashed(int server) -> stopNanosByServer.put(server, recorded.nanos());
-      case Event.Abandoned(int operation) -> calls.remove(operation);
-      case Event.Arrived _, Event.Lost _ -> request.ifPresent(this::count);
-      case Event.Sent _ ->
-          request.ifPresent(it ->
-              lastRequests.computeIfAbsent(it.client, _ -> new TreeMap<>()).put(it.server, it));
+      case Event.Returned _, Event.Abandoned _ ->
+          tries.keySet().removeIf(it -> it.end().isPresent());
       case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) ->
           reachByClient.put(client, new Reach(reached, reachesAll, recorded.nanos()));
+      case Event.GroupRemoved(int group) -> leaders.remove(group);
+      case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
+          networkClients.add(sent.from().number());
+      case Event.Sent sent
+          when kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kindOf)
+              == RaftMessage.Kind.APPEND_ENTRIES ->
+          leaders.put(
+              ServerId.groupOf(sent.from().number()),
+              new Leader(sent.from().number(), recorded.nanos()));
       default -> {}
     }
-    servers.onEvent(recorded.event(), recorded.nanos());
   }
 
-  private void count(ClientExchange request) {
-    for (Call call : calls.values()) {
-      if (call.event.client() == request.client && call.nanos <= request.sentNanos) {
-        Tries tries = call.triesByServer.computeIfAbsent(request.server, _ -> new Tries(request));
-        tries.count++;
-        tries.last = request;
-        String code =
-            request.replyCode().isEmpty() ? "a reply" : OneLine.of(request.replyCode(), 20);
-        if (tries.outcomes.size() < MAX_OUTCOMES) {
-          tries.outcomes.add(request.loss().isPresent() ? "no reply" : code);
-        }
+  void onRpcEvent(Event event, Rpc rpc) {
+    for (Call call : rpc.calls) {
+      if (event instanceof Event.Sent) {
+        tries
+                .computeIfAbsent(call, _ -> new TreeMap<>())
+                .computeIfAbsent(rpc.to(), _ -> new Tries(rpc))
+                .lastSent =
+            rpc;
+      } else if (event instanceof Event.Arrived || event instanceof Event.Lost) {
+        Optional.ofNullable(triesOf(call).get(rpc.to())).ifPresent(it -> it.onEnded(rpc));
       }
     }
   }
 
+  private Map<Integer, Tries> triesOf(Call call) {
+    return tries.getOrDefault(call, Map.of());
+  }
+
+  /** The last request that a call has sent to each server. */
+  private List<Rpc> lastRequests(Call call) {
+    return triesOf(call).values().stream().map(it -> it.lastSent).toList();
+  }
+
+  private long ageOf(Rpc request) {
+    return nanos - request.start.nanos();
+  }
+
+  private static int groupOf(Rpc request) {
+    return ServerId.groupOf(request.to());
+  }
+
   private Reach reachOf(Call call) {
-    return reachByClient.getOrDefault(call.event.client(), new Reach(List.of(), true, 0));
+    return reachByClient.getOrDefault(call.called.client(), new Reach(List.of(), true, 0));
   }
 
   /**
@@ -120,10 +153,10 @@ final class WaitingCalls {
    */
   private List<Call> blocked() {
     Set<Integer> seenClients = new HashSet<>();
-    return calls.values().stream()
+    return index.calls().stream()
         .filter(call -> reachOf(call).reachesAll || !reachOf(call).servers.isEmpty())
-        .filter(call -> seenClients.add(call.event.client()))
-        .filter(call -> nanos - call.nanos > BLOCKED_NANOS)
+        .filter(call -> seenClients.add(call.called.client()))
+        .filter(call -> nanos - call.start.nanos() > BLOCKED_NANOS)
         .toList();
   }
 
@@ -136,9 +169,9 @@ final class WaitingCalls {
             String.format(
                 Locale.ROOT,
                 "client %d has been blocked in %s for %d s%s",
-                call.event.client(),
-                OneLine.of(call.event.text(), MAX_CALL_TEXT_LENGTH),
-                (nanos - call.nanos) / SECOND,
+                call.called.client(),
+                OneLine.of(call.called.text(), MAX_CALL_TEXT_LENGTH),
+                (nanos - call.start.nanos()) / SECOND,
                 switch (blocked.size() - 1) {
                   case 0 -> "";
                   case 1 -> " (1 other client is also blocked)";
@@ -156,14 +189,14 @@ final class WaitingCalls {
           }
           return summary
               + ": "
-              + shards.whyUnserved(call.event.key()).orElseGet(() -> describeCause(call));
+              + shards.whyUnserved(call.called.key()).orElseGet(() -> describeCause(call));
         });
   }
 
   /** A clerk that is blocked, although it could have had an answer from this leader. */
   Optional<Holdup> stuckClerk(int leader, long nowNanos) {
     return blocked().stream()
-        .filter(call -> call.event.target().isEmpty() && usesNetwork(call))
+        .filter(call -> call.called.target().isEmpty() && usesNetwork(call))
         .filter(call -> reachOf(call).reachesAll || reachOf(call).servers.contains(leader))
         .filter(call -> nowNanos - reachOf(call).sinceNanos > SECOND)
         .findFirst()
@@ -172,17 +205,22 @@ final class WaitingCalls {
 
   /** False for an operation such as one(), in which the test may call the servers directly. */
   private boolean usesNetwork(Call call) {
-    return call.event.request() != Request.Simple.OTHER
-        || lastRequests.containsKey(call.event.client());
+    return call.called.request() != Request.Simple.OTHER
+        || networkClients.contains(call.called.client());
   }
 
   /** A crash cancels the test's calls to a server, so only kill() can leave one waiting. */
   Optional<Holdup> submitAfterKill(long nowNanos) {
-    for (Call call : calls.values()) {
-      int server = call.event.target().orElse(-1);
-      long stoppedNanos = stopNanosByServer.getOrDefault(server, -1L);
-      if (call.event.request() instanceof RecordValue
-          && call.nanos <= stoppedNanos
+    for (Call call : index.calls()) {
+      int server = call.called.target().orElse(-1);
+      long stoppedNanos =
+          index.lifetimesOf(server).stream()
+              .flatMap(it -> it.end().stream())
+              .mapToLong(RecordedEvent::nanos)
+              .max()
+              .orElse(-1);
+      if (call.called.request() instanceof RecordValue
+          && call.start.nanos() <= stoppedNanos
           && nowNanos - stoppedNanos > BLOCKED_NANOS) {
         return Optional.of(
             Holdup.inService(
@@ -197,21 +235,19 @@ final class WaitingCalls {
   }
 
   private Holdup describeClerk(Call call, int leader) {
-    Map<Integer, ClientExchange> last = lastRequests.getOrDefault(call.event.client(), Map.of());
-    Set<Integer> tried =
-        last.values().stream()
-            .filter(it -> it.sentNanos >= call.nanos && nanos - it.sentNanos < BLOCKED_NANOS)
-            .map(it -> it.server)
-            .collect(Collectors.toSet());
+    List<Rpc> recent = lastRequests(call).stream().filter(it -> ageOf(it) < BLOCKED_NANOS).toList();
     String cause =
-        tried.contains(leader)
-            ? "S%d, the leader, %s"
-                .formatted(leader, describeReply(call, Objects.requireNonNull(last.get(leader))))
-            : tried.isEmpty()
-                ? describeCause(call)
-                : "it is not trying S%d, the leader".formatted(leader);
-    String tries =
-        call.triesByServer.entrySet().stream()
+        recent.stream()
+            .filter(it -> it.to() == leader)
+            .findFirst()
+            .map(it -> "S%d, the leader, %s".formatted(leader, describeReply(call, it)))
+            .orElseGet(() ->
+                recent.isEmpty()
+                    ? describeCause(call)
+                    : "it is not trying S%d, the leader".formatted(leader));
+    String tried =
+        triesOf(call).entrySet().stream()
+            .filter(it -> it.getValue().count > 0)
             .map(it ->
                 String.format(
                     Locale.ROOT,
@@ -222,45 +258,38 @@ final class WaitingCalls {
             .collect(Collectors.joining(", "));
     Holdup holdup =
         Holdup.inClerk(
-            Evidence.of(ViolationKind.CLIENT_STUCK, call.event.client(), cause)
-                .since(call.nanos)
+            Evidence.of(ViolationKind.CLIENT_STUCK, call.called.client(), cause)
+                .since(call.start.nanos())
                 .because(
-                    "it can reach S%d, and has waited %s", leader, seconds(nanos - call.nanos)));
-    return tries.isEmpty()
+                    "it can reach S%d, and has waited %s",
+                    leader, seconds(nanos - call.start.nanos())));
+    return tried.isEmpty()
         ? holdup
         : holdup.plus(
             "for %s, it has tried %s"
-                .formatted(OneLine.of(call.event.text(), MAX_CALL_TEXT_LENGTH), tries));
+                .formatted(OneLine.of(call.called.text(), MAX_CALL_TEXT_LENGTH), tried));
   }
 
   private String describeCause(Call call) {
-    Optional<Integer> calledServer = call.event.target();
+    Optional<Integer> calledServer = call.called.target();
     if (calledServer.isPresent()) {
       int server = calledServer.get();
       return "S%d %s"
           .formatted(
-              server,
-              servers.isLeader(server, nanos)
-                  ? "is currently leader"
-                  : "is not known to be leader");
+              server, isLeader(server) ? "is currently leader" : "is not known to be leader");
     }
-    List<ClientExchange> sentDuringCall =
-        lastRequests.getOrDefault(call.event.client(), Map.of()).values().stream()
-            .filter(request -> request.sentNanos >= call.nanos)
-            .toList();
-    for (ClientExchange request : sentDuringCall) {
-      if (!request.isAnswered()
+    List<Rpc> sentDuringCall = lastRequests(call);
+    for (Rpc request : sentDuringCall) {
+      if (request.answered().isEmpty()
           && request.loss().isEmpty()
-          && nanos - request.sentNanos > BLOCKED_NANOS) {
+          && ageOf(request) > BLOCKED_NANOS) {
         return "%s has not replied to the client's %s request, sent at %s"
             .formatted(
-                nameWithRole(request.server), request.sent.method(), seconds(request.sentNanos));
+                nameWithRole(request.to()), request.sent.method(), seconds(request.start.nanos()));
       }
     }
-    List<ClientExchange> recent =
-        sentDuringCall.stream()
-            .filter(request -> nanos - request.sentNanos < SILENCE_NANOS)
-            .toList();
+    List<Rpc> recent =
+        sentDuringCall.stream().filter(request -> ageOf(request) < SILENCE_NANOS).toList();
     if (sentDuringCall.isEmpty()) {
       return "it has not sent a request" + whoCouldReply(call);
     }
@@ -269,64 +298,68 @@ final class WaitingCalls {
           .formatted(sinceLastClause(sentDuringCall), whoCouldReply(call));
     }
     // In Lab 5, group 0 stores the configuration, and the other groups serve the shards.
-    boolean usesOnlyConfigStore = recent.stream().allMatch(request -> request.group() == 0);
-    if (usesOnlyConfigStore && servers.hasSeveralGroups()) {
-      List<ClientExchange> groupRequests =
-          sentDuringCall.stream().filter(request -> request.group() != 0).toList();
+    boolean usesOnlyConfigStore = recent.stream().allMatch(request -> groupOf(request) == 0);
+    if (usesOnlyConfigStore && hasSeveralGroups()) {
+      List<Rpc> groupRequests =
+          sentDuringCall.stream().filter(request -> groupOf(request) != 0).toList();
       return "it keeps reading the configuration but has contacted no group%s%s"
           .formatted(sinceLastClause(groupRequests), whoCouldReply(call));
     }
-    return call.event.request() instanceof Request.Configure change
+    return call.called.request() instanceof Request.Configure change
             && change.isInitial()
             && !usesOnlyConfigStore
         ? "it contacts a group, although it only needs to store the configuration"
         : describeReplies(call, recent);
   }
 
-  private static String sinceLastClause(List<ClientExchange> requests) {
+  private static String sinceLastClause(List<Rpc> requests) {
     return requests.stream()
-        .map(request -> request.sentNanos)
+        .map(request -> request.start.nanos())
         .max(Long::compare)
         .map(last -> " since " + seconds(last))
         .orElse("");
   }
 
   private String nameWithRole(int server) {
-    return "S%d%s".formatted(server, servers.isLeader(server, nanos) ? ", the leader," : "");
+    return "S%d%s".formatted(server, isLeader(server) ? ", the leader," : "");
   }
 
   /** Returns a clause such as {@code , although S1 is leader}. */
   private String whoCouldReply(Call call) {
-    List<Integer> groups = servers.shardGroupsWithLeader(nanos);
+    List<Integer> groups =
+        leaders.keySet().stream().filter(it -> it > 0 && leaderOf(it).isPresent()).toList();
     if (!groups.isEmpty()) {
-      int owner = shards.groupOf(call.event.key());
+      int owner = shards.groupOf(call.called.key());
       int group = groups.contains(owner) ? owner : groups.getFirst();
       return ", although group %d has a leader".formatted(group);
     }
-    return servers
-        .leaderOf(0, nanos)
+    return leaderOf(0)
         .map(leader -> ", although S%d is leader".formatted(leader))
-        .or(() -> servers.firstRunning(0).map(", although S%d is running"::formatted))
+        .or(() ->
+            index.runningServers().stream()
+                .filter(it -> ServerId.groupOf(it) == 0)
+                .findFirst()
+                .map(", although S%d is running"::formatted))
         .orElse("");
   }
 
-  private String describeReplies(Call call, List<ClientExchange> recent) {
-    boolean contactsGroups = recent.stream().anyMatch(request -> request.group() > 0);
-    Map<Integer, List<ClientExchange>> byGroup =
+  private String describeReplies(Call call, List<Rpc> recent) {
+    boolean contactsGroups = recent.stream().anyMatch(request -> groupOf(request) > 0);
+    Map<Integer, List<Rpc>> byGroup =
         recent.stream()
-            .filter(request -> !contactsGroups || request.group() != 0) // skip the config store
+            .filter(request -> !contactsGroups || groupOf(request) != 0) // skip the config store
             .collect(
-                Collectors.groupingBy(ClientExchange::group, TreeMap::new, Collectors.toList()));
+                Collectors.groupingBy(WaitingCalls::groupOf, TreeMap::new, Collectors.toList()));
     return byGroup.values().stream()
         .map(it -> describeGroup(call, it))
         .collect(Collectors.joining("; "));
   }
 
-  private String describeGroup(Call call, List<ClientExchange> groupRequests) {
+  private String describeGroup(Call call, List<Rpc> groupRequests) {
     List<String> replies =
         groupRequests.stream().map(it -> describeReply(call, it)).distinct().toList();
     if (groupRequests.size() > 1 && replies.size() == 1) {
-      int number = groupRequests.getFirst().group();
+      int number = groupOf(groupRequests.getFirst());
       if (number > 0 && shards.hasRenamedServers()) {
         return "it calls server-%d-*, each of which %s%s"
             .formatted(
@@ -339,29 +372,54 @@ final class WaitingCalls {
     }
     return groupRequests.stream()
         .map(request ->
-            (request.server < 0 ? "a server it contacts" : "S" + request.server)
+            (request.to() < 0 ? "a server it contacts" : "S" + request.to())
                 + " "
                 + describeReply(call, request))
         .collect(Collectors.joining(", "));
   }
 
   /** A request that was only just sent says nothing, so the one before it stands in. */
-  private String describeReply(Call call, ClientExchange latest) {
-    Tries tries = call.triesByServer.get(latest.server);
-    boolean isFresh = !latest.isAnswered() && nanos - latest.sentNanos < BLOCKED_NANOS;
-    ClientExchange request =
-        isFresh && tries != null && latest.loss().isEmpty() ? tries.last : latest;
+  private String describeReply(Call call, Rpc latest) {
+    Rpc earlier = Objects.requireNonNull(triesOf(call).get(latest.to())).lastEnded;
+    boolean isFresh =
+        latest.answered().isEmpty() && latest.lost().isEmpty() && ageOf(latest) < BLOCKED_NANOS;
+    Rpc request = isFresh && earlier != null ? earlier : latest;
     Event.Loss loss = request.loss().orElse(null);
     if (loss == Event.Loss.UNREACHABLE || loss == Event.Loss.CUT) {
-      return servers.whyUnreachable(request.server);
+      return whyUnreachable(request.to());
     }
-    if (!request.isAnswered() || loss != null) {
+    if (request.answered().isEmpty() || loss != null) {
       return "has not replied to the latest request";
     }
-    MessageFields reply = MessageFields.of(request.reply().truncated());
-    String outcome = reply.text("err").orElseGet(() -> ShardStep.outcome(reply));
+    String outcome = request.replyField("err").or(() -> request.replyField("outcome")).orElse("");
     return outcome.isEmpty() || outcome.equals("OK")
         ? "replies, but the client keeps retrying"
         : "replies " + outcome + " to " + request.sent.method();
+  }
+
+  private String whyUnreachable(int server) {
+    if (server < 0) {
+      return "does not exist";
+    }
+    if (index.group(ServerId.groupOf(server)).end().isPresent()) {
+      return "has left permanently";
+    }
+    return index.server(server).isRunning() ? "is unreachable" : "is down";
+  }
+
+  /** The group's last sender of an AppendEntries, unless it is down or has fallen silent. */
+  private Optional<Integer> leaderOf(int group) {
+    return Optional.ofNullable(leaders.get(group))
+        .filter(it -> nanos - it.lastSentNanos < MAX_LEADER_SILENCE_NANOS)
+        .map(Leader::server)
+        .filter(it -> index.server(it).isRunning());
+  }
+
+  private boolean isLeader(int server) {
+    return leaderOf(ServerId.groupOf(server)).equals(Optional.of(server));
+  }
+
+  private boolean hasSeveralGroups() {
+    return index.groups().stream().anyMatch(it -> it.id > 0);
   }
 }

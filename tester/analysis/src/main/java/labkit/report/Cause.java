@@ -15,7 +15,11 @@ public sealed interface Cause {
 
   record Deadlock(Event.Warned warning) implements Cause {}
 
-  record Thrown(long nanos, Event.Threw event) implements Cause {
+  record Thrown(RecordedEvent entry, Event.Threw event) implements Cause {
+    public long nanos() {
+      return entry.nanos();
+    }
+
     public String label() {
       return "S%d threw %s".formatted(event.server(), event.exception());
     }
@@ -46,7 +50,7 @@ public sealed interface Cause {
     }
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof Event.Threw threw) {
-        return new Thrown(entry.nanos(), threw);
+        return new Thrown(entry, threw);
       }
     }
     return damage.orElse(new Unknown());

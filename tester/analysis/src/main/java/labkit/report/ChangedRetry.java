@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.OneLine;
-import labkit.timeline.ClientCall;
-import labkit.timeline.RecordedRpc;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.usercode.UserCode;
 
 /** Compares the requests that a clerk sent for one operation, which are normally all the same. */
@@ -20,17 +20,17 @@ final class ChangedRetry {
   private ChangedRetry() {}
 
   /** Empty if no retry differs from the first attempt. */
-  static Optional<String> describe(ClientCall call) {
+  static Optional<String> describe(Call call) {
     // An earlier request of another kind may only have opened a session.
-    List<RecordedRpc> attempts =
+    List<Rpc> attempts =
         call.rpcs().stream()
-            .filter(it -> it.sent().method().equals(call.rpcs().getLast().sent().method()))
+            .filter(it -> it.sent.method().equals(call.rpcs().getLast().sent.method()))
             .toList();
     try {
       return attempts.stream()
           .skip(1)
           .flatMap(retry ->
-              difference("", parse(attempts.getFirst().sent()), parse(retry.sent()))
+              difference("", parse(attempts.getFirst().sent), parse(retry.sent))
                   .map(it ->
                       "the attempts were not the same request: they differ in "
                           + it
@@ -42,8 +42,8 @@ final class ChangedRetry {
     }
   }
 
-  private static String origin(RecordedRpc rpc) {
-    return rpc.codePosition()
+  private static String origin(Rpc rpc) {
+    return Optional.ofNullable(rpc.start.position())
         .map(it -> UserCode.solutionFrames(it.frames().toArray(StackTraceElement[]::new)))
         .filter(frames -> !frames.isEmpty())
         .map(frames -> ", and were sent in " + UserCode.describeCalls(frames, 2))

@@ -1,22 +1,17 @@
 package labkit.report;
 
-import static labkit.events.ContractEvent.NONE;
-
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.events.ContractEvent;
-import labkit.events.ContractEvent.StartReturned;
-import labkit.events.ContractEvent.SubmitCalled;
-import labkit.events.ContractEvent.SubmitRefused;
-import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
+import labkit.index.Lifetime;
+import labkit.index.Lifetime.Submit;
 import labkit.timeline.Timeline;
 
 /** Picks the calls between a solution's layers that are evidence for a failure. */
@@ -24,80 +19,66 @@ final class ContractCalls {
 
   private ContractCalls() {}
 
-  /** The server's calls since its last start, up to the last event that matches. */
-  static List<RecordedEvent> upTo(Predicate<RecordedEvent> isLast, int server, Timeline timeline) {
-    return timeline.entries().reversed().stream()
-        .dropWhile(isLast.negate())
-        .takeWhile(it -> !it.event().equals(new Event.Started(server)))
+  /** The server's calls from its last start up to an event. */
+  static List<RecordedEvent> upTo(RecordedEvent last, int server, Timeline timeline) {
+    int first = timeline.index.serverAt(server, last).start().map(timeline::indexOf).orElse(0);
+    return timeline.entries().subList(0, timeline.indexOf(last) + 1).stream()
+        .skip(first)
         .filter(it -> it.event() instanceof ContractEvent call && call.server() == server)
-        .toList()
-        .reversed();
+        .toList();
   }
 
   /** The steps of one submit() that hung or was rejected, if the violation is about that. */
-  static List<RecordedEvent> ofBlamedSubmit(ViolationKind kind, List<RecordedEvent> calls) {
-    SequencedSet<Integer> pending = new LinkedHashSet<>();
-    Map<Integer, Integer> indexes = new HashMap<>(); // by call
-    int rejected = NONE;
-    for (RecordedEvent entry : calls) {
-      switch (entry.event()) {
-        case SubmitCalled it -> pending.add(it.call());
-        case StartReturned it when it.index() > 0 -> indexes.put(it.call(), it.index());
-        case ContractEvent.SubmitDone it -> pending.remove(it.call());
-        case SubmitRefused it -> {
-          pending.remove(it.call());
-          rejected = it.call();
-        }
-        default -> {}
-      }
-    }
-    int call =
+  static List<RecordedEvent> ofBlamedSubmit(
+      ViolationKind kind, List<RecordedEvent> calls, Lifetime server) {
+    long last = calls.isEmpty() ? -1 : calls.getLast().number();
+    Stream<Submit> made = server.submits().stream().filter(it -> it.called().number() <= last);
+    Optional<Submit> blamed =
         switch (kind) {
-          case SUBMIT_REFUSED_EXECUTED, LEADER_DENIES_LEADING -> rejected;
-          default -> kind.isMissingReply() && !pending.isEmpty() ? pending.getFirst() : NONE;
+          case SUBMIT_REFUSED_EXECUTED, LEADER_DENIES_LEADING ->
+              made.filter(it -> it.isRefused() && it.endNumber() <= last)
+                  .max(Comparator.comparingLong(Submit::endNumber));
+          default -> made.filter(it -> kind.isMissingReply() && it.endNumber() > last).findFirst();
         };
     return calls.stream()
-        .filter(entry ->
-            switch (entry.event()) {
-              case ContractEvent.OfSubmit it -> call != NONE && it.call() == call;
-              case ContractEvent.Executed it ->
-                  call != NONE && it.index() == indexes.getOrDefault(call, 0);
-              default -> false;
-            })
+        .filter(it -> blamed.filter(submit -> isStepOf(submit, it)).isPresent())
         .toList();
+  }
+
+  private static boolean isStepOf(Submit submit, RecordedEvent entry) {
+    return entry.event() instanceof ContractEvent.Executed executed
+        ? executed.index() > 0 && executed.index() == submit.index()
+        : submit.steps().stream().anyMatch(it -> it.number() == entry.number());
   }
 
   /** The first submit() that gave up although its server kept leading. That can be legitimate. */
   static Optional<String> abandonedSubmitNote(Timeline timeline) {
-    Map<List<Integer>, StartReturned> starts = new HashMap<>(); // by server and call
-    record Refusal(long eventNumber, String note) {}
-    Map<Integer, Refusal> refusalsByTerm = new HashMap<>();
-    Map<List<Integer>, Long> callEventNumbers = new HashMap<>();
-    for (RecordedEvent entry : timeline.untilFailure()) {
-      if (entry.event() instanceof SubmitCalled it) {
-        callEventNumbers.put(List.of(it.server(), it.call()), entry.number());
-      } else if (entry.event() instanceof StartReturned it) {
-        starts.put(List.of(it.server(), it.call()), it);
-        // Only the start() of a later call proves that the server had not stepped down.
-        Refusal refusal = it.index() > 0 ? refusalsByTerm.get(it.term()) : null;
-        if (refusal != null
-            && refusal.eventNumber
-                < callEventNumbers.getOrDefault(List.of(it.server(), it.call()), -1L)) {
-          return Optional.of(refusal.note);
-        }
-      } else if (entry.event() instanceof SubmitRefused it) {
-        StartReturned start = starts.get(List.of(it.server(), it.call()));
-        if (start == null || start.index() < 0) {
-          continue;
-        }
-        String note =
+    long end = timeline.failure().map(RecordedEvent::number).orElse(Long.MAX_VALUE);
+    List<Submit> started =
+        timeline.servers().stream()
+            .flatMap(server -> timeline.index.lifetimesOf(server).stream())
+            .flatMap(it -> it.submits().stream())
+            .filter(it -> it.index() > 0 && it.called().number() < end)
+            .toList();
+    // Only the start() of a later call proves that the server had not stepped down.
+    Map<Integer, Long> lastCallByTerm =
+        started.stream()
+            .collect(
+                Collectors.toMap(ContractCalls::termOf, it -> it.called().number(), Math::max));
+    return started.stream()
+        .filter(
+            it -> it.isRefused() && it.endNumber() < lastCallByTerm.getOrDefault(termOf(it), 0L))
+        .min(Comparator.comparingLong(Submit::endNumber))
+        .map(it ->
             "note: at %s, submit() on S%d returned WrongLeader for entry %d while still leading term %d; a retry can execute it twice"
                 .formatted(
-                    LogLine.seconds(entry.nanos()), it.server(), start.index(), start.term());
+                    LogLine.seconds(it.steps().getLast().nanos()),
+                    it.start().orElseThrow().server(),
+                    it.index(),
+                    termOf(it)));
+  }
 
-        refusalsByTerm.putIfAbsent(start.term(), new Refusal(entry.number(), note));
-      }
-    }
-    return Optional.empty();
+  private static int termOf(Submit started) {
+    return started.start().orElseThrow().term();
   }
 }

@@ -19,11 +19,10 @@ import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.events.Subject;
 import labkit.events.Violation;
+import labkit.index.Rpc;
 import labkit.messages.RaftMessage;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.ServerState;
-import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /**
@@ -57,7 +56,7 @@ public final class EntryHistory {
   private record Step(Kind kind, int server, int term) {}
 
   private final Timeline timeline;
-  private final EventFormatter formatter;
+
   private final int index;
   private final List<Integer> servers;
   private final SequencedMap<Step, String> steps = new LinkedHashMap<>();
@@ -75,19 +74,19 @@ public final class EntryHistory {
     this.timeline = timeline;
     this.index = index;
     this.servers = servers;
-    formatter = new EventFormatter(timeline);
+
     int group = ServerId.groupOf(servers.getFirst());
-    ServerStates states = new ServerStates(timeline);
+
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.nanos() > untilNanos) {
         break;
       }
-      states.update(entry);
+
       entry
           .event()
           .laneServer()
           .filter(server -> ServerId.groupOf(server) == group)
-          .ifPresent(server -> onEvent(entry, server, states));
+          .ifPresent(server -> onEvent(entry, server));
     }
   }
 
@@ -150,8 +149,8 @@ public final class EntryHistory {
     return step.term == 0 || step.kind == Kind.APPLIED || isHeld ? step.kind : Kind.OTHER_ENTRY;
   }
 
-  private void onEvent(RecordedEvent entry, int server, ServerStates states) {
-    Optional<RecordedRpc> rpc = timeline.rpcs().of(entry.event());
+  private void onEvent(RecordedEvent entry, int server) {
+    Optional<Rpc> rpc = timeline.rpcOf(entry.event());
     switch (entry.event()) {
       case Event.Accepted(int _, int at, int term) when at == index ->
           onCreated(entry, server, term);
@@ -163,10 +162,10 @@ public final class EntryHistory {
       case Event.Applied applied when applied.index() == index -> {
         appliedBy.add(server);
         Step step = new Step(Kind.APPLIED, server, heldTerms.getOrDefault(server, 0));
-        addLatest(step, entry, formatter.describe(applied, Optional.empty()));
+        addLatest(step, entry, new EventFormatter(timeline).describe(applied));
       }
       case Event.Saved saved when saved.hasNewSnapshot() ->
-          onSnapshotSaved(entry, server, states.stateOf(server));
+          onSnapshotSaved(entry, server, timeline.states().after(entry).orElseThrow());
       case Event.Started _ when heldTerms.containsKey(server) || isCompacted(server) ->
           addLatest(new Step(Kind.RESTARTED, server, 0), entry, "restarted");
       default -> {}
@@ -196,14 +195,14 @@ public final class EntryHistory {
     }
   }
 
-  private void onReplyArrived(RecordedRpc rpc) {
+  private void onReplyArrived(Rpc rpc) {
     RaftMessage request = rpc.request();
     if (request.isFromLeader() && rpc.isAccepted() && request.lastCoveredIndex() >= index) {
-      acknowledgments.computeIfAbsent(request.term, _ -> new TreeSet<>()).add(rpc.sent().to());
+      acknowledgments.computeIfAbsent(request.term, _ -> new TreeSet<>()).add(rpc.to());
     }
   }
 
-  private void onDelivered(RecordedEvent entry, int server, RecordedRpc rpc) {
+  private void onDelivered(RecordedEvent entry, int server, Rpc rpc) {
     RaftMessage request = rpc.request();
     if (!(request.isAppend() || request.isSnapshot()) || request.lastCoveredIndex() < 0) {
       return;
@@ -252,10 +251,10 @@ public final class EntryHistory {
     return request.isAppend() && request.prevLogIndex < index && request.termAt(index) > 0;
   }
 
-  private static String describe(RecordedRpc rpc) {
+  private static String describe(Rpc rpc) {
     String verb = rpc.isAccepted() ? "accepted" : rpc.isRejected() ? "rejected" : "received";
     return "%s %s <- %s #%d"
-        .formatted(verb, rpc.request().describeFully(), rpc.sent().from(), rpc.number());
+        .formatted(verb, rpc.request().describeFully(), rpc.from(), rpc.number());
   }
 
   private void addShorter(Kind kind, RecordedEvent entry, int server, String request) {

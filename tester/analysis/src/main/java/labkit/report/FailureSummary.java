@@ -3,9 +3,7 @@ package labkit.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -15,11 +13,10 @@ import labkit.events.Report.Role;
 import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.timeline.ClientCall;
+import labkit.index.Call;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerState;
-import labkit.timeline.ServerStates;
 import labkit.timeline.ServerTable;
 import labkit.timeline.Timeline;
 import labkit.timeline.UnrecognizedMessages;
@@ -85,7 +82,7 @@ public final class FailureSummary {
   }
 
   /** The Put that a clerk called unexecuted although it took effect, if that is the cause. */
-  private Optional<ClientCall> blamedPut() {
+  private Optional<Call> blamedPut() {
     return timeline
         .topViolation()
         .filter(it -> it.kind() == ViolationKind.EXECUTED_PUT_RETURNED_ERROR)
@@ -97,7 +94,7 @@ public final class FailureSummary {
     String note = "note: the snapshot index %d is inferred; Raft may have been given another one";
     return violation.servers().stream()
         .filter(timeline.servers()::contains)
-        .map(ServerStates.at(timeline, violation.nanos())::stateOf)
+        .map(server -> timeline.states().at(server, violation.nanos()))
         .filter(it -> !it.isSnapshotObserved())
         .map(ServerState::snapshotIndex)
         .filter(it -> it > 0 && violation.subjects().indexes().contains(it))
@@ -122,7 +119,10 @@ public final class FailureSummary {
   private List<String> callsBetweenLayers() {
     return switch (cause) {
       case Cause.Violated it when it.violation().kind().isAboveRaft() -> contractCalls(it);
-      case Cause.Thrown it when !it.event().isInRaft() -> callsBefore(it.event());
+      case Cause.Thrown it when !it.event().isInRaft() ->
+          callSection(
+              LAST_CALLS + it.event().server(),
+              ContractCalls.upTo(it.entry(), it.event().server(), timeline));
       default -> List.of();
     };
   }
@@ -134,20 +134,15 @@ public final class FailureSummary {
       return List.of();
     }
     int server = violation.servers().getFirst();
-    long last = violated.event().map(RecordedEvent::number).orElse(Long.MAX_VALUE);
-    Predicate<RecordedEvent> isLast = it -> it.number() <= last && it.nanos() <= violation.nanos();
-    List<RecordedEvent> calls = ContractCalls.upTo(isLast, server, timeline);
-    List<RecordedEvent> submit = ContractCalls.ofBlamedSubmit(violation.kind(), calls);
+    int lastIndex = timeline.indexAt(violation.nanos());
+    RecordedEvent last = violated.event().orElse(timeline.entries().get(Math.max(0, lastIndex)));
+    List<RecordedEvent> calls = ContractCalls.upTo(last, server, timeline);
+    List<RecordedEvent> submit =
+        ContractCalls.ofBlamedSubmit(
+            violation.kind(), calls, timeline.index.serverAt(server, last));
     return submit.isEmpty()
         ? callSection(LAST_CALLS + server, calls)
         : callSection("one submit() call on S" + server, submit);
-  }
-
-  private List<String> callsBefore(Event.Threw threw) {
-    int server = threw.server();
-    List<RecordedEvent> calls =
-        ContractCalls.upTo(it -> it.event().equals(threw), server, timeline);
-    return callSection(LAST_CALLS + server, calls);
   }
 
   private List<String> callSection(String heading, List<RecordedEvent> calls) {

@@ -13,13 +13,12 @@ import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
-import labkit.messages.MessageFields;
-import labkit.messages.ShardStep;
-import labkit.timeline.ClientCall;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.ServerState;
+import labkit.timeline.ShardOwners;
 import labkit.timeline.Timeline;
 import shardkv.ShardConfig;
 
@@ -67,10 +66,10 @@ final class LastEvents {
   }
 
   private final Timeline timeline;
-  private final TextLog log;
+  private final EventFormatter formatter;
 
   /** The non-linearizable operations, or else the pending ones and perhaps the last to return. */
-  private final Set<Integer> operations = new HashSet<>();
+  private final Set<Call> calls = new HashSet<>();
 
   /** The shards whose migrations are shown: the violation's shard, or the operations' shards. */
   private final Set<Integer> shards = new HashSet<>();
@@ -81,7 +80,7 @@ final class LastEvents {
   private LastEvents(Timeline timeline, long endNanos) {
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
-    log = new TextLog(new EventFormatter(timeline));
+    formatter = new EventFormatter(timeline);
     chooseOperations(endNanos);
     chooseShards();
   }
@@ -91,7 +90,7 @@ final class LastEvents {
     long endNanos = timeline.failure().map(RecordedEvent::nanos).orElse(timeline.endNanos());
     LastEvents events = new LastEvents(timeline, endNanos);
     List<Line> lines =
-        timeline.untilFailure().stream().flatMap(it -> events.advanceTo(it).stream()).toList();
+        timeline.untilFailure().stream().flatMap(it -> events.lineOf(it).stream()).toList();
     return newest(collapseSeries(lines), maxLines);
   }
 
@@ -101,13 +100,16 @@ final class LastEvents {
     List<Integer> servers = violation.kind().isAboveRaft() ? List.of() : violation.servers();
     List<Line> lines = new ArrayList<>();
     for (RecordedEvent entry : timeline.untilFailure()) {
-      Optional<Line> line = events.advanceTo(entry);
+
       boolean isInvolved =
           servers.isEmpty() || entry.event().laneServer().map(servers::contains).orElse(true);
       if (entry.number() == violation.eventNumber()) {
         events.line(Kind.FAILURE, "failures", entry).ifPresent(lines::add);
       } else if (isInvolved && entry.nanos() <= violation.nanos()) {
-        line.or(() -> events.voteLine(entry).filter(_ -> !servers.isEmpty())).ifPresent(lines::add);
+        events
+            .lineOf(entry)
+            .or(() -> events.voteLine(entry).filter(_ -> !servers.isEmpty()))
+            .ifPresent(lines::add);
       }
     }
     return newest(collapseSeries(lines), maxLines);
@@ -115,15 +117,14 @@ final class LastEvents {
 
   private Optional<Line> voteLine(RecordedEvent entry) {
     return timeline
-        .rpcs()
-        .of(entry.event())
+        .rpcOf(entry.event())
         .filter(it -> it.request().isRequestVote() && it.isAccepted())
         .filter(_ -> entry.event() instanceof Event.Answered)
         .flatMap(_ -> line(Kind.VOTE, "votes", entry));
   }
 
   private void chooseOperations(long end) {
-    List<ClientCall> calls = new ArrayList<>(timeline.nonLinearizableCalls());
+    calls.addAll(timeline.nonLinearizableCalls());
     if (calls.isEmpty()) {
       timeline.calls().stream().filter(call -> call.isPendingAt(end)).forEach(calls::add);
       // The failed check may have been about the last operation that returned.
@@ -133,16 +134,15 @@ final class LastEvents {
           .filter(call -> calls.isEmpty() || end - call.endNanos() < JUST_NOW_NANOS)
           .ifPresent(calls::add);
     }
-    calls.forEach(call -> operations.add(call.called.operation()));
   }
 
   private void chooseShards() {
     int violationShard = timeline.topViolation().map(Violation::shard).orElse(Violation.NO_SHARD);
     Set<Integer> keyShards =
-        timeline.calls().stream()
-            .map(call -> call.called)
-            .filter(called -> operations.contains(called.operation()) && !called.key().isEmpty())
-            .map(called -> ShardConfig.shardOf(called.key()))
+        calls.stream()
+            .map(it -> it.called.key())
+            .filter(key -> !key.isEmpty())
+            .map(ShardConfig::shardOf)
             .collect(Collectors.toSet());
     if (violationShard != Violation.NO_SHARD) {
       shards.add(violationShard);
@@ -151,36 +151,35 @@ final class LastEvents {
     }
   }
 
-  /** Updates the servers' states with the next event, and returns its line if it is relevant. */
-  private Optional<Line> advanceTo(RecordedEvent entry) {
-    Optional<String> election =
-        log.advanceAndDescribeChange(entry, ServerState::describeElectionSince);
-    Optional<Line> line =
-        entry.event() instanceof Event.Answered answered
-            ? migrationLine(entry, answered)
-            : standardLine(entry);
-    return line.or(() -> election.map(change -> line(Kind.ELECTION, "elections", entry, change)));
+  /** The event's line, if it is relevant. */
+  private Optional<Line> lineOf(RecordedEvent entry) {
+    return standardLine(entry)
+        .or(() ->
+            timeline
+                .states()
+                .describeChange(entry, ServerState::describeElectionSince)
+                .map(change -> line(Kind.ELECTION, "elections", entry, change)));
   }
 
   /** The line, if any, for a reply that confirms a step in the migration of one of the shards. */
-  private Optional<Line> migrationLine(RecordedEvent entry, Event.Answered answered) {
-    Optional<Event.Sent> sent = timeline.rpcs().of(answered).map(RecordedRpc::sent);
-    if (shards.isEmpty()
-        || sent.isEmpty()
-        || !ShardStep.isConfirmed(MessageFields.of(answered.reply()))) {
-      return Optional.empty();
-    }
-    return ShardStep.of(sent.get())
+  private Optional<Line> migrationLine(RecordedEvent entry, Rpc rpc) {
+    return ShardOwners.confirmedStep(rpc)
         .filter(step -> shards.contains(step.shard()))
         .map(step ->
             "%ss shard %d for configuration %d, at the request of %s"
-                .formatted(step.kind().label(), step.shard(), step.configNum(), sent.get().from()))
+                .formatted(step.kind().label(), step.shard(), step.configNum(), rpc.from()))
         .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
   }
 
-  /** The line, if any, for an event other than a reply. Warnings are printed elsewhere. */
+  private boolean isShown(int operation) {
+    return timeline.index.call(operation).filter(calls::contains).isPresent();
+  }
+
+  /** Warnings get no line, because they are printed elsewhere. */
   private Optional<Line> standardLine(RecordedEvent entry) {
     return switch (entry.event()) {
+      case Event.Answered it when !shards.isEmpty() ->
+          timeline.rpcOf(it).flatMap(rpc -> migrationLine(entry, rpc));
       case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
       case Event.Started _ -> line(Kind.LIFECYCLE, "starts", entry);
       case Event.Crashed _ ->
@@ -191,11 +190,11 @@ final class LastEvents {
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
       }
       case Event.NetworkModeChanged _ -> line(Kind.NETWORK, "network changes", entry);
-      case Event.Called called when operations.contains(called.operation()) ->
+      case Event.Called called when isShown(called.operation()) ->
           line(Kind.OPERATION, "calls", entry);
-      case Event.Returned returned when operations.contains(returned.operation()) ->
+      case Event.Returned returned when isShown(returned.operation()) ->
           line(Kind.OPERATION, "returns", entry);
-      case Event.Abandoned(int operation) when operations.contains(operation) ->
+      case Event.Abandoned(int operation) when isShown(operation) ->
           line(Kind.OPERATION, "returns", entry);
       case Event.Applied _ when conflict.filter(some -> some.involves(entry)).isPresent() ->
           line(Kind.APPLY, "applied commands", entry);
@@ -213,13 +212,13 @@ final class LastEvents {
   private Optional<Line> line(Kind kind, String label, RecordedEvent entry) {
     boolean isPending =
         entry.event() instanceof Event.Called called
-            && timeline.operation(called.operation()).flatMap(ClientCall::end).isEmpty();
-    String what = log.describe(entry) + (isPending ? " (has not returned)" : "");
+            && timeline.index.call(called.operation()).flatMap(Call::end).isEmpty();
+    String what = formatter.describe(entry) + (isPending ? " (has not returned)" : "");
     return Optional.of(line(kind, label, entry, what));
   }
 
   private Line line(Kind kind, String label, RecordedEvent entry, String what) {
-    return new Line(kind, label, OneLine.of(log.line(entry, what), COLUMNS));
+    return new Line(kind, label, OneLine.of(new TextLog(formatter).line(entry, what), COLUMNS));
   }
 
   private static List<Line> collapseSeries(List<Line> lines) {

@@ -17,10 +17,9 @@ import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
 import labkit.messages.MessageFields;
 import labkit.script.Action;
-import labkit.timeline.RecordedRpc;
-import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /** Follows Lab 6's configuration through the test's calls to read and change it. */
@@ -51,17 +50,13 @@ final class Memberships {
         members.setVoters(server -> server < count);
       }
     }
-    ServerStates states = new ServerStates(timeline);
+
     for (RecordedEvent entry : timeline.untilFailure()) {
-      states.update(entry);
+
       if (entry.event() instanceof Event.Delivered it) {
-        boolean isLeader = states.stateOf(it.server()).isLeader();
+        boolean isLeader = timeline.states().after(entry).orElseThrow().isLeader();
         // A deposed leader may have appended the change that it turns down, but a follower has not.
-        timeline
-            .rpcs()
-            .of(it)
-            .filter(rpc -> isLeader || !rpc.isRejected())
-            .ifPresent(members::update);
+        timeline.rpcOf(it).filter(rpc -> isLeader || !rpc.isRejected()).ifPresent(members::update);
       }
     }
     String groups =
@@ -81,12 +76,12 @@ final class Memberships {
     return servers.isEmpty() ? "" : label + servers + "; ";
   }
 
-  private void update(RecordedRpc rpc) {
-    switch (rpc.sent().method()) {
+  private void update(Rpc rpc) {
+    switch (rpc.sent.method()) {
       case "Store.addLearner" -> change(rpc, it -> it == Status.REMOVED ? Status.LEARNER : it);
       case "Store.promote" -> change(rpc, _ -> Status.VOTER);
       case "Store.remove" -> change(rpc, _ -> Status.REMOVED);
-      case "Store.membership" -> rpc.replyPayload().ifPresent(this::setInitialVoters);
+      case "Store.membership" -> rpc.replyJson().ifPresent(this::setInitialVoters);
       default -> {}
     }
   }
@@ -105,14 +100,12 @@ final class Memberships {
     statuses.replaceAll((id, _) -> EnumSet.of(isVoter.test(id) ? Status.VOTER : Status.REMOVED));
   }
 
-  private void change(RecordedRpc rpc, UnaryOperator<Status> effect) {
+  private void change(Rpc rpc, UnaryOperator<Status> effect) {
     hasSeenCall = true;
-    String outcome =
-        rpc.replyPayload().flatMap(it -> MessageFields.of(it).text("outcome")).orElse("");
+    String outcome = rpc.replyField("outcome").orElse("");
     Set<Status> possible =
         statuses.computeIfAbsent(
-            MessageFields.of(rpc.sent().request()).number("server"),
-            _ -> EnumSet.of(Status.REMOVED));
+            MessageFields.of(rpc.sent.request()).number("server"), _ -> EnumSet.of(Status.REMOVED));
     List<Status> changed = possible.stream().map(effect).toList();
     if (outcome.equals("OK")) {
       possible.clear();

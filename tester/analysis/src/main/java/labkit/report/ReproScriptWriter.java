@@ -3,7 +3,6 @@ package labkit.report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +13,11 @@ import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.ServerId;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.script.ScriptCommand;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerState;
-import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /**
@@ -32,15 +32,20 @@ public final class ReproScriptWriter {
 
   private static final long BACK_TO_BACK_NANOS = 1_000_000;
 
+  /** If more messages were lost, none of them matters, and an unreliable network will do. */
+  private static final int MAX_LOSSES = 20;
+
   private final Timeline timeline;
-  private final ServerStates states;
+
   private final ScriptNames names;
   private final ScriptClients clients;
-  private final LostMessages lostMessages;
+
   private final ScriptLines lines = new ScriptLines();
-  private final Set<Integer> started = new HashSet<>();
 
   private final Map<Integer, Long> lastReturnNanos = new HashMap<>(); // by client
+
+  /** The RPCs whose requests or replies the script drops. */
+  private final List<Rpc> lost;
 
   /** By group, the current partition line, or an empty string if there is no partition. */
   private final Map<Integer, String> partitionLines = new HashMap<>();
@@ -49,10 +54,15 @@ public final class ReproScriptWriter {
 
   private ReproScriptWriter(Timeline timeline) {
     this.timeline = timeline;
-    states = new ServerStates(timeline);
+
     names = new ScriptNames(timeline);
     clients = new ScriptClients(timeline, names);
-    lostMessages = new LostMessages(timeline, names);
+    Set<Event.Loss> drops = Set.of(Event.Loss.REQUEST_LOST, Event.Loss.REPLY_LOST);
+    List<Rpc> all =
+        timeline.rpcs().stream()
+            .filter(it -> it.loss().filter(drops::contains).isPresent())
+            .toList();
+    lost = all.size() > MAX_LOSSES ? List.of() : all;
   }
 
   /** Returns the script to write to {@code file}, or empty if no script can express the run. */
@@ -82,9 +92,7 @@ public final class ReproScriptWriter {
   private List<String> translateRun() {
     List<RecordedEvent> entries = timeline.untilFailure();
     for (RecordedEvent entry : entries) {
-      Optional<ServerState> before = entry.event().laneServer().map(states::stateOf);
-      states.update(entry);
-      before.ifPresent(previous -> addElectionIfWon(entry, previous));
+      entry.event().laneServer().ifPresent(server -> addElectionIfWon(entry, server));
       translate(entry);
     }
     List<String> script = new ArrayList<>();
@@ -110,25 +118,19 @@ public final class ReproScriptWriter {
         && timeline.events(Event.SnapshotTaken.class).findAny().isEmpty();
   }
 
-  private void addElectionIfWon(RecordedEvent entry, ServerState before) {
-    int server = entry.event().laneServer().orElseThrow(); // the server that the event is about
-    ServerState now = states.stateOf(server);
-    if (now.isLeader() && !now.hasSameRoleAndTerm(before)) {
+  private void addElectionIfWon(RecordedEvent entry, int server) {
+    ServerState now = timeline.states().after(entry).orElseThrow();
+    if (now.isLeader() && !now.hasSameRoleAndTerm(timeline.states().before(entry).orElseThrow())) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));
     }
   }
 
   private void translate(RecordedEvent entry) {
     switch (entry.event()) {
-      case Event.Started(int server) -> {
-        if (!started.add(server)) {
+      case Event.Started(int server) when timeline.index.serverAt(server, entry).isRestart() ->
           addServerAction(entry, server, "restart");
-        }
-      }
       case Event.Crashed(int server) when !isGroupRemoval(entry, ServerId.groupOf(server)) ->
           addServerAction(entry, server, "crash");
-      case Event.GroupAdded(int group, int _) ->
-          started.removeIf(server -> ServerId.groupOf(server) == group);
       case Event.PartitionChanged partition -> addPartition(entry, partition);
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn)
           when mode == Event.NetworkMode.UNRELIABLE ->
@@ -138,11 +140,17 @@ public final class ReproScriptWriter {
       case Event.SnapshotTaken(int server, int _, int _) ->
           addServerAction(entry, server, "try snapshot");
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          lostMessages.dropLineFor(sent).ifPresent(line -> lines.add(entry.nanos(), line));
-      case Event.Called called -> addCall(entry, called);
+          timeline
+              .rpcOf(sent)
+              .filter(lost::contains)
+              .flatMap(
+                  rpc -> names.server(sent.from().number()).flatMap(from -> dropLine(rpc, from)))
+              .ifPresent(line -> lines.add(entry.nanos(), line));
+      case Event.Called called -> addCall(timeline.index.call(called.operation()).orElseThrow());
       case Event.Returned(int operation, Event.Answer _, String _, _) ->
           timeline
-              .operation(operation)
+              .index
+              .call(operation)
               .ifPresent(call -> lastReturnNanos.put(call.called.client(), entry.nanos()));
       case Event.ClientReachChanged change ->
           names
@@ -153,18 +161,29 @@ public final class ReproScriptWriter {
     }
   }
 
-  private void addCall(RecordedEvent entry, Event.Called called) {
-    Optional<String> client = names.assignClient(called.client(), entry.nanos());
-    if (client.isEmpty()) {
+  private void addCall(Call call) {
+    long startNanos = call.start.nanos();
+    String client = names.assignClient(call.called.client(), startNanos).orElse(null);
+    if (client == null) {
       return;
     }
-    List<String> callLines = new ArrayList<>(lostMessages.dropLinesFor(called, client.get()));
-    callLines.addAll(clients.linesForCall(client.get(), called));
     // A client's back-to-back operations need no wait between them.
     boolean isBackToBack =
-        entry.nanos() - lastReturnNanos.getOrDefault(called.client(), 0L) < BACK_TO_BACK_NANOS;
-    long nanos = isBackToBack ? lines.lastActionNanos(entry.nanos()) : entry.nanos();
-    callLines.forEach(line -> lines.add(nanos, line));
+        startNanos - lastReturnNanos.getOrDefault(call.called.client(), 0L) < BACK_TO_BACK_NANOS;
+    long nanos = isBackToBack ? lines.lastActionNanos(startNanos) : startNanos;
+    call.rpcs().stream()
+        .filter(lost::contains)
+        .flatMap(it -> dropLine(it, client).stream())
+        .forEach(line -> lines.add(nanos, line));
+    clients.linesForCall(client, call).forEach(line -> lines.add(nanos, line));
+  }
+
+  private Optional<String> dropLine(Rpc rpc, String from) {
+    String reply = rpc.loss().orElseThrow() == Event.Loss.REPLY_LOST ? "reply to " : "";
+    return names
+        .server(rpc.to())
+        .map(to ->
+            "try lose %s%s from %s to %s".formatted(reply, rpc.request().methodName(), from, to));
   }
 
   private void addServerAction(RecordedEvent entry, int server, String action) {
@@ -173,10 +192,12 @@ public final class ReproScriptWriter {
 
   /** Whether the crash is part of removing a group. In a script, such a group keeps running. */
   private boolean isGroupRemoval(RecordedEvent crash, int group) {
-    Event removal = new Event.GroupRemoved(group);
-    return group > 0
-        && timeline.entries().stream()
-            .anyMatch(entry -> entry.nanos() == crash.nanos() && entry.event().equals(removal));
+    return timeline
+        .index
+        .groupAt(group, crash)
+        .end()
+        .filter(it -> it.nanos() == crash.nanos())
+        .isPresent();
   }
 
   /** The event omits stopped servers. They go on the first side, being unreachable anyway. */

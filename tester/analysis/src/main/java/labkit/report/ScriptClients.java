@@ -13,7 +13,7 @@ import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.RecordValue;
 import labkit.events.Request;
-import labkit.timeline.ClientCall;
+import labkit.index.Call;
 import labkit.timeline.Timeline;
 
 /** Turns the clients' operations, given in call order, into lines of a playground script. */
@@ -22,14 +22,13 @@ final class ScriptClients {
   /** A longer script would be hard to read. */
   private static final int MAX_OPERATIONS = 300;
 
-  private final Timeline timeline;
   private final ScriptNames names;
   private final Set<String> includedKeys;
   private Set<String> lastConfigGroups = Set.of();
   private int valueCount; // makes each value unique: x1, x2, ...
 
   ScriptClients(Timeline timeline, ScriptNames names) {
-    this.timeline = timeline;
+
     this.names = names;
     includedKeys = chooseKeys(timeline);
   }
@@ -38,7 +37,7 @@ final class ScriptClients {
   private static Set<String> chooseKeys(Timeline timeline) {
     Map<String, Integer> callCountsByKey = new LinkedHashMap<>();
     timeline.nonLinearizableCalls().forEach(call -> callCountsByKey.put(call.called.key(), 0));
-    for (ClientCall call : timeline.calls()) {
+    for (Call call : timeline.calls()) {
       callCountsByKey.merge(call.called.key(), 1, Integer::sum);
     }
     Set<String> included = new HashSet<>();
@@ -65,10 +64,12 @@ final class ScriptClients {
   }
 
   /** The lines for a call, or none if a script cannot express it. */
-  List<String> linesForCall(String client, Event.Called called) {
-    return switch (called.request()) {
+  List<String> linesForCall(String client, Call call) {
+    return switch (call.called.request()) {
       case Request.Simple.INIT_CONTROLLER -> List.of("recover " + client);
-      case RecordValue _ -> submitLines(called.operation(), called.target().orElseThrow());
+      // Most refused submits went to a follower, and would only lengthen the script.
+      case RecordValue _ when !call.hasAnswer(Event.Answer.REFUSED) ->
+          List.of("try submit S%s x%d".formatted(call.called.target().orElseThrow(), ++valueCount));
       case Request.Configure change -> configChangeLines(client, change.groups());
       case Request.Lock(boolean isAcquire, String lock) ->
           List.of("%s %s %s".formatted(isAcquire ? "acquire" : "release", client, names.key(lock)));
@@ -80,13 +81,6 @@ final class ScriptClients {
                   : "get %s %s".formatted(client, names.key(it.key())));
       default -> List.of();
     };
-  }
-
-  private List<String> submitLines(int operation, int server) {
-    // Most refused submits went to a follower, and would only lengthen the script.
-    return timeline.operation(operation).orElseThrow().hasAnswer(Event.Answer.REFUSED)
-        ? List.of()
-        : List.of("try submit S%s x%d".formatted(server, ++valueCount));
   }
 
   /** Join and leave lines for the difference from the last requested configuration. */

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.ServerId;
+import labkit.index.Call;
 import labkit.script.Grammar;
-import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
 
 /** Maps a test's servers, groups, clients and keys to the few names a playground script allows. */
@@ -39,7 +39,7 @@ final class ScriptNames {
             .distinct()
             .limit(MAX_GROUPS)
             .toList();
-    for (ClientCall call : timeline.calls()) {
+    for (Call call : timeline.calls()) {
       lastActiveNanos.merge(call.called.client(), call.endNanos(), Math::max);
     }
   }

@@ -2,7 +2,6 @@ package labkit.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
@@ -29,20 +28,21 @@ public final class ScriptTranscript {
   public static List<String> of(RecordedRun run) {
     Timeline timeline = Timeline.of(run);
     EventFormatter formatter = new EventFormatter(timeline);
-    TextLog log = new TextLog(formatter);
+
     List<String> lines = new ArrayList<>();
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
-      Optional<String> roleChange =
-          log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
       if (event instanceof Event.ScriptLine(int _, String text, _)) {
         lines.add(text);
       } else if (lines.isEmpty()) {
         continue; // the script has not begun
       } else if (isIncluded(event) && !timeline.isPartitionEndedByCrash(entry)) {
-        lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
+        lines.add(INDENT + formatter.laneName(event) + " " + formatter.describe(entry));
       }
-      roleChange.ifPresent(it -> lines.add(INDENT + formatter.laneName(event) + " " + it));
+      timeline
+          .states()
+          .describeChange(entry, ServerState::describeChangeSince)
+          .ifPresent(it -> lines.add(INDENT + formatter.laneName(event) + " " + it));
     }
     if (!lines.isEmpty()) {
       lines.addAll(ServerTable.of(timeline));

@@ -5,7 +5,6 @@ import java.io.Writer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.FieldChange;
@@ -44,11 +43,11 @@ public final class TextLog {
   private static final int MAX_HEADER_LENGTH = 500;
 
   private final EventFormatter formatter;
-  private final ServerStates servers;
+  private final ServerStates states;
 
   TextLog(EventFormatter formatter) {
     this.formatter = formatter;
-    servers = new ServerStates(formatter.timeline());
+    states = formatter.timeline().states();
   }
 
   public static void write(
@@ -60,16 +59,14 @@ public final class TextLog {
     Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());
     for (RecordedEvent entry : timeline.entries()) {
       while (!changes.isEmpty() && changes.getFirst().afterEvent() < entry.number()) {
-        out.write(log.line(fields, changes.removeFirst()));
+        out.write(log.line(fields, changes.removeFirst(), timeline.indexOf(entry) - 1));
       }
-      boolean isRedundant = log.isRedundant(entry.event());
-      Optional<String> change =
-          log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
-      if (!isRedundant) {
+      if (!log.isRedundant(entry)) {
         String position =
             entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
-        out.write(log.line(entry, log.describe(entry)) + position + "\n");
+        out.write(log.line(entry, log.formatter.describe(entry)) + position + "\n");
       }
+      Optional<String> change = log.states.describeChange(entry, ServerState::describeChangeSince);
       if (change.isPresent()) {
         out.write(log.line(entry, change.get()) + "\n");
       }
@@ -80,49 +77,33 @@ public final class TextLog {
       }
     }
     for (FieldChange change : changes) {
-      out.write(log.line(fields, change));
+      out.write(log.line(fields, change, timeline.entries().size() - 1));
     }
   }
 
   /** Whether this is a getState() result with nothing new. A run has thousands of these. */
-  private boolean isRedundant(Event event) {
-    return event instanceof Event.StateObserved(int server, int term, boolean isLeader)
-        && servers.stateOf(server).term() == term
-        && servers.stateOf(server).isLeader() == isLeader;
-  }
-
-  /**
-   * Advances to an event. Call this before formatting the event's line.
-   *
-   * @param describeChange takes a server's new and previous states, and describes the difference
-   * @return the change that the event caused at its server, if any
-   */
-  Optional<String> advanceAndDescribeChange(
-      RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
-    Optional<Integer> server = entry.event().laneServer(); // the server it belongs to, if any
-    Optional<ServerState> before = server.map(servers::stateOf);
-    servers.update(entry);
-    return before.flatMap(old -> describeChange.apply(servers.stateOf(server.orElseThrow()), old));
-  }
-
-  /** Describes an event in light of its server's current state. */
-  String describe(RecordedEvent entry) {
-    return formatter.describeInContext(entry, entry.event().laneServer().map(servers::stateOf));
+  private boolean isRedundant(RecordedEvent entry) {
+    return entry.event() instanceof Event.StateObserved(int _, int term, boolean isLeader)
+        && states
+            .before(entry)
+            .filter(it -> it.term() == term && it.isLeader() == isLeader)
+            .isPresent();
   }
 
   /** Prefixes a description with the event's time, lane, term and role. */
   String line(RecordedEvent entry, String description) {
-    return line(
-        entry.nanos(), formatter.laneName(entry.event()), entry.event().laneServer(), description);
+    return line(entry.nanos(), formatter.laneName(entry.event()), states.after(entry), description);
   }
 
-  private String line(FieldHistory fields, FieldChange change) {
+  private String line(FieldHistory fields, FieldChange change, int afterEventIndex) {
     String description = fields.describe(change) + "  [" + change.origin() + "]\n";
-    return line(change.nanos(), change.owner().toString(), change.owner().server(), description);
+    Optional<ServerState> state =
+        change.owner().server().map(it -> states.after(it, afterEventIndex));
+    return line(change.nanos(), change.owner().toString(), state, description);
   }
 
-  private String line(long nanos, String lane, Optional<Integer> server, String description) {
-    Optional<ServerState> state = server.map(servers::stateOf);
+  private static String line(
+      long nanos, String lane, Optional<ServerState> state, String description) {
     return String.join(
         " ",
         LogLine.time(nanos),

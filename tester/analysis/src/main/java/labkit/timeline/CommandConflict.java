@@ -8,6 +8,7 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.index.Rpc;
 import labkit.messages.RaftMessage;
 
 /**
@@ -24,7 +25,7 @@ public record CommandConflict(
     Event.Conflict event,
     Optional<RecordedEvent> firstApply,
     Optional<RecordedEvent> secondApply,
-    List<RecordedRpc> replication) {
+    List<Rpc> replication) {
 
   public static Optional<CommandConflict> of(Timeline timeline) {
     return timeline.entriesOf(Event.Conflict.class).findFirst().map(entry -> of(timeline, entry));
@@ -60,17 +61,17 @@ public record CommandConflict(
         .toList();
   }
 
-  private static List<RecordedRpc> replication(Timeline timeline, Event.Conflict event) {
-    List<RecordedRpc> found = new ArrayList<>();
+  private static List<Rpc> replication(Timeline timeline, Event.Conflict event) {
+    List<Rpc> found = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
+    for (Rpc rpc : timeline.rpcs()) {
       RaftMessage request = rpc.request();
       if (rpc.isAccepted()
-          && ServerId.groupOf(rpc.sent().to()) == ServerId.groupOf(event.second())
+          && ServerId.groupOf(rpc.to()) == ServerId.groupOf(event.second())
           && request.isAppend()
           && request.prevLogIndex < event.index()
           && event.index() <= request.lastCoveredIndex()
-          && seen.add(List.of(rpc.sent().from(), rpc.sent().to(), request.term))) {
+          && seen.add(List.of(rpc.from(), rpc.to(), request.term))) {
         found.add(rpc);
       }
     }
@@ -78,7 +79,7 @@ public record CommandConflict(
   }
 
   /** Describes an RPC's log entries, and the term of its entry at the conflicting index. */
-  public String describe(RecordedRpc rpc) {
+  public String describe(Rpc rpc) {
     String what = rpc.request().describeEntries();
     int term = rpc.request().termAt(event.index());
     return what + RaftMessage.formatIfKnown(" (" + event.index() + " of t", term, ")");

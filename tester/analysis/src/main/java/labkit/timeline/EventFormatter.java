@@ -11,6 +11,7 @@ import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.index.Rpc;
 import labkit.messages.CommandReader;
 import labkit.messages.RaftMessage;
 import labkit.messages.RaftReply;
@@ -46,23 +47,23 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
     };
   }
 
-  /** Like {@link #describe(Event, Optional)}, but says so if a crash is what ended a partition. */
-  public String describeInContext(RecordedEvent entry, Optional<ServerState> stateAfter) {
+  /** Like {@link #describe(Event)}, with what the rest of the run reveals about the event. */
+  public String describe(RecordedEvent entry) {
     if (timeline.isShutdown(entry)) {
       return "stopped by kill()";
     }
     return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides)
             && timeline.isPartitionEndedByCrash(entry)
         ? "partition: " + describeSides(sides) + " | the other servers are down"
-        : describe(entry.event(), stateAfter);
+        : describe(entry.event(), timeline.states().after(entry));
   }
 
+  /** Describes an event, without its time and lane. */
   public String describe(Event event) {
     return describe(event, Optional.empty());
   }
 
-  /** Describes an event, without its time and lane, using its server's state after it if given. */
-  public String describe(Event event, Optional<ServerState> stateAfter) {
+  private String describe(Event event, Optional<ServerState> stateAfter) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
       case Event.Returned(int operation, Event.Answer answer, String result, _) ->
@@ -80,9 +81,7 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
       case Event.Answered it -> describeAnswered(it) + " -> " + caller(it) + " #" + it.rpc();
       case Event.Arrived it -> describeArrival(it) + " <- " + receiver(it) + " #" + it.rpc();
       case Event.Lost(long rpc, _, Event.Loss why) ->
-          format(
-              "%s -> %s #%d %s",
-              request(event), receiver(event), rpc, RecordedRpc.describeLoss(why));
+          format("%s -> %s #%d %s", request(event), receiver(event), rpc, describeLoss(why));
       case Event.GroupAdded(int group, int servers) ->
           "group %d starts with %d servers, numbered from S%d"
               .formatted(group, servers, ServerId.of(group, 0));
@@ -122,6 +121,32 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
       case Event.Warned warned -> "note: " + OneLine.of(warned.summary().text());
       case Event.Failed(String why) -> "FAILED: " + OneLine.of(why.strip());
       case Event.NotLinearizable result -> describeNotLinearizable(result);
+    };
+  }
+
+  /** An RPC's reply in one line, or why there is none. */
+  public String describeOutcome(Rpc rpc) {
+    String reply = rpc.reply().map(it -> OneLine.of(it.describe())).orElse("");
+    if (rpc.arrived().isPresent()) {
+      return reply.isEmpty() ? "arrived" : reply;
+    }
+    if (rpc.loss().isPresent() || rpc.answered().isPresent()) {
+      return rpc.loss().map(EventFormatter::describeLoss).orElse("reply in flight")
+          + (reply.isEmpty() ? "" : " (" + reply + ")");
+    }
+    if (rpc.start.nanos() < timeline.keptFromNanos(rpc.to()).orElse(0L)) {
+      return "the outcome was not recorded";
+    }
+    return rpc.delivered().isEmpty() ? "still in flight" : "no reply yet";
+  }
+
+  private static String describeLoss(Event.Loss why) {
+    return switch (why) {
+      case UNREACHABLE -> "lost: receiver unreachable";
+      case REQUEST_LOST -> "lost: request dropped";
+      case REPLY_LOST -> "lost: reply dropped";
+      case HANDLER_FAILED -> "no reply: the handler threw";
+      case CUT -> "lost: disconnected or crashed in flight";
     };
   }
 
@@ -193,7 +218,7 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
   }
 
   private String clientOf(int operation) {
-    return timeline.operation(operation).map(it -> it.client().toString()).orElse("C?");
+    return timeline.index.call(operation).map(it -> it.client().toString()).orElse("C?");
   }
 
   private static String describeStep(String description, Event.StepResult result) {
@@ -217,19 +242,21 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
   }
 
   private String request(Event event) {
-    return rpc(event)
+    return timeline
+        .rpcOf(event)
         .map(it -> it.request().describeFully(maxJsonLength))
         .orElse("an earlier request");
   }
 
   private String describeAnswered(Event.Answered answered) {
-    return rpc(answered)
+    return timeline
+        .rpcOf(answered)
         .map(rpc -> rpc.reply(answered).describe(maxJsonLength))
         .orElseGet(() -> OneLine.of(answered.reply().text(), RaftMessage.MAX_JSON_LENGTH));
   }
 
   private String describeArrival(Event.Arrived arrived) {
-    Optional<RaftReply> reply = rpc(arrived).flatMap(RecordedRpc::reply);
+    Optional<RaftReply> reply = timeline.rpcOf(arrived).flatMap(Rpc::reply);
     return reply.map(it -> it.describe(maxJsonLength)).orElse("a reply");
   }
 
@@ -237,16 +264,12 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
     return String.format(Locale.ROOT, format, arguments);
   }
 
-  private Optional<RecordedRpc> rpc(Event event) {
-    return timeline.rpcs().of(event);
-  }
-
   private String caller(Event event) {
-    return rpc(event).map(rpc -> rpc.sent().from().toString()).orElse("?");
+    return timeline.rpcOf(event).map(rpc -> rpc.from().toString()).orElse("?");
   }
 
   /** Returns "nobody" if a client addressed a server that does not exist. */
   private String receiver(Event event) {
-    return rpc(event).map(it -> it.sent().to()).map(to -> to < 0 ? "nobody" : "S" + to).orElse("?");
+    return timeline.rpcOf(event).map(it -> it.to() < 0 ? "nobody" : "S" + it.to()).orElse("?");
   }
 }

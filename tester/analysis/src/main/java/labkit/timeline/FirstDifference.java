@@ -7,6 +7,7 @@ import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
 
 /**
  * The moment at which two runs of a test diverge.
@@ -42,10 +43,14 @@ public record FirstDifference(long atMicros, String here, String there) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();
     }
-    Optional<RecordedRpc> rpc = other.rpcs().of(event);
-    return rpc.flatMap(RecordedRpc::arrived)
+    Optional<Rpc> rpc = other.rpcOf(event);
+    return rpc.flatMap(Rpc::arrived)
         .map(entry ->
-            time(entry) + " #" + number + " gets its reply: " + rpc.get().describeOutcome());
+            time(entry)
+                + " #"
+                + number
+                + " gets its reply: "
+                + new EventFormatter(other).describeOutcome(rpc.get()));
   }
 
   private static long micros(List<RecordedEvent> entries, int index) {

@@ -1,11 +1,9 @@
 package labkit.timeline;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import labkit.messages.RaftMessage;
+import labkit.timeline.LogTable.Segment;
 
 /**
  * The terms of the entries in one server's log, inferred from what it sent as leader, accepted as
@@ -19,10 +17,12 @@ final class KnownLogTerms {
   /** Maps the first index of each segment to its term. */
   private final TreeMap<Integer, Integer> termByStart = new TreeMap<>(Map.of(0, UNKNOWN_TERM));
 
-  /** The last result of {@link #segments(int, int)}. */
-  private final List<LogSegment> cached = new ArrayList<>();
+  // The arguments and the result of the last call to store().
+  private int storedFirst;
+  private int storedLast;
+  private int storedLog = LogTable.EMPTY;
 
-  /** The lowest index that has changed since the cache was filled; MAX_VALUE if none has. */
+  /** The lowest index that has changed since then; MAX_VALUE if none has. */
   private int firstChanged = Integer.MAX_VALUE;
 
   void put(int index, int term) {
@@ -72,48 +72,39 @@ final class KnownLogTerms {
   }
 
   /**
-   * The entries from {@code first} through {@code last}, as segments. This is called for every
-   * event, so it rebuilds only the segments that may have changed. The next call overwrites the
-   * result.
+   * Adds the entries from {@code first} through {@code last} to the run's table, and returns that
+   * log's ID. This is called for every event, so it rebuilds only what may have changed.
    */
-  List<LogSegment> segments(int first, int last) {
-    if (!cached.isEmpty() && cached.getFirst().first() != first) {
-      cached.clear();
+  int store(int first, int last, LogTable table) {
+    if (first < 1 || first > last) { // first may have overflowed
+      return LogTable.EMPTY;
     }
-    int cachedLast = cached.isEmpty() ? 0 : cached.getLast().last();
-    if (cachedLast != last || firstChanged != Integer.MAX_VALUE) {
-      int lastUnchanged = Math.max(0, Math.min(firstChanged - 1, Math.min(last, cachedLast)));
-      // Also rebuild the preceding segment: if it is a gap, its inferred term may have changed.
-      int unchangedStart = termByStart.floorKey(lastUnchanged);
-      int from = Math.max(first, termByStart.floorKey(Math.max(0, unchangedStart - 1)));
-      truncateCache(from - 1);
-      int begin = from;
-      while (begin > 0 && begin <= last) { // stops if begin overflows
-        Integer next = termByStart.higherKey(begin);
-        int end = next == null ? last : Math.min(last, next - 1);
-        appendToCache(new LogSegment(begin, end, inferredTerm(begin)));
-        begin = end + 1;
+    if (first == storedFirst && last == storedLast && firstChanged == Integer.MAX_VALUE) {
+      return storedLog;
+    }
+    int lastUnchanged =
+        first == storedFirst ? Math.min(firstChanged - 1, Math.min(last, storedLast)) : 0;
+    // Also revisit the preceding segment: if it is a gap, its inferred term may have changed.
+    int from = termByStart.floorKey(Math.max(0, termByStart.floorKey(lastUnchanged) - 1));
+    Segment open =
+        table
+            .segments(storedLog)
+            .filter(it -> it.first() < from)
+            .findFirst()
+            .orElseGet(() -> new Segment(first, last, inferredTerm(first), LogTable.EMPTY));
+    for (int start : termByStart.tailMap(Math.max(from, open.first())).keySet()) {
+      if (start > last) {
+        break;
       }
-      firstChanged = Integer.MAX_VALUE;
-    }
-    return Collections.unmodifiableList(cached);
-  }
-
-  private void truncateCache(int last) {
-    while (!cached.isEmpty() && cached.getLast().last() > last) {
-      LogSegment removed = cached.removeLast();
-      if (removed.first() <= last) {
-        cached.add(new LogSegment(removed.first(), last, removed.term()));
+      if (inferredTerm(start) != open.term()) {
+        open = new Segment(start, last, inferredTerm(start), table.add(open, start - 1));
       }
     }
-  }
-
-  private void appendToCache(LogSegment segment) {
-    boolean continues = !cached.isEmpty() && cached.getLast().term() == segment.term();
-    cached.add(
-        continues
-            ? new LogSegment(cached.removeLast().first(), segment.last(), segment.term())
-            : segment);
+    storedFirst = first;
+    storedLast = last;
+    storedLog = table.add(open, last);
+    firstChanged = Integer.MAX_VALUE;
+    return storedLog;
   }
 
   /** Terms never decrease along a log, so a gap between equal terms has that term, too. */

@@ -22,6 +22,7 @@ import java.util.function.IntPredicate;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
+import labkit.index.Rpc;
 import labkit.messages.CommandReader;
 import labkit.messages.MessageFields;
 import labkit.messages.RaftMessage;
@@ -54,7 +55,7 @@ public final class LogCommands {
   private final Set<EntryIdentity> seen = new HashSet<>();
   private final Set<Integer> indexesReadFromRpcs = new HashSet<>();
 
-  public void onSent(RecordedRpc rpc) {
+  public void onSent(Rpc rpc) {
     RaftMessage request = rpc.request();
     IntFunction<Position> at = index -> new Position(index, request.termAt(index));
     IntPredicate isNew = it -> seen.add(new EntryIdentity(at.apply(it), request.commandHashAt(it)));
@@ -66,14 +67,14 @@ public final class LogCommands {
   }
 
   /** An AppendEntries' new entries by index. Most have none, and their JSON is not parsed. */
-  public static Map<Integer, JsonObject> newEntries(RecordedRpc rpc, IntPredicate isNew) {
+  public static Map<Integer, JsonObject> newEntries(Rpc rpc, IntPredicate isNew) {
     RaftMessage request = rpc.request();
     Map<Integer, JsonObject> found = new TreeMap<>();
     List<JsonObject> entries = List.of();
     for (int i = 0; request.isAppend() && i < request.entryCount(); i++) {
       int index = request.prevLogIndex + 1 + i;
       if (request.termAt(index) > 0 && isNew.test(index)) {
-        entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
+        entries = entries.isEmpty() ? entriesIn(rpc.sent.request()) : entries;
         if (i < entries.size()) {
           found.put(index, entries.get(i));
         }

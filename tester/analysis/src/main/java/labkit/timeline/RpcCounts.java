@@ -11,9 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.events.Harm;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
 
 /** Counts RPCs by kind, sender and receiver, to explain a failure for sending too many. */
-public record RpcCounts(List<RecordedRpc> rpcs) {
+public record RpcCounts(List<Rpc> rpcs) {
 
   public static final String HEADING = "RPCs before the failure, by type, sender and receiver";
 
@@ -32,7 +33,7 @@ public record RpcCounts(List<RecordedRpc> rpcs) {
     long endNanos = failure.get().nanos();
     return Optional.of(
         new RpcCounts(
-            timeline.rpcs().all().stream().filter(rpc -> rpc.sentNanos() <= endNanos).toList()));
+            timeline.rpcs().stream().filter(rpc -> rpc.start.nanos() <= endNanos).toList()));
   }
 
   /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; busiest 0.1 s: ...}. */
@@ -50,49 +51,48 @@ public record RpcCounts(List<RecordedRpc> rpcs) {
     return lines;
   }
 
-  private static String describeBurst(List<RecordedRpc> burst) {
+  private static String describeBurst(List<Rpc> burst) {
     double start = slotOf(burst.getFirst()) / 10.0;
     return String.format(
         Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.size(), start);
   }
 
-  private static long slotOf(RecordedRpc rpc) {
-    return rpc.sentNanos() / SLOT_NANOS;
+  private static long slotOf(Rpc rpc) {
+    return rpc.start.nanos() / SLOT_NANOS;
   }
 
   /** The RPCs in the busiest slot, or in the earliest such slot if there is a tie. */
-  private Optional<List<RecordedRpc>> busiestSlot() {
+  private Optional<List<Rpc>> busiestSlot() {
     return largestGroupsFirst(rpcs, RpcCounts::slotOf).stream().findFirst();
   }
 
-  private static List<String> describeByKind(List<RecordedRpc> selected) {
+  private static List<String> describeByKind(List<Rpc> selected) {
     return largestGroupsFirst(selected, RpcCounts::kindLabel).stream()
         .map(group -> describeCount(group, RpcCounts::kindLabel) + ": " + describeLinks(group))
         .toList();
   }
 
-  private static String kindLabel(RecordedRpc rpc) {
+  private static String kindLabel(Rpc rpc) {
     return rpc.request().name() + (rpc.request().isHeartbeat() ? " (heartbeats)" : "");
   }
 
-  private static String describeLinks(List<RecordedRpc> selected) {
-    Function<RecordedRpc, String> linkLabel = rpc -> rpc.sent().from() + "->S" + rpc.sent().to();
-    List<List<RecordedRpc>> links = largestGroupsFirst(selected, linkLabel);
+  private static String describeLinks(List<Rpc> selected) {
+    Function<Rpc, String> linkLabel = rpc -> rpc.from() + "->S" + rpc.to();
+    List<List<Rpc>> links = largestGroupsFirst(selected, linkLabel);
     return links.stream()
         .limit(MAX_LINKS)
         .map(link -> describeCount(link, linkLabel))
         .collect(Collectors.joining(", ", "", links.size() > MAX_LINKS ? ", …" : ""));
   }
 
-  private static String describeCount(
-      List<RecordedRpc> group, Function<RecordedRpc, String> label) {
+  private static String describeCount(List<Rpc> group, Function<Rpc, String> label) {
     return String.format(Locale.ROOT, "%s %,d", label.apply(group.getFirst()), group.size());
   }
 
   /** Groups RPCs by a key. Groups of equal size are ordered by their keys. */
-  private static <K extends Comparable<K>> List<List<RecordedRpc>> largestGroupsFirst(
-      List<RecordedRpc> selected, Function<RecordedRpc, K> key) {
-    Map<K, List<RecordedRpc>> groups =
+  private static <K extends Comparable<K>> List<List<Rpc>> largestGroupsFirst(
+      List<Rpc> selected, Function<Rpc, K> key) {
+    Map<K, List<Rpc>> groups =
         selected.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()));
     return groups.values().stream().sorted(Comparator.comparingInt(it -> -it.size())).toList();
   }

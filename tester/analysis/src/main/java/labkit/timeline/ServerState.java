@@ -1,5 +1,6 @@
 package labkit.timeline;
 
+import java.util.Map;
 import java.util.Optional;
 import labkit.messages.MessageFields;
 import labkit.messages.RaftMessage;
@@ -15,6 +16,9 @@ import labkit.messages.RaftMessage;
  * @param receivedLeaderCommit the highest leaderCommit in an AppendEntries that it accepted, capped
  *     at that request's last index
  * @param appliedBeforeCrash its applied index at its last crash, until it applies something again
+ * @param log the ID of its log in the run's {@link LogTable}: the entries that are certainly in it,
+ *     after its snapshot
+ * @param matchIndex as leader, the highest index that each follower has acknowledged
  * @param isCutOff whether it is running, but a partition separates it from the majority
  * @param isSnapshotObserved whether a call or a message has shown its snapshot's last index
  */
@@ -28,6 +32,8 @@ public record ServerState(
     int receivedLeaderCommit,
     int applied,
     int appliedBeforeCrash,
+    int log,
+    Map<Integer, Integer> matchIndex,
     boolean isCutOff,
     boolean isSnapshotObserved) {
 

@@ -3,7 +3,6 @@ package labkit.timeline;
 import static labkit.messages.MessageFields.UNKNOWN;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +10,8 @@ import java.util.TreeMap;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
+import labkit.index.RunIndex;
 import labkit.messages.RaftMessage;
 import labkit.messages.RaftReply;
 import labkit.messages.SavedSnapshot;
@@ -79,7 +80,7 @@ final class ServerStateBuilder {
   private int appliedBeforeCrash = UNKNOWN;
 
   /** The highest index that each follower has acknowledged, while this server is leader. */
-  final Map<Integer, Integer> matchIndex = new TreeMap<>();
+  private Map<Integer, Integer> matchIndex = Map.of(); // states share it, so it is never modified
 
   /** Whether it is on a minority side of a partition. {@link ServerStates} sets this. */
   boolean isCutOff;
@@ -95,7 +96,7 @@ final class ServerStateBuilder {
     this.snapshotIndexBySize = snapshotIndexBySize;
   }
 
-  ServerState state() {
+  ServerState state(int logId) {
     return new ServerState(
         role,
         term,
@@ -106,18 +107,20 @@ final class ServerStateBuilder {
         receivedLeaderCommit,
         applied,
         isAwaitingFirstApply ? appliedBeforeCrash : UNKNOWN,
+        logId,
+        matchIndex,
         isCutOff && role != ServerRole.DOWN,
         observedSnapshots.contains(snapshot.index()));
   }
 
-  /** The entries after the snapshot, grouped by term. See {@link ServerStates#log}. */
-  List<LogSegment> log() {
+  /** Adds the entries after the snapshot to the table, and returns their ID. */
+  int storeLog(LogTable table) {
     int first = Math.max(0, snapshot.maxIndex()) + 1; // an upper bound, if the index is uncertain
     int end =
         lastSubmitted != null && log.has(lastSubmitted.index(), lastSubmitted.term())
             ? Math.max(lastIndex, lastSubmitted.index())
             : lastIndex;
-    return snapshot.maxIndex() < 0 ? List.of() : log.segments(first, end);
+    return snapshot.maxIndex() < 0 ? LogTable.EMPTY : log.store(first, end, table);
   }
 
   /** Called after a gap in the events. If the server was down, it may have started since. */
@@ -126,14 +129,14 @@ final class ServerStateBuilder {
     isRoleInitialized &= role != ServerRole.DOWN;
   }
 
-  void update(RecordedEvent entry, RecordedRpcs rpcs) {
+  void update(RecordedEvent entry, RunIndex run) {
     if (!isRoleInitialized) { // the start event itself may have been evicted
       isRoleInitialized = true;
       role = initialRole;
     }
-    Optional<RecordedRpc> rpc = rpcs.of(entry.event());
+    Optional<Rpc> rpc = run.rpcOf(entry.event());
     Optional<Integer> installIndex =
-        rpc.map(RecordedRpc::request).filter(RaftMessage::isSnapshot).map(it -> it.lastIndex);
+        rpc.map(Rpc::request).filter(RaftMessage::isSnapshot).map(it -> it.lastIndex);
     installIndex.ifPresent(observedSnapshots::add);
     switch (entry.event()) {
       case Event.Started _ -> onStarted(entry.nanos());
@@ -171,7 +174,7 @@ final class ServerStateBuilder {
 
   private void onStarted(long nanos) {
     startedNanos = nanos;
-    matchIndex.clear();
+    matchIndex = Map.of();
     role = initialRole;
     followedTerm = UNKNOWN;
     forgetUnsaved();
@@ -199,12 +202,13 @@ final class ServerStateBuilder {
   }
 
   private void onSent(RaftMessage message) {
-    ServerState before = state();
+    ServerRole oldRole = role;
+    int oldTerm = term;
     if (role != ServerRole.DOWN && message.hasTerm() && message.term >= term) {
       learnFromOwnRequest(message);
     }
-    if (!state().hasSameRoleAndTerm(before)) {
-      matchIndex.clear();
+    if (role != oldRole || term != oldTerm) {
+      matchIndex = Map.of();
     }
     if (role == ServerRole.LEADER) {
       log.learnFrom(message);
@@ -230,23 +234,24 @@ final class ServerStateBuilder {
     }
   }
 
-  private void onReplyArrived(RecordedRpc rpc) {
+  private void onReplyArrived(Rpc rpc) {
     RaftMessage request = rpc.request();
     if (!request.isRequestVote()
         && rpc.isAccepted()
         && request.term == term
-        && request.lastCoveredIndex() >= 0) {
-      matchIndex.merge(rpc.sent().to(), request.lastCoveredIndex(), Math::max);
+        && request.lastCoveredIndex() > matchIndex.getOrDefault(rpc.to(), -1)) {
+      matchIndex = new TreeMap<>(matchIndex);
+      matchIndex.put(rpc.to(), request.lastCoveredIndex());
     }
   }
 
-  private void onAnswered(RecordedRpc rpc, RaftReply reply) {
+  private void onAnswered(Rpc rpc, RaftReply reply) {
     if (rpc.delivered().filter(it -> it.nanos() < startedNanos).isPresent()) {
       return;
     }
     RaftMessage request = rpc.request();
     int firstNewIndex = Math.max(lastIndex, request.prevLogIndex) + 1;
-    learnFromReply(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
+    learnFromReply(rpc.from().server().orElse(UNKNOWN), request, reply);
     // If nothing was saved since the request arrived, any entries that it added are unsaved.
     if (lastIndex >= firstNewIndex
         && rpc.delivered().filter(it -> it.number() > lastSaveEventNumber).isPresent()) {

@@ -1,92 +1,83 @@
 package labkit.timeline;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import labkit.events.Assumption;
 import labkit.events.Event;
-import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
-/** The states of all servers, updated event by event in order of time. */
+/** The inferred state of each server after each event of a run. */
 public final class ServerStates {
+
+  public final LogTable logs = new LogTable();
+
+  /** Whether the solution's RPCs reveal what is in its logs. If not, every log seems empty. */
+  public final boolean areLogsReadable;
 
   private final Timeline timeline;
   private final Set<Integer> groupsWithoutLog;
   private final boolean areLogLengthsKnown;
-  private final boolean areLogsReadable;
   private final Map<Integer, ServerStateBuilder> builders = new HashMap<>();
 
-  /** By server, when its retained events begin; the event log evicted earlier ones. */
-  private final Map<Integer, Long> keptFromNanos = new HashMap<>();
+  /** By server, each new state by the index of its event. The initial state has index -1. */
+  private final Map<Integer, NavigableMap<Integer, ServerState>> histories = new HashMap<>();
 
-  private final Set<Integer> removedGroups = new HashSet<>();
+  /** The servers whose gaps, if the event log has evicted any events, are behind us. */
+  private final Set<Integer> pastGap = new HashSet<>();
 
   /** By size in bytes, the last index of each snapshot that the test's stand-in service took. */
   private final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
-  public ServerStates(Timeline timeline) {
+  ServerStates(Timeline timeline) {
     this.timeline = timeline;
-    RecordedRpcs rpcs = timeline.rpcs();
     groupsWithoutLog = timeline.groupsWithoutLog();
-    areLogLengthsKnown = !UnrecognizedMessages.areLogLengthsUnknown(rpcs);
-    areLogsReadable = areLogLengthsKnown && UnrecognizedMessages.areEntriesReadable(rpcs);
-    timeline.servers().forEach(this::resetBuilder);
-    for (EventLog.Gap gap : timeline.recording().log().gaps()) {
-      keptFromNanos.put(gap.bufferId(), gap.keptFromNanos());
+    areLogLengthsKnown = !UnrecognizedMessages.areLogLengthsUnknown(timeline.rpcs());
+    areLogsReadable =
+        areLogLengthsKnown && UnrecognizedMessages.areEntriesReadable(timeline.rpcs());
+    timeline.servers().forEach(server -> reset(server, -1));
+    for (int i = 0; i < timeline.entries().size(); i++) {
+      update(timeline.entries().get(i), i);
     }
   }
 
-  /** The states at this time, or at the failure if that comes first. */
-  public static ServerStates at(Timeline timeline, long nanos) {
-    ServerStates states = new ServerStates(timeline);
-    timeline.untilFailure().stream().takeWhile(it -> it.nanos() <= nanos).forEach(states::update);
-    return states;
+  /** A server's states, each by the index of the event that led to it. */
+  public NavigableMap<Integer, ServerState> historyOf(int server) {
+    return Objects.requireNonNull(histories.get(server), "a server that no event mentions");
   }
 
-  private void resetBuilder(int id) {
-    ServerRole role = hasLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING;
-    builders.put(id, new ServerStateBuilder(id, role, areLogLengthsKnown, snapshotIndexBySize));
+  /** A server's state after the event with this index in {@link Timeline#entries}. */
+  public ServerState after(int server, int eventIndex) {
+    return historyOf(server).floorEntry(eventIndex).getValue();
   }
 
-  /** The servers whose groups have not been removed. */
-  public List<Integer> remainingIds() {
-    return timeline.servers().stream()
-        .filter(id -> !removedGroups.contains(ServerId.groupOf(id)))
-        .toList();
+  /** The state of the event's own server after it; empty if the event belongs to none. */
+  public Optional<ServerState> after(RecordedEvent entry) {
+    return entry.event().laneServer().map(server -> after(server, timeline.indexOf(entry)));
   }
 
-  public ServerState stateOf(int server) {
-    return builderOf(server).state();
+  /** The same just before the event. */
+  public Optional<ServerState> before(RecordedEvent entry) {
+    return entry.event().laneServer().map(server -> after(server, timeline.indexOf(entry) - 1));
   }
 
-  private ServerStateBuilder builderOf(int id) {
-    return Objects.requireNonNull(builders.get(id), "a server that no event mentions");
+  /** A server's state at this time, or at the failure if that comes first. */
+  public ServerState at(int server, long nanos) {
+    return after(server, Math.min(timeline.indexAt(nanos), timeline.untilFailure().size() - 1));
   }
 
-  /**
-   * The entries of a server's log that follow its snapshot, as segments of equal terms. If the end
-   * of the snapshot is unknown, this includes only the entries that are certainly in the log. If a
-   * segment is the same object as in an earlier result, so are all segments before it, which lets
-   * callers skip unchanged prefixes. Empty unless {@link #areLogsReadable}.
-   */
-  public List<LogSegment> log(int server) {
-    return areLogsReadable ? builderOf(server).log() : List.of();
-  }
-
-  /** Whether the solution's RPCs reveal what is in its logs. */
-  public boolean areLogsReadable() {
-    return areLogsReadable;
-  }
-
-  /** A leader's matchIndex, by follower. */
-  public Map<Integer, Integer> matchIndex(int server) {
-    return Collections.unmodifiableMap(builderOf(server).matchIndex);
+  /** Describes how an event changed its server. The function takes the new and the old state. */
+  public Optional<String> describeChange(
+      RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describe) {
+    return after(entry).flatMap(now -> describe.apply(now, before(entry).orElseThrow()));
   }
 
   /** Whether the server's group replicates a log. */
@@ -94,38 +85,56 @@ public final class ServerStates {
     return !groupsWithoutLog.contains(ServerId.groupOf(server));
   }
 
-  public void update(RecordedEvent entry) {
-    // The lane server is the one that the event belongs to.
-    entry.event().laneServer().ifPresent(server -> update(server, entry));
+  private void update(RecordedEvent entry, int eventIndex) {
     switch (entry.event()) {
-      case Event.PartitionChanged partition ->
-          updateCutOffServers(partition.sides(), timeline.serversIn(partition.group()));
-      case Event.GroupAdded(int group, int _) -> {
-        removedGroups.remove(group);
-        timeline.serversIn(group).forEach(this::resetBuilder);
-      }
-      case Event.GroupRemoved(int group) -> removedGroups.add(group);
-      default -> {}
+      case Event.PartitionChanged partition -> onPartitionChanged(partition, eventIndex);
+      case Event.GroupAdded(int group, int _) ->
+          timeline.serversIn(group).forEach(server -> reset(server, eventIndex));
+      case Event event -> event.laneServer().ifPresent(server -> update(server, entry, eventIndex));
     }
   }
 
-  private void update(int server, RecordedEvent entry) {
-    if (entry.nanos() >= keptFromNanos.getOrDefault(server, Long.MAX_VALUE)) {
-      keptFromNanos.remove(server);
+  private void update(int server, RecordedEvent entry, int eventIndex) {
+    long keptFromNanos = timeline.keptFromNanos(server).orElse(Long.MAX_VALUE);
+    if (entry.nanos() >= keptFromNanos && pastGap.add(server)) {
       builderOf(server).onEventsDropped();
     }
-    builderOf(server).update(entry, timeline.rpcs());
+    builderOf(server).update(entry, timeline.index);
+    record(server, eventIndex);
   }
 
-  private void updateCutOffServers(List<List<Integer>> sides, List<Integer> group) {
-    group.forEach(server -> builderOf(server).isCutOff = false);
+  private void onPartitionChanged(Event.PartitionChanged partition, int eventIndex) {
+    List<Integer> group = timeline.serversIn(partition.group());
     // If some servers may not vote, a small side may well have the majority.
-    boolean allVote = timeline.diagnosis().assumes(Assumption.FIXED_MEMBERSHIP);
-    for (List<Integer> side : sides) {
+    int maxMinority =
+        timeline.diagnosis().assumes(Assumption.FIXED_MEMBERSHIP) ? group.size() / 2 : 1;
+    List<List<Integer>> sides = partition.sides();
+    for (int server : group) {
       // A single side holds all running servers, so even as a minority it is not cut off.
-      if (sides.size() > 1 && side.size() <= (allVote ? group.size() / 2 : 1)) {
-        side.forEach(server -> builderOf(server).isCutOff = true);
-      }
+      builderOf(server).isCutOff =
+          sides.size() > 1
+              && sides.stream().anyMatch(it -> it.contains(server) && it.size() <= maxMinority);
+      record(server, eventIndex);
     }
+  }
+
+  private void reset(int id, int eventIndex) {
+    ServerRole role = hasLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING;
+    builders.put(id, new ServerStateBuilder(id, role, areLogLengthsKnown, snapshotIndexBySize));
+    record(id, eventIndex);
+  }
+
+  private void record(int server, int eventIndex) {
+    ServerStateBuilder builder = builderOf(server);
+    ServerState state = builder.state(areLogsReadable ? builder.storeLog(logs) : LogTable.EMPTY);
+    NavigableMap<Integer, ServerState> history =
+        histories.computeIfAbsent(server, _ -> new TreeMap<>());
+    if (history.isEmpty() || !history.lastEntry().getValue().equals(state)) {
+      history.put(eventIndex, state);
+    }
+  }
+
+  private ServerStateBuilder builderOf(int id) {
+    return Objects.requireNonNull(builders.get(id));
   }
 }

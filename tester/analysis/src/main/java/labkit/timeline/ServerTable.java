@@ -2,8 +2,12 @@ package labkit.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import labkit.events.DroppedEvents;
+import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.index.Lifetime;
 
 /**
  * Formats the servers' state at a test's failure as a table:
@@ -52,29 +56,32 @@ public final class ServerTable {
 
   /** Returns no lines if the servers have no logs and are all up and connected. */
   public static List<String> of(Timeline timeline) {
-    ServerStates servers = ServerStates.at(timeline, Long.MAX_VALUE);
-    List<Integer> shown = servers.remainingIds();
-    return shown.stream().noneMatch(servers::hasLog)
-        ? tableWithoutLogs(servers, shown)
-        : tableWithLogs(timeline, servers, shown);
+    List<RecordedEvent> entries = timeline.untilFailure();
+    Map<Integer, ServerState> shown = new TreeMap<>();
+    for (int server : timeline.servers()) {
+      RecordedEvent last = entries.getLast();
+      Lifetime group = timeline.index.groupAt(ServerId.groupOf(server), last);
+      if (group.end().filter(it -> it.number() <= last.number()).isEmpty()) {
+        shown.put(server, timeline.states().after(server, entries.size() - 1));
+      }
+    }
+    return shown.keySet().stream().noneMatch(timeline.states()::hasLog)
+        ? tableWithoutLogs(shown)
+        : tableWithLogs(timeline, rows(shown));
   }
 
   /** Servers without a log can only be up, down or isolated. */
-  private static List<String> tableWithoutLogs(ServerStates servers, List<Integer> shown) {
+  private static List<String> tableWithoutLogs(Map<Integer, ServerState> shown) {
     List<String> lines = new ArrayList<>(List.of("server  role"));
-    boolean isAnyUnavailable = false;
-    for (int server : shown) {
-      ServerState state = servers.stateOf(server);
-      isAnyUnavailable |= state.isDown() || state.isCutOff();
-      String line = "%-6s  %-9s  %s".formatted("S" + server, state.role().label(), remark(state));
-      lines.add(line.stripTrailing());
-    }
-    return isAnyUnavailable ? lines : List.of();
+    shown.forEach((id, state) ->
+        lines.add(
+            "%-6s  %-9s  %s"
+                .formatted("S" + id, state.role().label(), remark(state))
+                .stripTrailing()));
+    return shown.values().stream().anyMatch(it -> it.isDown() || it.isCutOff()) ? lines : List.of();
   }
 
-  private static List<String> tableWithLogs(
-      Timeline timeline, ServerStates servers, List<Integer> shown) {
-    List<Row> rows = rows(servers, shown);
+  private static List<String> tableWithLogs(Timeline timeline, List<Row> rows) {
     List<List<String>> cells = new ArrayList<>(List.of(HEADINGS));
     rows.forEach(row -> cells.add(row.cells()));
     boolean areSnapshotsShown = rows.stream().anyMatch(row -> row.state.snapshotIndex() != 0);
@@ -98,19 +105,21 @@ public final class ServerTable {
     return "%-" + width + "s  ";
   }
 
-  private static List<Row> rows(ServerStates servers, List<Integer> shown) {
+  private static List<Row> rows(Map<Integer, ServerState> shown) {
     List<Row> rows = new ArrayList<>();
-    for (int server : shown) {
+    shown.forEach((server, state) -> {
       int group = ServerId.groupOf(server);
       List<ServerState> peers =
-          shown.stream().filter(id -> ServerId.groupOf(id) == group).map(servers::stateOf).toList();
-      ServerState state = servers.stateOf(server);
+          shown.keySet().stream()
+              .filter(id -> ServerId.groupOf(id) == group)
+              .map(shown::get)
+              .toList();
       if (shown.size() <= MANY_SERVERS || peers.size() == 1 || !areAlike(peers)) {
         rows.add(new Row("S" + server, state.role().label(), state));
       } else if (state.isLeader()) {
         rows.add(new Row("group " + group, "S" + server + " leads", state));
       }
-    }
+    });
     return rows;
   }
 

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
+import labkit.events.ServerId;
+import labkit.index.Rpc;
 import labkit.messages.MessageFields;
 import labkit.messages.ShardStep;
 import labkit.messages.ShardStep.Kind;
@@ -42,40 +43,27 @@ public final class ShardOwners {
 
   public record Shard(int number, List<Phase> phases, List<ConfirmedStep> steps) {}
 
-  private record StepRequest(ShardStep step, RecordedRpc rpc) {
-
-    /** The reply's outcome field, such as OK; empty if the group has not replied. */
-    Optional<String> outcome() {
-      return rpc.replyPayload().flatMap(reply -> MessageFields.of(reply).text("outcome"));
-    }
-
-    boolean isInstall() {
-      return step.kind() == Kind.INSTALL;
-    }
-  }
-
-  private final List<StepRequest> requests = new ArrayList<>();
+  private final Timeline timeline;
   private final SortedMap<Integer, Shard> shards = new TreeMap<>();
 
   /** By shard and group, the last step that took effect. */
   private final Map<Integer, SortedMap<Integer, ShardStep>> latestSteps = new TreeMap<>();
 
-  private ShardOwners() {}
+  private ShardOwners(Timeline timeline) {
+    this.timeline = timeline;
+  }
 
   /** Each shard's history by shard number; empty if no step was confirmed. */
   public static SortedMap<Integer, Shard> of(Timeline timeline, int shardCount) {
-    ShardOwners owners = new ShardOwners();
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
-      ShardStep.of(rpc.sent()).ifPresent(step -> owners.requests.add(new StepRequest(step, rpc)));
-    }
-    Map<Long, StepRequest> confirmedByEvent = owners.confirmed();
+    ShardOwners owners = new ShardOwners(timeline);
+    List<ShardStep> confirmed =
+        timeline.rpcs().stream().flatMap(it -> confirmedStep(it).stream()).toList();
     boolean hasOnlyKnownRpcs = UnrecognizedMessages.shardNote(timeline).isEmpty();
-    if (!hasOnlyKnownRpcs && confirmedByEvent.values().stream().noneMatch(StepRequest::isInstall)) {
+    if (!hasOnlyKnownRpcs && confirmed.stream().noneMatch(it -> it.kind() == Kind.INSTALL)) {
       return Collections.emptySortedMap(); // the solution moves shards with its own RPCs
     }
-    IntStream.range(0, confirmedByEvent.isEmpty() ? 0 : shardCount)
-        .forEach(owners::getOrCreateShard);
-    confirmedByEvent.values().forEach(request -> owners.getOrCreateShard(request.step.shard()));
+    IntStream.range(0, confirmed.isEmpty() ? 0 : shardCount).forEach(owners::getOrCreateShard);
+    confirmed.forEach(step -> owners.getOrCreateShard(step.shard()));
     // If the event log has dropped old migration steps, the initial owner is unknown. It keeps them
     // if it has a listener (the monitors). Buffers with negative IDs hold no server's events.
     EventLog log = timeline.recording().log();
@@ -86,31 +74,33 @@ public final class ShardOwners {
         case Event.GroupAdded(int group, int _) ->
             owners.resetGroup(entry, group, group == FIRST_GROUP && hasAllSteps);
         case Event.GroupRemoved(int group) -> owners.resetGroup(entry, group, false);
-        case Event.Answered _ when confirmedByEvent.containsKey(entry.number()) ->
-            owners.onStepConfirmed(entry, confirmedByEvent.get(entry.number()));
+        case Event.Answered answered ->
+            timeline
+                .rpcOf(answered)
+                .filter(it -> !it.isCopy())
+                .ifPresent(it -> owners.onReply(entry, it));
         default -> {}
       }
     }
     if (hasOnlyKnownRpcs) {
-      owners.shards.keySet().forEach(shard -> owners.explainUnserved(shard, timeline.endMicros()));
+      owners.shards.keySet().forEach(owners::explainUnserved);
     }
     return Collections.unmodifiableSortedMap(owners.shards);
   }
 
-  /** The confirmed steps, keyed by the event number of their reply. */
-  private Map<Long, StepRequest> confirmed() {
-    return requests.stream()
-        .filter(it ->
-            it.rpc.replyPayload().map(MessageFields::of).filter(ShardStep::isConfirmed).isPresent())
-        .collect(Collectors.toMap(it -> it.rpc.answered().orElseThrow().number(), it -> it));
+  /** The step of a shard's move that an RPC carries, if the group has replied OK to it. */
+  public static Optional<ShardStep> confirmedStep(Rpc rpc) {
+    return ShardStep.of(rpc.sent)
+        .filter(
+            _ -> rpc.replyJson().map(MessageFields::of).filter(ShardStep::isConfirmed).isPresent());
   }
 
   /** Adds the reason to each long phase in which no group serves the shard. */
-  private void explainUnserved(int shard, long endMicros) {
+  private void explainUnserved(int shard) {
     List<Phase> phases = getOrCreateShard(shard).phases;
     for (int i = 0; i < phases.size(); i++) {
       Phase phase = phases.get(i);
-      long untilMicros = i + 1 < phases.size() ? phases.get(i + 1).atMicros : endMicros;
+      long untilMicros = i + 1 < phases.size() ? phases.get(i + 1).atMicros : timeline.endMicros();
       if (phase.serving.isEmpty() && untilMicros - phase.atMicros >= STUCK_MICROS) {
         String reason = whyNotInstalled(shard, phase.atMicros, untilMicros);
         phases.set(i, new Phase(phase.atMicros, phase.serving, phase.frozen, reason));
@@ -119,15 +109,18 @@ public final class ShardOwners {
   }
 
   private String whyNotInstalled(int shard, long fromMicros, long untilMicros) {
-    return requests.reversed().stream()
-        .filter(it -> it.isInstall() && it.step.shard() == shard)
-        .filter(it -> fromMicros <= it.rpc.sentMicros() && it.rpc.sentMicros() < untilMicros)
+    return timeline.rpcs().reversed().stream()
+        .filter(it -> fromMicros <= it.start.micros() && it.start.micros() < untilMicros)
+        .filter(it ->
+            ShardStep.of(it.sent)
+                .filter(step -> step.kind() == Kind.INSTALL && step.shard() == shard)
+                .isPresent())
         .findFirst()
         .map(last ->
             "group %d %s to the install request"
                 .formatted(
-                    last.step.group(),
-                    last.outcome().map("replies "::concat).orElse("does not reply")))
+                    ServerId.groupOf(last.to()),
+                    last.replyField("outcome").map("replies "::concat).orElse("does not reply")))
         .orElse("no controller asks a group to install it");
   }
 
@@ -151,8 +144,11 @@ public final class ShardOwners {
     }
   }
 
-  private void onStepConfirmed(RecordedEvent entry, StepRequest request) {
-    ShardStep step = request.step;
+  private void onReply(RecordedEvent entry, Rpc rpc) {
+    ShardStep step = confirmedStep(rpc).orElse(null);
+    if (step == null) {
+      return;
+    }
     SortedMap<Integer, ShardStep> byGroup = latestStepsOf(step.shard());
     // A group without any step yet is treated as if it had deleted the shard.
     ShardStep before =
@@ -173,7 +169,7 @@ public final class ShardOwners {
                 step.group(),
                 step.configNum(),
                 isRepeat ? " again" : "",
-                request.rpc.sent().from());
+                rpc.from());
     getOrCreateShard(step.shard()).steps.add(new ConfirmedStep(entry.micros(), what));
   }
 

@@ -1,6 +1,5 @@
 package labkit.timeline;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,27 +17,17 @@ import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.ServerId;
 import labkit.events.Violation;
+import labkit.index.Call;
+import labkit.index.Rpc;
+import labkit.index.RunIndex;
 import labkit.messages.RaftMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A run's events in chronological order, grouped into RPCs and operations. Every report is built
- * from this, including the HTML timeline.
- *
- * @param entries the recorded events; these are entries of the event log, not of a Raft log
- * @param calls the client operations, in call order
- * @param operations the same by their number
- * @param servers the IDs of all servers, in order. An event's {@code laneServer()} is one of them:
- *     the server in whose row the HTML timeline shows it.
- * @param partitionsEndedByCrash the event numbers for {@link #isPartitionEndedByCrash}
+ * A recorded run's events in chronological order, with their {@link RunIndex} and the servers'
+ * inferred states. Every report is built from this, including the HTML timeline.
  */
-public record Timeline(
-    RecordedRun recording,
-    List<RecordedEvent> entries,
-    RecordedRpcs rpcs,
-    List<ClientCall> calls,
-    Map<Integer, ClientCall> operations,
-    List<Integer> servers,
-    Set<Long> partitionsEndedByCrash) {
+public final class Timeline {
 
   /** Limits the warnings to about one screen. The first ones matter most. */
   private static final int MAX_WARNINGS = 20;
@@ -47,19 +36,71 @@ public record Timeline(
   private static final Comparator<RecordedEvent> BY_TIME =
       Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number);
 
+  public final RunIndex index;
+
+  private final RecordedRun recording;
+  private final List<RecordedEvent> entries;
+  private final List<Call> calls;
+  private final List<Rpc> rpcs;
+  private final List<Integer> servers;
+  private final Optional<RecordedEvent> failure;
+  private final Set<Long> partitionsEndedByCrash;
+  private final Map<Integer, Long> keptFromNanos = new HashMap<>(); // by server
+  private @Nullable ServerStates states;
+
+  private Timeline(RecordedRun recording) {
+    this.recording = recording;
+    entries = recording.log().entries().stream().sorted(BY_TIME).toList();
+    index = RunIndex.of(entries);
+    calls = List.copyOf(index.calls());
+    rpcs = index.rpcs().stream().filter(it -> !it.isCopy()).toList();
+    servers = servers(entries);
+    failure = entries.stream().filter(entry -> isFailure(entry.event())).findFirst();
+    partitionsEndedByCrash = partitionsEndedByCrash(entries);
+    recording.log().gaps().forEach(gap -> keptFromNanos.put(gap.bufferId(), gap.keptFromNanos()));
+  }
+
   public static Timeline of(RecordedRun recording) {
-    List<RecordedEvent> entries = new ArrayList<>(recording.log().entries());
-    entries.sort(BY_TIME);
-    RecordedRpcs rpcs = new RecordedRpcs(entries, recording.log().gaps());
-    Map<Integer, ClientCall> operations = ClientCall.assemble(entries, rpcs);
-    return new Timeline(
-        recording,
-        entries,
-        rpcs,
-        List.copyOf(operations.values()),
-        operations,
-        servers(entries),
-        partitionsEndedByCrash(entries));
+    return new Timeline(recording);
+  }
+
+  public RecordedRun recording() {
+    return recording;
+  }
+
+  /** The entries of the event log, not those of a Raft log. */
+  public List<RecordedEvent> entries() {
+    return entries;
+  }
+
+  public List<Call> calls() {
+    return calls;
+  }
+
+  /** In the order in which they were sent, without redelivered copies. */
+  public List<Rpc> rpcs() {
+    return rpcs;
+  }
+
+  public Optional<Rpc> rpcOf(Event event) {
+    return index.rpcOf(event);
+  }
+
+  /** The IDs of all servers, in order. An event's {@code laneServer()} is one of them. */
+  public List<Integer> servers() {
+    return servers;
+  }
+
+  public ServerStates states() {
+    if (states == null) {
+      states = new ServerStates(this);
+    }
+    return states;
+  }
+
+  /** When a server's retained events begin; empty unless the event log has evicted some. */
+  Optional<Long> keptFromNanos(int server) {
+    return Optional.ofNullable(keptFromNanos.get(server));
   }
 
   public Diagnosis diagnosis() {
@@ -68,6 +109,11 @@ public record Timeline(
 
   public int indexOf(RecordedEvent entry) {
     return Collections.binarySearch(entries, entry, BY_TIME);
+  }
+
+  /** The index of the last event at or before this time; -1 if there is none. */
+  public int indexAt(long nanos) {
+    return (int) entries.stream().takeWhile(it -> it.nanos() <= nanos).count() - 1;
   }
 
   public long endNanos() {
@@ -79,7 +125,7 @@ public record Timeline(
   }
 
   public Optional<RecordedEvent> failure() {
-    return entries.stream().filter(entry -> isFailure(entry.event())).findFirst();
+    return failure;
   }
 
   /** The invariant violation that best explains the failure, if the monitors found any. */
@@ -92,10 +138,10 @@ public record Timeline(
   }
 
   /** The operations that make the history non-linearizable; empty if it is linearizable. */
-  public List<ClientCall> nonLinearizableCalls() {
+  public List<Call> nonLinearizableCalls() {
     return linearizabilityViolation().stream()
         .flatMap(violation -> violation.operations().stream())
-        .flatMap(number -> operation(number).stream())
+        .flatMap(number -> index.call(number).stream())
         .toList();
   }
 
@@ -119,8 +165,7 @@ public record Timeline(
 
   /** The events through the failure; later events belong to the test's cleanup. */
   public List<RecordedEvent> untilFailure() {
-    int end = failure().map(failure -> indexOf(failure) + 1).orElse(entries.size());
-    return entries.subList(0, end);
+    return entries.subList(0, failure.map(it -> indexOf(it) + 1).orElse(entries.size()));
   }
 
   /**
@@ -155,21 +200,16 @@ public record Timeline(
     return groups;
   }
 
-  /** The operation with this number; empty if the event log has evicted its call. */
-  public Optional<ClientCall> operation(int number) {
-    return Optional.ofNullable(operations.get(number));
-  }
-
   /** The event with this number; empty if there is none, or the event log has evicted it. */
   public Optional<RecordedEvent> entry(long number) {
     return entries.stream().filter(it -> it.number() == number).findFirst();
   }
 
   /** The operation that this event returns from, or for which it is a server's reply. */
-  public Optional<ClientCall> callAnsweredBy(RecordedEvent entry) {
+  public Optional<Call> callAnsweredBy(RecordedEvent entry) {
     return switch (entry.event()) {
-      case Event.Returned returned -> operation(returned.operation());
-      case Event.Answered answered -> rpcs.of(answered).flatMap(RecordedRpc::call);
+      case Event.Returned returned -> index.call(returned.operation());
+      case Event.Answered answered -> rpcOf(answered).flatMap(Rpc::call);
       default -> Optional.empty();
     };
   }
@@ -188,14 +228,7 @@ public record Timeline(
 
   /** Whether the test stopped a server with kill(), which is recorded like a crash. */
   public boolean isShutdown(RecordedEvent entry) {
-    if (!(entry.event() instanceof Event.Crashed)) {
-      return false;
-    }
-    return entries.subList(0, indexOf(entry)).reversed().stream()
-        .map(RecordedEvent::event)
-        .filter(it -> it instanceof Event.Step || it instanceof Event.Started)
-        .limit(1)
-        .anyMatch(Event.Step.SHUTDOWN::equals);
+    return entry.event() instanceof Event.Crashed(int id) && index.serverAt(id, entry).isShutdown();
   }
 
   private static Set<Long> partitionsEndedByCrash(List<RecordedEvent> entries) {

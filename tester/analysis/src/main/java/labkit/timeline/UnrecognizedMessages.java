@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.index.Rpc;
 import labkit.messages.MessageFields;
 import labkit.messages.RaftMessage;
 import labkit.messages.RaftReply;
@@ -32,20 +33,20 @@ public final class UnrecognizedMessages {
   }
 
   /** Whether log lengths are unknown: requests may carry entries, but none has prevLogIndex. */
-  static boolean areLogLengthsUnknown(RecordedRpcs rpcs) {
-    return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.prevLogIndex >= 0)
-        && rpcs.all().stream()
-            .map(RecordedRpc::request)
+  static boolean areLogLengthsUnknown(List<Rpc> rpcs) {
+    return rpcs.stream().map(Rpc::request).noneMatch(it -> it.prevLogIndex >= 0)
+        && rpcs.stream()
+            .map(Rpc::request)
             .anyMatch(
                 it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entryCount() > 0));
   }
 
   /** Whether the kit can tell which entries were sent, and whether followers accepted them. */
-  static boolean areEntriesReadable(RecordedRpcs rpcs) {
-    List<RecordedRpc> appends = rpcs.all().stream().filter(it -> it.request().isAppend()).toList();
+  static boolean areEntriesReadable(List<Rpc> rpcs) {
+    List<Rpc> appends = rpcs.stream().filter(it -> it.request().isAppend()).toList();
     List<RaftReply> replies = appends.stream().flatMap(it -> it.reply().stream()).toList();
     return appends.stream()
-            .map(RecordedRpc::request)
+            .map(Rpc::request)
             .allMatch(it -> it.entryCount() == 0 || (it.hasTerm() && it.prevLogIndex >= 0))
         && (replies.isEmpty() || replies.stream().anyMatch(RaftReply::hasResult));
   }
@@ -54,8 +55,8 @@ public final class UnrecognizedMessages {
   static Optional<String> shardNote(Timeline timeline) {
     String methods =
         listMethods(
-            timeline.rpcs().all().stream()
-                .map(RecordedRpc::sent)
+            timeline.rpcs().stream()
+                .map(it -> it.sent)
                 .filter(ShardStep::isCustomRequest)
                 .filter(sent -> !MessageFields.of(sent.request()).has("key"))); // not a Get or Put
     return methods.isEmpty()
@@ -66,18 +67,18 @@ public final class UnrecognizedMessages {
   }
 
   private static Optional<String> raftNote(Timeline timeline) {
-    List<RecordedRpc> rpcs =
-        timeline.rpcs().all().stream()
-            .filter(rpc -> rpc.sent().from().kind() == Caller.Kind.SERVER)
+    List<Rpc> rpcs =
+        timeline.rpcs().stream()
+            .filter(rpc -> rpc.from().kind() == Caller.Kind.SERVER)
             .filter(rpc -> rpc.request().kind != RaftMessage.Kind.CLIENT)
             .toList();
-    List<RecordedRpc> unrecognized =
+    List<Rpc> unrecognized =
         rpcs.stream()
             .filter(rpc -> !rpc.request().hasTerm() && !rpc.request().isPreVote())
             .toList();
     boolean hasLeaderRpc =
         rpcs.stream().anyMatch(rpc -> rpc.request().isFromLeader() && rpc.request().hasTerm());
-    List<RecordedRpc> votes = rpcs.stream().filter(rpc -> rpc.request().isRequestVote()).toList();
+    List<Rpc> votes = rpcs.stream().filter(rpc -> rpc.request().isRequestVote()).toList();
     // A long run may have dropped its only election, so this needs more than the lack of one.
     boolean areVotesUnread =
         !unrecognized.isEmpty()
@@ -86,7 +87,7 @@ public final class UnrecognizedMessages {
             && timeline.recording().log().gaps().isEmpty();
     if ((unrecognized.size() >= MIN_MESSAGES && !hasLeaderRpc)
         || (areVotesUnread && hasLeaderRpc)) {
-      String methods = listMethods(unrecognized.stream().map(RecordedRpc::sent));
+      String methods = listMethods(unrecognized.stream().map(it -> it.sent));
       return Optional.of(
           ("the kit cannot interpret %s, so it skips most invariant checks; use the"
                   + " names from Figure 2: requestVote, appendEntries, term, prevLogIndex ...")
@@ -106,7 +107,7 @@ public final class UnrecognizedMessages {
                 + " in AppendEntries and its replies");
   }
 
-  private static Optional<String> voteNote(List<RecordedRpc> votes) {
+  private static Optional<String> voteNote(List<Rpc> votes) {
     List<RaftReply> replies =
         votes.stream().flatMap(it -> it.reply().stream()).filter(it -> it.term() >= 0).toList();
     return replies.isEmpty() || replies.stream().anyMatch(RaftReply::hasResult)
@@ -116,7 +117,7 @@ public final class UnrecognizedMessages {
   }
 
   /** As when answers travel as RPCs of their own, in which case renaming a field would not help. */
-  private static boolean areRepliesEmpty(List<RecordedRpc> rpcs) {
+  private static boolean areRepliesEmpty(List<Rpc> rpcs) {
     return rpcs.stream()
         .filter(rpc -> rpc.request().isAppend())
         .flatMap(rpc -> rpc.reply().stream())
@@ -135,8 +136,8 @@ public final class UnrecognizedMessages {
    * The Figure 2 fields that no AppendEntries or reply has. Considers only requests with entries,
    * because an early solution may have no log yet.
    */
-  private static List<String> missingFields(List<RecordedRpc> rpcs) {
-    List<RecordedRpc> appends =
+  private static List<String> missingFields(List<Rpc> rpcs) {
+    List<Rpc> appends =
         rpcs.stream()
             .filter(rpc -> rpc.request().isAppend() && rpc.request().hasTerm())
             .filter(rpc -> rpc.request().entryCount() > 0)

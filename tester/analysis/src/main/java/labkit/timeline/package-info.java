@@ -1,8 +1,8 @@
 /**
  * Interprets a run's recorded events for the reports.
  *
- * <p>Start with {@link labkit.timeline.Timeline}, which groups events into operations and RPCs.
- * {@link labkit.timeline.ServerStates} infers each server's state, and {@link
+ * <p>Start with {@link labkit.timeline.Timeline}, which holds the events and their index. {@link
+ * labkit.timeline.ServerStates} infers each server's state, and {@link
  * labkit.timeline.EventFormatter} describes events in words.
  */
 @NullMarked

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalInt;
-import labkit.advice.Habits;
+import labkit.advice.BasicHints;
 import labkit.events.Violation;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class SnapshotFormatsTest {
   private static List<String> headlines(SyntheticRun run) {
     GuardedMonitors monitors =
         new GuardedMonitors(
-            _ -> new Habits(OptionalInt::empty),
+            _ -> new BasicHints(OptionalInt::empty),
             note -> {
               throw new AssertionError(note);
             });

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +20,7 @@ import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.report.EntryHistory;
 import labkit.timeline.EventFormatter;
+import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.ServerTable;
 import labkit.timeline.ShardOwners;
@@ -149,11 +149,9 @@ class SyntheticRunsTest {
           ServerTable.of(timeline).stream()
               .filter(row -> row.startsWith(question.substring(0, 2)))
               .toList();
-      case "the log of S0?" -> List.of(logOfS0(ServerStates.at(timeline, Long.MAX_VALUE)));
+      case "the log of S0?" -> List.of(logOfS0(timeline.states()));
       case "the last event of S0?" ->
-          List.of(
-              new EventFormatter(timeline)
-                  .describe(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
+          List.of(new EventFormatter(timeline).describe(timeline.entries().getLast()));
       case "how did S2's election go?" ->
           List.of(synthetic.monitors().describeVoteRequests(2).orElse("unknown"));
       case "who waits?" ->
@@ -176,9 +174,14 @@ class SyntheticRunsTest {
   }
 
   private static String logOfS0(ServerStates states) {
+    ServerState state = states.at(0, Long.MAX_VALUE);
     List<String> runs =
-        states.log(0).stream().map(it -> it.first() + "-" + it.last() + " t" + it.term()).toList();
-    return (states.stateOf(0).snapshotIndex() < 0 ? "… " : "") + String.join(", ", runs);
+        states
+            .logs
+            .segments(state.log())
+            .map(it -> it.first() + "-" + it.last() + " t" + it.term())
+            .toList();
+    return (state.snapshotIndex() < 0 ? "… " : "") + String.join(", ", runs.reversed());
   }
 
   private static List<String> account(SyntheticRun run, Pace pace) {
@@ -190,11 +193,11 @@ class SyntheticRunsTest {
         .orElse(List.of("nothing"));
   }
 
-  private static List<String> explanations(EventListener advisor) {
-    return advisor
+  private static List<String> explanations(EventListener monitors) {
+    return monitors
         .ask(Analysis::describeDivergence)
         .map(List::of)
-        .orElseGet(() -> describe(advisor.ask(Analysis::explanatoryViolations)));
+        .orElseGet(() -> describe(monitors.ask(Analysis::explanatoryViolations)));
   }
 
   private static List<String> violations(EventListener monitors) {

@@ -16,6 +16,8 @@ import labkit.events.Harm;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.index.Lifetime;
+import labkit.index.RunIndex;
 import labkit.script.Action;
 import labkit.timeline.LogCommands;
 import labkit.timeline.RpcCounts;
@@ -62,11 +64,12 @@ class FailureSummaryTest {
     rejected.forEach(script::add);
     hung.forEach(script::add);
     List<RecordedEvent> calls = script.add(new SubmitCalled(0, 3, "c")).timeline().entries();
+    Lifetime server = RunIndex.of(calls).server(0);
 
-    assertThat(ContractCalls.ofBlamedSubmit(ViolationKind.NO_REPLY_AFTER_APPLYING, calls))
+    assertThat(ContractCalls.ofBlamedSubmit(ViolationKind.NO_REPLY_AFTER_APPLYING, calls, server))
         .map(RecordedEvent::event)
         .isEqualTo(hung);
-    assertThat(ContractCalls.ofBlamedSubmit(ViolationKind.LEADER_DENIES_LEADING, calls))
+    assertThat(ContractCalls.ofBlamedSubmit(ViolationKind.LEADER_DENIES_LEADING, calls, server))
         .map(RecordedEvent::event)
         .isEqualTo(rejected);
   }
@@ -286,7 +289,7 @@ class FailureSummaryTest {
   @Test
   void mentionsASubmitThatGaveUpOnlyIfItsServerStillLed() {
     SyntheticRunParser run = new SyntheticRunParser();
-    run.step("C0 calls submit(Inc[]) to S0; S0 rsm start 1 7 t1; S0 rsm refuse 1");
+    run.step("C0 calls submit(Inc[]) to S0; S0 rsm submit 1; S0 rsm start 1 7 t1; S0 rsm refuse 1");
     assertThat(new FailureSummary(run.run().recording()).brief().text()).isEmpty();
     run.step("S0 rsm submit 2; S0 rsm start 2 8 t1");
     assertThat(new FailureSummary(run.run().recording()).brief().text())

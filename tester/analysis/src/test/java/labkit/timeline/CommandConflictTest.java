@@ -3,6 +3,7 @@ package labkit.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import labkit.events.Event;
+import labkit.index.Rpc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ class CommandConflictTest {
     run.add(new Event.Applied(0, 5, "a")).add(new Event.Applied(1, 5, "b"));
     run.add(new Event.Conflict(5, 0, 1));
     CommandConflict conflict = CommandConflict.of(run.timeline()).orElseThrow();
-    RecordedRpc rpc = conflict.replication().getFirst();
+    Rpc rpc = conflict.replication().getFirst();
     assertThat(conflict.describe(rpc)).isEqualTo(method + " t7 [5..6] (5 of t7)");
   }
 }

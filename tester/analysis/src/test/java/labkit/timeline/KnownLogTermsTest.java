@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 class KnownLogTermsTest {
 
   @Test
-  void cachedRunsEqualRunsComputedFromScratch() {
+  void anUpdatedLogEqualsOneThatIsBuiltFromScratch() {
     Random random = new Random(1);
+    LogTable table = new LogTable();
     for (int round = 0; round < 200; round++) {
       KnownLogTerms log = new KnownLogTerms();
       List<Consumer<KnownLogTerms>> changes = new ArrayList<>();
@@ -30,7 +31,7 @@ class KnownLogTermsTest {
         changes.forEach(change -> change.accept(fresh));
         int first = 1 + step / 20;
         int last = random.nextBoolean() ? 22 : random.nextInt(22);
-        assertThat(log.segments(first, last)).isEqualTo(fresh.segments(first, last));
+        assertThat(log.store(first, last, table)).isEqualTo(fresh.store(first, last, table));
       }
     }
   }

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import labkit.advice.Advisor;
-import labkit.advice.Habits;
+import labkit.advice.RunHints;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventHooks;
@@ -84,7 +83,7 @@ public final class SyntheticRun {
   /** An internal error fails the test, instead of only switching a monitor off. */
   public static EventListener newMonitors(Pace pace) {
     return new GuardedMonitors(
-        shards -> new Advisor(pace, shards, new Habits(OptionalInt::empty)),
+        shards -> new RunHints(pace, shards, OptionalInt::empty),
         note -> {
           throw new AssertionError(note);
         });
@@ -106,7 +105,7 @@ public final class SyntheticRun {
 
   /** The server's inferred state after all events so far. */
   public ServerState state(int server) {
-    return ServerStates.at(timeline(), Long.MAX_VALUE).stateOf(server);
+    return timeline().states().at(server, Long.MAX_VALUE);
   }
 
   public SyntheticRun add(Event event) {

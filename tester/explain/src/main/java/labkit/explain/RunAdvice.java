@@ -1,7 +1,7 @@
 package labkit.explain;
 
-import labkit.advice.Advisor;
-import labkit.advice.Habits;
+import labkit.advice.BasicHints;
+import labkit.advice.RunHints;
 import labkit.events.TraceLevel;
 import labkit.execution.Advice;
 import labkit.monitors.Explainer;
@@ -9,12 +9,13 @@ import labkit.monitors.Pace;
 import labkit.monitors.clients.ShardMonitors;
 import labkit.simulator.ThreadPositions;
 
-/** Gives every run its notes, and a run that may be explained the {@link Advisor} as well. */
+/** Gives every run the {@link BasicHints}, and a run that may be explained all the hints. */
 public final class RunAdvice implements Advice {
 
   @Override
   public Explainer newExplainer(TraceLevel traces, Pace pace, ShardMonitors shards) {
-    Habits habits = new Habits(ThreadPositions::runningServer);
-    return traces == TraceLevel.INVARIANTS_ONLY ? habits : new Advisor(pace, shards, habits);
+    return traces == TraceLevel.INVARIANTS_ONLY
+        ? new BasicHints(ThreadPositions::runningServer)
+        : new RunHints(pace, shards, ThreadPositions::runningServer);
   }
 }

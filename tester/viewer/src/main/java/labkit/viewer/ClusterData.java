@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import labkit.timeline.LogCommands;
+import labkit.timeline.LogTable;
 import labkit.timeline.ServerRole;
+import labkit.timeline.ServerState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * their logs at a chosen moment. Each {@code event} is an index into the run's events, which orders
  * changes that share a timestamp.
  *
- * @param logs the segments of all logs, by ID
+ * @param logs the segments of all logs, by ID; each is serialized as an array, to save space
  * @param script null if the run is a test rather than a script
  * @param problem null if nothing is known to have gone wrong at a specific moment
  * @param areLogsReadable false if the solution's RPCs do not reveal what is in its logs
  */
 public record ClusterData(
     List<History> servers,
-    Map<Integer, LinkedSegment> logs,
+    Map<Integer, LogTable.Segment> logs,
     List<Commands> commands,
     List<Partition> partitions,
     List<Reach> reaches,
@@ -27,9 +29,6 @@ public record ClusterData(
     @Nullable ScriptOutline script,
     @Nullable Problem problem,
     boolean areLogsReadable) {
-
-  /** Stands for an empty log, or for the missing predecessor of a log's first segment. */
-  static final int NO_SEGMENT = -1;
 
   /** One server's states, in order; {@code number} is its ID. Only Raft servers have a log. */
   public record History(int number, boolean hasLog, List<State> states) {}
@@ -54,23 +53,24 @@ public record ClusterData(
       int applied,
       @Nullable Map<Integer, Integer> match) {
 
+    static State of(int event, long atMicros, ServerState it) {
+      return new State(
+          event,
+          atMicros,
+          it.role(),
+          it.term(),
+          it.votedFor(),
+          it.snapshotIndex(),
+          it.log(),
+          it.knownCommit(),
+          it.applied(),
+          it.isLeader() ? it.matchIndex() : null);
+    }
+
     boolean hasSameRoleAndTerm(State other) {
       return role == other.role && term == other.term;
     }
-
-    State withTime(int otherEvent, long micros) {
-      return new State(otherEvent, micros, role, term, vote, snapshot, log, commit, applied, match);
-    }
   }
-
-  /**
-   * Log entries from one term. Logs are linked lists of segments, so that thousands of states can
-   * share their common prefixes. To save space, each segment is serialized as an array.
-   *
-   * @param term 0 if it is unknown
-   * @param previous the ID of the preceding segment; -1 if none
-   */
-  public record LinkedSegment(int first, int last, int term, int previous) {}
 
   /** The commands in a group's logs, from the event at which the group was created. */
   public record Commands(int group, int event, List<LogCommands.Entry> entries) {}

@@ -2,36 +2,25 @@ package labkit.viewer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.timeline.LogCommands;
-import labkit.timeline.LogSegment;
-import labkit.timeline.ServerState;
+import labkit.timeline.LogTable;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
-import labkit.viewer.ClusterData.LinkedSegment;
 import labkit.viewer.ClusterData.State;
 
 /** Builds the {@link ClusterData} with which the HTML timeline shows the cluster at any event. */
 final class ClusterHistory {
 
   private final Timeline timeline;
-  private final ServerStates servers;
+  private final ServerStates states;
   private final ClusterSteps steps;
-
-  private final Map<Integer, List<State>> states = new LinkedHashMap<>();
-  private final Map<LinkedSegment, Integer> segmentIndexes = new LinkedHashMap<>();
-
-  /** Caches {@link #segmentIndexes}, so that a long log is not traversed at every event. */
-  private final Map<IdentityKey, Integer> indexByIdentity = new HashMap<>();
-
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
   private final List<ClusterData.Reach> clientReaches = new ArrayList<>();
 
@@ -44,19 +33,16 @@ final class ClusterHistory {
   private int eventIndex = -1; // of the current event
   private Optional<String> scriptedCommand = Optional.empty(); // of the script's current line
 
-  /** The caller must pass each event to {@code servers} before calling {@link #update}. */
-  ClusterHistory(Timeline timeline, ServerStates servers) {
+  ClusterHistory(Timeline timeline) {
     this.timeline = timeline;
-    this.servers = servers;
+    states = timeline.states();
     steps = new ClusterSteps(timeline);
-    timeline.servers().forEach(server -> states.put(server, new ArrayList<>()));
+    timeline.entries().forEach(this::update);
   }
 
-  void update(RecordedEvent entry) {
+  private void update(RecordedEvent entry) {
     eventIndex++;
     steps.update(eventIndex, entry);
-    // laneServer() is the server, if any, in whose timeline row the event appears.
-    entry.event().laneServer().ifPresent(server -> recordState(server, entry.micros()));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
           partitions.add(
@@ -69,11 +55,10 @@ final class ClusterHistory {
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
         partitions.add(new ClusterData.Partition(eventIndex, entry.micros(), group, List.of()));
-        timeline.servers().forEach(server -> recordState(server, entry.micros()));
       }
       case Event.ScriptLine line -> scriptedCommand = line.submittedCommand();
-      case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
-          timeline.rpcs().of(sent).ifPresent(commandsOf(sent.to())::onSent);
+      case Event.Sent sent when states.areLogsReadable && sent.from().server().isPresent() ->
+          timeline.rpcOf(sent).ifPresent(commandsOf(sent.to())::onSent);
       case Event.Applied applied -> commandsOf(applied.server()).onApplied(applied);
       case Event.Accepted accepted ->
           scriptedCommand.ifPresent(it -> commandsOf(accepted.server()).onAccepted(accepted, it));
@@ -91,70 +76,35 @@ final class ClusterHistory {
         });
   }
 
-  private void recordState(int server, long atMicros) {
-    ServerState now = servers.stateOf(server);
-    State state =
-        new State(
-            eventIndex,
-            atMicros,
-            now.role(),
-            now.term(),
-            now.votedFor(),
-            now.snapshotIndex(),
-            linkSegments(servers.log(server)),
-            now.knownCommit(),
-            now.applied(),
-            now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
-    List<State> history = statesOf(server);
-    State last = history.isEmpty() ? null : history.getLast();
-    if (last == null || !last.hasSameRoleAndTerm(state)) {
-      steps.onRoleChanged(server, state, last);
-    }
-    if (last == null || !last.withTime(eventIndex, atMicros).equals(state)) {
-      history.add(state);
-    }
-  }
-
-  /** Stores a log as a linked list that reuses known prefixes. Returns its last segment's index. */
-  private int linkSegments(List<LogSegment> log) {
-    int linkedCount = log.size();
-    while (linkedCount > 0
-        && !indexByIdentity.containsKey(new IdentityKey(log.get(linkedCount - 1)))) {
-      linkedCount--;
-    }
-    int index =
-        linkedCount == 0
-            ? ClusterData.NO_SEGMENT
-            : Objects.requireNonNull(
-                indexByIdentity.get(new IdentityKey(log.get(linkedCount - 1))));
-    for (LogSegment segment : log.subList(linkedCount, log.size())) {
-      LinkedSegment next =
-          new LinkedSegment(segment.first(), segment.last(), segment.term(), index);
-      index = segmentIndexes.computeIfAbsent(next, _ -> segmentIndexes.size());
-      indexByIdentity.put(new IdentityKey(segment), index);
-    }
-    return index;
-  }
-
-  List<State> statesOf(int server) {
-    return Objects.requireNonNull(states.get(server));
+  /** A server's states from its first event on. Changes that the view does not show are omitted. */
+  private List<State> statesOf(int server) {
+    List<State> shown = new ArrayList<>();
+    states
+        .historyOf(server)
+        .tailMap(0)
+        .forEach((event, now) -> {
+          State last = shown.isEmpty() ? null : shown.getLast();
+          if (last == null || !last.equals(State.of(last.event(), last.atMicros(), now))) {
+            shown.add(State.of(event, timeline.entries().get(event).micros(), now));
+          }
+        });
+    return shown;
   }
 
   /** {@code thinning} drops some states to limit the page's size. */
   ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
-    List<LinkedSegment> segments = List.copyOf(segmentIndexes.keySet());
-    Map<Integer, LinkedSegment> used = new TreeMap<>(); // by the states that are kept
+    Map<Integer, LogTable.Segment> used = new TreeMap<>(); // by the states that are kept
     List<ClusterData.History> histories = new ArrayList<>();
-    states.forEach((server, all) -> {
-      List<State> kept = thinning.thinStates(all);
+    for (int server : timeline.servers()) {
+      List<State> kept = thinning.thinStates(statesOf(server));
       for (State state : kept) {
         int id = state.log();
-        while (id != ClusterData.NO_SEGMENT && used.put(id, segments.get(id)) == null) {
-          id = segments.get(id).previous();
+        while (id != LogTable.EMPTY && used.put(id, states.logs.lastSegment(id)) == null) {
+          id = states.logs.lastSegment(id).previous();
         }
       }
-      histories.add(new ClusterData.History(server, servers.hasLog(server), kept));
-    });
+      histories.add(new ClusterData.History(server, states.hasLog(server), kept));
+    }
     return new ClusterData(
         histories,
         used,
@@ -166,6 +116,6 @@ final class ClusterHistory {
         steps.toData(problem),
         steps.isScript() ? ScriptOutline.of(timeline.recording().log().details().script()) : null,
         problem.orElse(null),
-        servers.areLogsReadable());
+        states.areLogsReadable);
   }
 }

@@ -57,7 +57,7 @@ record ClusterProblem(
             ? atMicros * 1000 + 999 // the end of that microsecond
             : violation.sinceNanos() - (violation.kind() == ViolationKind.LOG_MATCHING ? 1 : 0);
     return new Problem(
-        (int) timeline.entries().stream().takeWhile(it -> it.nanos() <= nanos).count() - 1,
+        timeline.indexAt(nanos),
         atMicros,
         switch (cause) {
           case Cause.Deadlock _ -> "Deadlock";

@@ -13,8 +13,8 @@ import labkit.events.RecordedEvent;
 import labkit.script.Action;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerRole;
+import labkit.timeline.ServerState;
 import labkit.timeline.Timeline;
-import labkit.viewer.ClusterData.State;
 import labkit.viewer.ClusterData.Step;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ final class ClusterSteps {
   private final EventFormatter formatter;
 
   private final List<Step> notable = new ArrayList<>();
-  private final Set<Integer> startedServers = new HashSet<>();
+
   private int lastPartitionEventIndex = -1;
   private @Nullable Step failure;
 
@@ -45,11 +45,17 @@ final class ClusterSteps {
             || entry.event() instanceof Event.NotLinearizable)) {
       failure = instantStep(eventIndex, entry.micros(), "The test fails");
     }
-    boolean isFirstStart = entry.event() instanceof Event.Started(int id) && startedServers.add(id);
-    String text = isFirstStart ? null : describeIfNotable(entry);
-    if (text == null) {
-      return;
+    String text = describeIfNotable(entry);
+    if (text != null) {
+      addNotable(eventIndex, entry, text);
     }
+    timeline
+        .states()
+        .describeChange(entry, ClusterSteps::describeNewRole)
+        .ifPresent(it -> add(eventIndex, entry.micros(), formatter.laneName(entry.event()) + it));
+  }
+
+  private void addNotable(int eventIndex, RecordedEvent entry, String text) {
     // A test changes a partition one link at a time, so only the final state gets a step.
     boolean isPartition = entry.event() instanceof Event.PartitionChanged;
     if (!notable.isEmpty()) {
@@ -66,7 +72,8 @@ final class ClusterSteps {
 
   private @Nullable String describeIfNotable(RecordedEvent entry) {
     return switch (entry.event()) {
-      case Event.Started(int server) -> "S" + server + " restarts";
+      case Event.Started(int server) when timeline.index.serverAt(server, entry).isRestart() ->
+          "S" + server + " restarts";
       case Event.Crashed(int server) ->
           "S" + server + (timeline.isShutdown(entry) ? " is stopped by kill()" : " crashes");
       case Event.SnapshotApplied(int server, int index) ->
@@ -85,17 +92,15 @@ final class ClusterSteps {
     };
   }
 
-  /** Also called when only the term has changed. */
-  void onRoleChanged(int server, State now, @Nullable State before) {
+  private static Optional<String> describeNewRole(ServerState now, ServerState before) {
     // An isolated server starts one election after another, so only the first gets a step.
-    boolean wasCandidate = before != null && before.role() == ServerRole.CANDIDATE;
-    boolean wasLeader = before != null && before.role() == ServerRole.LEADER;
-    if (now.role() == ServerRole.LEADER || (now.role() == ServerRole.CANDIDATE && !wasCandidate)) {
-      String term = now.term() > 0 ? " in term " + now.term() : "";
-      add(now.event(), now.atMicros(), "S" + server + " is " + now.role().label() + term);
-    } else if (now.role() == ServerRole.FOLLOWER && wasLeader) {
-      add(now.event(), now.atMicros(), "S" + server + " steps down");
+    if ((now.isLeader() && !now.hasSameRoleAndTerm(before))
+        || (now.isCandidate() && !before.isCandidate())) {
+      return Optional.of(
+          " is " + now.role().label() + (now.term() > 0 ? " in term " + now.term() : ""));
     }
+    return Optional.of(" steps down")
+        .filter(_ -> before.isLeader() && now.role() == ServerRole.FOLLOWER);
   }
 
   private void add(int eventIndex, long atMicros, String text) {

@@ -10,8 +10,9 @@ import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RuleId;
 import labkit.events.Violation;
+import labkit.index.Lifetime;
+import labkit.index.Rpc;
 import labkit.report.Cause;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
@@ -23,11 +24,7 @@ import labkit.timeline.Timeline;
  * @param messages the RPCs that led to it
  */
 record FirstProblem(
-    long sinceNanos,
-    long detectedNanos,
-    boolean isSure,
-    List<Integer> servers,
-    Set<RecordedRpc> messages) {
+    long sinceNanos, long detectedNanos, boolean isSure, List<Integer> servers, Set<Rpc> messages) {
 
   static FirstProblem of(Timeline timeline, Violation violation) {
     // The involved servers' events at the moments when the violation began and was detected.
@@ -40,12 +37,11 @@ record FirstProblem(
             .toList();
     List<Integer> actors =
         simultaneous.stream().flatMap(entry -> entry.event().laneServer().stream()).toList();
-    Set<RecordedRpc> messages = new LinkedHashSet<>();
+    Set<Rpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
       // A suspicion is often raised by a timeout, and the RPCs at that moment are unrelated.
       timeline
-          .rpcs()
-          .of(entry.event())
+          .rpcOf(entry.event())
           .filter(_ -> !(entry.event() instanceof Event.Lost))
           .filter(
               rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
@@ -67,12 +63,12 @@ record FirstProblem(
 
   /** Adds the RPC to {@code messages}, with the votes or replication that led up to it. */
   private static void collectCauses(
-      Timeline timeline, Violation violation, RecordedRpc rpc, Set<RecordedRpc> messages) {
+      Timeline timeline, Violation violation, Rpc rpc, Set<Rpc> messages) {
     messages.add(rpc);
     boolean includesVotes = rpc.request().isRequestVote() || violation.servers().size() > 1;
     boolean isCommit = violation.rule().equals(RuleId.COMMIT_RULE);
-    for (RecordedRpc other : timeline.rpcs().all()) {
-      if (other.sentNanos() > violation.nanos()) {
+    for (Rpc other : timeline.rpcs()) {
+      if (other.start.nanos() > violation.nanos()) {
         break;
       }
       if ((includesVotes && isGrantedVote(other, rpc.request().term, violation.servers()))
@@ -83,36 +79,34 @@ record FirstProblem(
   }
 
   /** Whether this is a vote in the given term that one of these servers granted or received. */
-  private static boolean isGrantedVote(RecordedRpc rpc, int term, List<Integer> servers) {
+  private static boolean isGrantedVote(Rpc rpc, int term, List<Integer> servers) {
     return rpc.request().isRequestVote()
         && rpc.request().term == term
         && rpc.isAccepted()
-        && (servers.contains(rpc.sent().from().number()) || servers.contains(rpc.sent().to()));
+        && (servers.contains(rpc.from().number()) || servers.contains(rpc.to()));
   }
 
   /** Whether this RPC was the first to deliver the committed entry to its receiver. */
-  private static boolean isFirstToReplicate(
-      Set<RecordedRpc> messages, RecordedRpc rpc, RecordedRpc committing) {
+  private static boolean isFirstToReplicate(Set<Rpc> messages, Rpc rpc, Rpc committing) {
     int commit = committing.request().leaderCommit;
     return rpc.request().isAppend()
         && rpc.request().term == committing.request().term
-        && rpc.sent().from().equals(committing.sent().from())
+        && rpc.from().equals(committing.from())
         && commit >= 0
         && rpc.request().lastCoveredIndex() >= commit
         && rpc.isAccepted()
-        && messages.stream()
-            .noneMatch(known -> known != committing && known.sent().to() == rpc.sent().to());
+        && messages.stream().noneMatch(known -> known != committing && known.to() == rpc.to());
   }
 
   /** The RPC that told a server that the entry it is applying was committed. */
-  private static Optional<RecordedRpc> rpcAnnouncingCommit(Timeline timeline, RecordedEvent entry) {
+  private static Optional<Rpc> rpcAnnouncingCommit(Timeline timeline, RecordedEvent entry) {
     if (!(entry.event() instanceof Event.Applied(int server, int index, Object _))) {
       return Optional.empty();
     }
-    return timeline.rpcs().all().stream()
-        .filter(rpc -> rpc.sent().to() == server && rpc.request().leaderCommit >= index)
+    return timeline.rpcs().stream()
+        .filter(rpc -> rpc.to() == server && rpc.request().leaderCommit >= index)
         .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= entry.nanos()).isPresent())
-        .filter(RecordedRpc::isAccepted)
+        .filter(Rpc::isAccepted)
         .findFirst();
   }
 
@@ -122,7 +116,7 @@ record FirstProblem(
    */
   static FirstProblem of(Timeline timeline, Event.Warned deadlock) {
     Set<Integer> cycle = new HashSet<>(deadlock.servers());
-    Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
+    Set<Rpc> calls = firstUnansweredCalls(timeline, cycle);
     long cycleNanos =
         calls.stream()
             .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
@@ -134,9 +128,9 @@ record FirstProblem(
   /** An uncaught exception and, if a handler threw it, its request. */
   static FirstProblem of(Timeline timeline, Cause.Thrown thrown) {
     int server = thrown.event().server();
-    Set<RecordedRpc> request =
-        timeline.rpcs().all().stream()
-            .filter(rpc -> thrown.event().isInHandler() && rpc.sent().to() == server)
+    Set<Rpc> request =
+        timeline.rpcs().stream()
+            .filter(rpc -> thrown.event().isInHandler() && rpc.to() == server)
             .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= thrown.nanos()).isPresent())
             .filter(rpc -> rpc.answered().isEmpty())
             .reduce((_, later) -> later)
@@ -148,28 +142,26 @@ record FirstProblem(
   /** Each involved server's last restart before the problem. Initial starts do not count. */
   List<RecordedEvent> recentRestarts(Timeline timeline) {
     return servers.stream()
-        .flatMap(server -> {
-          List<RecordedEvent> starts =
-              timeline.entries().stream()
-                  .filter(entry -> entry.nanos() <= sinceNanos)
-                  .filter(entry -> entry.event().equals(new Event.Started(server)))
-                  .toList();
-          return starts.stream().skip(Math.max(1, starts.size() - 1));
-        })
+        .flatMap(server ->
+            timeline.index.lifetimesOf(server).reversed().stream()
+                .filter(Lifetime::isRestart)
+                .flatMap(it -> it.start().stream())
+                .filter(it -> it.nanos() <= sinceNanos)
+                .limit(1))
         .toList();
   }
 
   /** The first unanswered call between each pair of servers in the cycle. */
-  private static Set<RecordedRpc> firstUnansweredCalls(Timeline timeline, Set<Integer> cycle) {
+  private static Set<Rpc> firstUnansweredCalls(Timeline timeline, Set<Integer> cycle) {
     Set<List<Integer>> pairs = new HashSet<>();
-    Set<RecordedRpc> found = new LinkedHashSet<>();
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
-      int from = rpc.sent().from().server().orElse(Caller.TESTER);
-      boolean isInCycle = cycle.contains(from) && cycle.contains(rpc.sent().to());
+    Set<Rpc> found = new LinkedHashSet<>();
+    for (Rpc rpc : timeline.rpcs()) {
+      int from = rpc.from().server().orElse(Caller.TESTER);
+      boolean isInCycle = cycle.contains(from) && cycle.contains(rpc.to());
       if (isInCycle
           && rpc.delivered().isPresent()
           && rpc.answered().isEmpty()
-          && pairs.add(List.of(from, rpc.sent().to()))) {
+          && pairs.add(List.of(from, rpc.to()))) {
         found.add(rpc);
       }
     }

@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Optional;
 import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
+import labkit.index.Call;
 import labkit.report.Cause;
-import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
-import labkit.timeline.service.Finding;
+import labkit.timeline.service.ServiceData.WrongResult;
 
 /**
  * Chooses the operation whose story a failed run's page opens with. There is none if something else
  * went wrong first, such as an election, because the cluster diagram explains that better.
  */
-record GuiltyOperation(Timeline timeline, List<Finding> findings) {
+record GuiltyOperation(Timeline timeline, List<WrongResult> wrongResults) {
 
   /** Any test can fail while some call is under way, so only a long wait points to that call. */
   private static final long MIN_WAIT_NANOS = 900_000_000;
 
   /** Only Gets, Puts and submits have a story to tell, unlike a lock's or a controller's calls. */
-  private static boolean hasStory(ClientCall call) {
+  private static boolean hasStory(Call call) {
     return call.called.request().isReplicated();
   }
 
-  Optional<ClientCall> find(Cause cause) {
+  Optional<Call> find(Cause cause) {
     return switch (cause) {
       case Cause.NotLinearizable _ -> lastOfProof();
       case Cause.Violated it when it.violation().kind() == ViolationKind.IMPOSSIBLE_RESULT ->
@@ -37,22 +37,22 @@ record GuiltyOperation(Timeline timeline, List<Finding> findings) {
     };
   }
 
-  private Optional<ClientCall> lastOfProof() {
+  private Optional<Call> lastOfProof() {
     return timeline.nonLinearizableCalls().reversed().stream().findFirst();
   }
 
-  private Optional<ClientCall> blamedBy(Cause.Violated cause) {
+  private Optional<Call> blamedBy(Cause.Violated cause) {
     return cause.event().flatMap(timeline::callAnsweredBy).filter(GuiltyOperation::hasStory);
   }
 
   /** The first operation whose result the monitors blame. */
-  private Optional<ClientCall> firstWrong() {
-    return findings.stream()
+  private Optional<Call> firstWrong() {
+    return wrongResults.stream()
         .map(it -> timeline.calls().get(it.operation()))
-        .min(Comparator.comparingLong(ClientCall::endNanos));
+        .min(Comparator.comparingLong(Call::endNanos));
   }
 
-  private Optional<ClientCall> longestWaiting(RecordedEvent failure) {
+  private Optional<Call> longestWaiting(RecordedEvent failure) {
     return timeline.calls().stream()
         .filter(call -> call.isPendingAt(failure.nanos()))
         .filter(call -> failure.nanos() - call.start.nanos() >= MIN_WAIT_NANOS)

@@ -13,13 +13,13 @@ import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.Report;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.report.Cause;
 import labkit.report.ReproScript;
 import labkit.report.ResultText;
-import labkit.timeline.ClientCall;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.FirstDifference;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ShardOwners;
@@ -51,7 +51,7 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
   PageData build(RunSummary summary, Optional<SimilarRun> similar, Optional<ReproScript> script) {
     ServiceHistory service = new ServiceHistory(timeline);
     Cause cause = Cause.of(timeline);
-    Optional<ClientCall> guilty = new GuiltyOperation(timeline, service.findings()).find(cause);
+    Optional<Call> guilty = new GuiltyOperation(timeline, service.wrongResults()).find(cause);
     PageFocus focus = new PageFocus(timeline, cause, servers, guilty);
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
@@ -62,7 +62,7 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
         new PageThinning(timeline, focus, marks, maxEvents - operations.size() - testSteps.size());
     List<ShardOwners.Shard> shards =
         List.copyOf(ShardOwners.of(timeline, ShardConfig.SHARDS).values());
-    List<RecordedRpc> rpcs = thinning.withoutOmitted(timeline.rpcs().all());
+    List<Rpc> rpcs = thinning.keptRpcs();
     return new PageData(
         new PageData.Run(
             recording.test(),
@@ -79,11 +79,12 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
         shards.isEmpty() ? Map.of() : shardsOfKeys(),
         operations.stream().map(Operation::client).distinct().sorted().toList(),
         operations,
-        thinning.withoutOmitted(marks),
+        thinning.keptMarks(),
         new PageMessages(rpcs, timeline).columns(),
         PageBands.of(timeline),
         testSteps,
-        servers.history().toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
+        new ClusterHistory(timeline)
+            .toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
         service.toData(rpcs, guilty),
         FieldData.of(recording.log().details().fieldHistory()),
         thinning.notes(),
@@ -99,23 +100,18 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
   }
 
   private List<PageData.Group> groups() {
-    List<PageData.Group> groups = new ArrayList<>();
-    Map<Integer, Long> addedMicros = new TreeMap<>();
-    for (RecordedEvent entry : timeline.entries()) {
-      switch (entry.event()) {
-        case Event.GroupAdded(int group, int _) -> addedMicros.put(group, entry.micros());
-        case Event.GroupRemoved(int group) when addedMicros.containsKey(group) ->
-            groups.add(new PageData.Group(group, addedMicros.remove(group), entry.micros()));
-        default -> {}
-      }
-    }
-    addedMicros.forEach((group, micros) -> groups.add(new PageData.Group(group, micros, null)));
-    return groups;
+    return timeline.index.groups().stream()
+        .flatMap(it ->
+            it.start().stream()
+                .map(added ->
+                    new PageData.Group(
+                        it.id, added.micros(), it.end().map(RecordedEvent::micros).orElse(null))))
+        .toList();
   }
 
   private Map<String, Integer> shardsOfKeys() {
     Map<String, Integer> shards = new TreeMap<>();
-    for (ClientCall call : timeline.calls()) {
+    for (Call call : timeline.calls()) {
       String key = call.called.key();
       if (!key.isEmpty()) {
         shards.put(EventFormatter.shortenKey(key), ShardConfig.shardOf(key));
@@ -124,7 +120,7 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
     return shards;
   }
 
-  private Operation operation(ClientCall call, ScriptedNames names) {
+  private Operation operation(Call call, ScriptedNames names) {
     Event.Called called = call.called;
     Function<Event.Returned, String> answer =
         it -> called.request().isReplicated() ? names.describeResult(it.response()) : it.text();

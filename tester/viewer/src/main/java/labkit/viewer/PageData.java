@@ -11,6 +11,7 @@ import labkit.events.Report;
 import labkit.messages.RaftMessage;
 import labkit.report.ReproScript;
 import labkit.timeline.FirstDifference;
+import labkit.timeline.LogTable;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
 import labkit.timeline.ShardOwners;
@@ -53,8 +54,8 @@ public record PageData(
       new GsonBuilder()
           .disableHtmlEscaping()
           .registerTypeAdapter(
-              ClusterData.LinkedSegment.class,
-              (JsonSerializer<ClusterData.LinkedSegment>)
+              LogTable.Segment.class,
+              (JsonSerializer<LogTable.Segment>)
                   (it, _, json) ->
                       json.serialize(List.of(it.first(), it.last(), it.term(), it.previous())))
           .create();

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.report.Cause;
-import labkit.timeline.ClientCall;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
@@ -64,20 +64,20 @@ final class PageFocus {
   private static final long MAX_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
 
   private final Timeline timeline;
-  private final List<ClientCall> nonLinearizable;
-  private final Optional<ClientCall> guilty;
+  private final List<Call> nonLinearizable;
+  private final Optional<Call> guilty;
 
   private long fromMicros;
   private long toMicros;
-  private List<ClientCall> blockedCalls = List.of(); // pending at the failure
+  private List<Call> blockedCalls = List.of(); // pending at the failure
   private long causeMicros = NO_CAUSE;
   private String sharedKey = ""; // the key of the non-linearizable calls, if they all use one
 
   /** The highlighted RPCs and their labels. An empty label makes the page show only the reply. */
-  private final Map<RecordedRpc, String> rpcLabels = new LinkedHashMap<>();
+  private final Map<Rpc, String> rpcLabels = new LinkedHashMap<>();
 
   /** {@code guilty} is the operation whose story the page opens with, if any. */
-  PageFocus(Timeline timeline, Cause cause, PageServers servers, Optional<ClientCall> guilty) {
+  PageFocus(Timeline timeline, Cause cause, PageServers servers, Optional<Call> guilty) {
     this.guilty = guilty;
     this.timeline = timeline;
     nonLinearizable = timeline.nonLinearizableCalls();
@@ -133,14 +133,14 @@ final class PageFocus {
   }
 
   /** Whether the RPC is highlighted, or is an attempt of an operation that the failure is about. */
-  boolean isEvidence(RecordedRpc rpc) {
+  boolean isEvidence(Rpc rpc) {
     return rpcLabels.containsKey(rpc)
         || (guilty.isPresent() && guilty.equals(rpc.call()))
         || rpc.call().filter(nonLinearizable::contains).isPresent();
   }
 
   /** {@code shown} lists the RPCs on the timeline, to which the result's indexes refer. */
-  PageData.Focus toData(List<RecordedRpc> shown) {
+  PageData.Focus toData(List<Rpc> shown) {
     return new PageData.Focus(
         fromMicros,
         toMicros,
@@ -172,8 +172,8 @@ final class PageFocus {
     CommandConflict.of(timeline)
         .ifPresent(
             it -> it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc))));
-    for (RecordedRpc rpc : rpcLabels.keySet()) {
-      long leadUpNanos = rpc.sentNanos() - BEFORE_MESSAGE_NANOS;
+    for (Rpc rpc : rpcLabels.keySet()) {
+      long leadUpNanos = rpc.start.nanos() - BEFORE_MESSAGE_NANOS;
       if (nanos - leadUpNanos <= MAX_LEAD_UP_NANOS) {
         beginNanos = Math.min(beginNanos, leadUpNanos);
       }
@@ -209,7 +209,7 @@ final class PageFocus {
   private void focusOnNonLinearizable() {
     long firstNanos = Long.MAX_VALUE;
     long lastNanos = 0;
-    for (ClientCall call : nonLinearizable) {
+    for (Call call : nonLinearizable) {
       firstNanos = Math.min(firstNanos, call.start.nanos());
       lastNanos = Math.max(lastNanos, call.end().orElse(call.start).nanos());
       highlightRpcsOf(call);
@@ -222,7 +222,7 @@ final class PageFocus {
   }
 
   /** Highlights the last RPC that got a reply, and any others that may have executed the call. */
-  private void highlightRpcsOf(ClientCall call) {
+  private void highlightRpcsOf(Call call) {
     call.rpcs().reversed().stream()
         .filter(
             rpc -> (rpc.delivered().isPresent() && !rpc.isRejected()) || call.isLastReplied(rpc))
@@ -259,7 +259,7 @@ final class PageFocus {
         isStuck ? progressNanos - BEFORE_STALL_NANOS : leadUpStart(servers.lanes(), failureNanos);
     long endNanos = isStuck ? progressNanos + AFTER_STALL_NANOS : failureNanos;
     blockedCalls = recentPendingCalls(endNanos, failureNanos);
-    for (ClientCall call : blockedCalls) {
+    for (Call call : blockedCalls) {
       beginNanos = Math.min(beginNanos, call.start.nanos() - BEFORE_PENDING_CALL_NANOS);
       if (blockedCalls.size() <= MAX_HIGHLIGHTED_CALLS) {
         highlightRpcsOf(call);
@@ -269,7 +269,7 @@ final class PageFocus {
   }
 
   /** The calls that began shortly before the cutoff, and were still pending at the failure. */
-  private List<ClientCall> recentPendingCalls(long cutoffNanos, long failureNanos) {
+  private List<Call> recentPendingCalls(long cutoffNanos, long failureNanos) {
     return timeline.calls().stream()
         .filter(it -> it.isPendingAt(failureNanos) && it.start.nanos() <= cutoffNanos)
         .filter(it -> it.start.nanos() >= cutoffNanos - RECENT_CALL_NANOS)

@@ -14,9 +14,10 @@ import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
 import labkit.messages.RaftMessage;
 import labkit.messages.ShardStep;
-import labkit.timeline.RecordedRpc;
+import labkit.timeline.EventFormatter;
 import labkit.timeline.Timeline;
 
 /** Converts RPCs to {@link PageData.Messages}, the timeline page's table with a row per RPC. */
@@ -31,16 +32,18 @@ final class PageMessages {
   /** If all messages together exceed this, each one is truncated further. */
   private static final long MAX_TOTAL_JSON_LENGTH = 8_000_000;
 
-  private final List<RecordedRpc> rpcs;
+  private final List<Rpc> rpcs;
+  private final EventFormatter formatter;
 
   /** RPCs that advance a commit index, and so must not be hidden as heartbeats. */
-  private final Set<RecordedRpc> commitAdvances;
+  private final Set<Rpc> commitAdvances;
 
   private final int maxJsonLength;
 
   /** The RPCs must be in the order in which they were sent. */
-  PageMessages(List<RecordedRpc> rpcs, Timeline timeline) {
+  PageMessages(List<Rpc> rpcs, Timeline timeline) {
     this.rpcs = rpcs;
+    formatter = new EventFormatter(timeline);
     this.commitAdvances = commitAdvances(timeline);
     int length = MAX_JSON_LENGTH;
     while (length > MIN_JSON_LENGTH && totalJsonLength(length) > MAX_TOTAL_JSON_LENGTH) {
@@ -50,14 +53,14 @@ final class PageMessages {
   }
 
   /** The AppendEntries with a higher leaderCommit than their receiver had seen since it booted. */
-  private static Set<RecordedRpc> commitAdvances(Timeline timeline) {
-    Set<RecordedRpc> advances = new HashSet<>();
+  private static Set<Rpc> commitAdvances(Timeline timeline) {
+    Set<Rpc> advances = new HashSet<>();
     Map<Integer, Integer> commitByServer = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
       if (entry.event() instanceof Event.Started(int server)) {
         commitByServer.remove(server);
       } else if (entry.event() instanceof Event.Delivered(long _, int server)) {
-        RecordedRpc rpc = timeline.rpcs().of(entry.event()).orElse(null);
+        Rpc rpc = timeline.rpcOf(entry.event()).orElse(null);
         if (rpc != null
             && rpc.request().isAppend()
             && !rpc.isRejected()
@@ -74,36 +77,36 @@ final class PageMessages {
     Map<PageData.MessageKind, Integer> kinds = new LinkedHashMap<>();
     Map<Caller, Integer> participants = new LinkedHashMap<>();
     int[] kind = ints(rpc -> addAndGetIndex(kinds, kind(rpc)));
-    int[] from = ints(rpc -> addAndGetIndex(participants, rpc.sent().from()));
-    int[] to = ints(rpc -> addAndGetIndex(participants, Caller.server(rpc.sent().to())));
+    int[] from = ints(rpc -> addAndGetIndex(participants, rpc.from()));
+    int[] to = ints(rpc -> addAndGetIndex(participants, Caller.server(rpc.to())));
     return new PageData.Messages(
         List.copyOf(kinds.keySet()),
         List.copyOf(participants.keySet()),
-        rpcs.stream().mapToLong(rpc -> rpc.sent().rpc()).toArray(),
+        rpcs.stream().mapToLong(rpc -> rpc.number()).toArray(),
         kind,
         from,
         to,
-        rpcs.stream().mapToLong(RecordedRpc::sentMicros).toArray(),
-        times(RecordedRpc::delivered),
-        times(RecordedRpc::answered), // the handler returned
-        times(RecordedRpc::arrived), // the reply reached the caller
-        times(RecordedRpc::lost),
+        rpcs.stream().mapToLong(rpc -> rpc.start.micros()).toArray(),
+        times(Rpc::delivered),
+        times(Rpc::answered), // the handler returned
+        times(Rpc::arrived), // the reply reached the caller
+        times(Rpc::lost),
         ints(rpc -> rpc.call().map(it -> it.position).orElse(UNKNOWN)),
-        ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),
+        ints(rpc -> ShardStep.shardMovedBy(rpc.sent)),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
         ints(rpc -> rpc.isAccepted() ? 1 : rpc.isRejected() ? 0 : UNKNOWN),
-        texts(RecordedRpc::describeCodePosition),
+        texts(rpc -> rpc.start.describePosition()),
         texts(rpc -> OneLine.of(rpc.request().describeFully())),
-        texts(rpc -> OneLine.of(rpc.describeOutcome())),
-        texts(rpc -> abbreviateJson(rpc.sent().request())),
-        texts(rpc -> rpc.replyPayload().map(this::abbreviateJson).orElse("")));
+        texts(rpc -> OneLine.of(formatter.describeOutcome(rpc))),
+        texts(rpc -> abbreviateJson(rpc.sent.request())),
+        texts(rpc -> rpc.replyJson().map(this::abbreviateJson).orElse("")));
   }
 
   private long totalJsonLength(int maxLength) {
     long sum = 0;
-    for (RecordedRpc rpc : rpcs) {
-      sum += Math.min(maxLength, rpc.sent().request().bytes().length);
-      sum += Math.min(maxLength, rpc.replyPayload().map(reply -> reply.bytes().length).orElse(0));
+    for (Rpc rpc : rpcs) {
+      sum += Math.min(maxLength, rpc.sent.request().bytes().length);
+      sum += Math.min(maxLength, rpc.replyJson().map(reply -> reply.bytes().length).orElse(0));
     }
     return sum;
   }
@@ -116,7 +119,7 @@ final class PageMessages {
         : OneLine.abbreviate(text, maxJsonLength, payload.size());
   }
 
-  private static PageData.MessageKind kind(RecordedRpc rpc) {
+  private static PageData.MessageKind kind(Rpc rpc) {
     RaftMessage request = rpc.request();
     return new PageData.MessageKind(
         OneLine.of(request.methodName()),
@@ -128,17 +131,17 @@ final class PageMessages {
     return indexes.computeIfAbsent(value, _ -> indexes.size());
   }
 
-  private int[] ints(ToIntFunction<RecordedRpc> column) {
+  private int[] ints(ToIntFunction<Rpc> column) {
     return rpcs.stream().mapToInt(column).toArray();
   }
 
-  private long[] times(Function<RecordedRpc, Optional<RecordedEvent>> column) {
+  private long[] times(Function<Rpc, Optional<RecordedEvent>> column) {
     return rpcs.stream()
         .mapToLong(rpc -> column.apply(rpc).map(RecordedEvent::micros).orElse(NEVER))
         .toArray();
   }
 
-  private String[] texts(Function<RecordedRpc, String> column) {
+  private String[] texts(Function<Rpc, String> column) {
     return rpcs.stream().map(column).toArray(String[]::new);
   }
 }

@@ -1,7 +1,6 @@
 package labkit.viewer;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +14,6 @@ import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerRole;
 import labkit.timeline.ServerState;
-import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.MarkKind;
@@ -24,23 +22,16 @@ import labkit.viewer.PageData.Phase;
 /** Builds each server's lane (its row in the timeline) and marks (the icons for its events). */
 final class PageServers {
 
-  private final ServerStates servers;
-  private final ClusterHistory history;
   private final Timeline timeline;
   private final EventFormatter formatter;
   private final Optional<CommandConflict> conflict; // two commands applied at the same index
 
-  /** By server, where the mark of its last start is in {@link #marks}. */
-  private final Map<Integer, Integer> startPositions = new HashMap<>();
-
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
   private final List<Mark> marks = new ArrayList<>();
   private long lastProgressNanos;
-  private boolean hasFailed;
 
   PageServers(Timeline timeline) {
-    servers = new ServerStates(timeline);
-    history = new ClusterHistory(timeline, servers);
+
     this.timeline = timeline;
     formatter = new EventFormatter(timeline);
     conflict = CommandConflict.of(timeline);
@@ -52,10 +43,6 @@ final class PageServers {
 
   List<PageData.Server> lanes() {
     return List.copyOf(lanes.values());
-  }
-
-  ClusterHistory history() {
-    return history;
   }
 
   List<Mark> marks() {
@@ -80,9 +67,7 @@ final class PageServers {
   }
 
   private void update(RecordedEvent entry) {
-    servers.update(entry);
-    history.update(entry);
-    hasFailed |= Timeline.isFailure(entry.event());
+
     if (isProgress(entry.event())) {
       recordProgress(entry);
     }
@@ -104,20 +89,20 @@ final class PageServers {
           Event.SnapshotApplied _ ->
           true;
       case Event.Answered _, Event.Arrived _ ->
-          timeline.rpcs().of(event).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
+          timeline.rpcOf(event).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
       default -> false;
     };
   }
 
   private void recordProgress(RecordedEvent entry) {
-    if (!hasFailed) {
+    if (timeline.failure().filter(it -> it.number() <= entry.number()).isEmpty()) {
       lastProgressNanos = entry.nanos();
     }
   }
 
   private void updateLane(int server, RecordedEvent entry) {
     long atMicros = entry.micros();
-    ServerState state = servers.stateOf(server);
+    ServerState state = timeline.states().after(server, timeline.indexOf(entry));
     PageData.Server lane = Objects.requireNonNull(lanes.get(server));
     if (lane.roles().isEmpty()) {
       ServerRole ifUp = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
@@ -142,25 +127,23 @@ final class PageServers {
   private void addMarkIfShown(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Started(int server) -> {
-        startPositions.put(server, marks.size());
-        marks.add(new Mark(entry.micros(), server, MarkKind.START, "started"));
-      }
-      case Event.StateRestored it when startPositions.containsKey(it.server()) -> {
-        int position = startPositions.get(it.server());
-        String text = describeRestored(it, servers.stateOf(it.server()));
-        marks.set(
-            position, new Mark(marks.get(position).atMicros(), it.server(), MarkKind.START, text));
+        Optional<RecordedEvent> restore = timeline.index.serverAt(server, entry).restore();
+        addMark(
+            entry, server, MarkKind.START, restore.map(this::describeRestore).orElse("started"));
       }
       case Event.Crashed(int server) ->
-          addMark(
-              entry, server, MarkKind.CRASH, formatter.describeInContext(entry, Optional.empty()));
+          addMark(entry, server, MarkKind.CRASH, formatter.describe(entry));
       case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION);
       case Event.Saved saved -> {
         MarkKind kind = saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE;
-        addMark(entry, saved.server(), kind, describeSave(saved, servers.stateOf(saved.server())));
+        addMark(
+            entry,
+            saved.server(),
+            kind,
+            describeSave(saved, timeline.states().after(entry).orElseThrow()));
       }
       case Event.Applied it when conflict.isPresent() && conflict.get().involves(entry) -> {
-        String text = formatter.describe(it) + roleSuffix(servers.stateOf(it.server()));
+        String text = formatter.describe(it) + roleSuffix(it.server(), entry);
         addMark(entry, it.server(), MarkKind.ERROR, text);
       }
       case Event.Applied it -> addMark(entry, it.server(), MarkKind.APPLY);
@@ -168,7 +151,7 @@ final class PageServers {
           when conflict.isPresent() && conflict.get().secondApply().isEmpty() -> {
         String before = first == second ? "its earlier one" : "S" + first + "'s";
         String text = "applied a command at index " + index + " that differs from " + before;
-        addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.stateOf(second)));
+        addMark(entry, second, MarkKind.ERROR, text + roleSuffix(second, entry));
       }
       case Event.SnapshotApplied it -> addMark(entry, it.server(), MarkKind.SNAPSHOT);
       case Event.PeriodicTaskFailed it -> addMark(entry, it.server(), MarkKind.ERROR);
@@ -192,13 +175,15 @@ final class PageServers {
         new Mark(entry.micros(), server, kind, shown, entry.describePosition(), details, null));
   }
 
-  private static String describeRestored(Event.StateRestored restored, ServerState state) {
+  private String describeRestore(RecordedEvent entry) {
+    Event.StateRestored restored = (Event.StateRestored) entry.event();
     return restored.snapshotBytes() > 0
-        ? "starts with a snapshot" + state.describeSnapshot()
+        ? "starts with a snapshot" + timeline.states().after(entry).orElseThrow().describeSnapshot()
         : String.format(Locale.ROOT, "starts with %,d B", restored.stateBytes());
   }
 
-  private static String roleSuffix(ServerState state) {
+  private String roleSuffix(int server, RecordedEvent entry) {
+    ServerState state = timeline.states().after(server, timeline.indexOf(entry));
     return " (as " + state.roleAndTerm() + (state.isCutOff() ? ", isolated)" : ")");
   }
 

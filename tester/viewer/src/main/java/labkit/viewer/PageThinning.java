@@ -1,16 +1,15 @@
 package labkit.viewer;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.IntStream;
 import labkit.events.DroppedEvents;
-import labkit.timeline.RecordedRpc;
+import labkit.index.Rpc;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
 
@@ -47,9 +46,13 @@ final class PageThinning {
     }
   }
 
-  /** An RPC or mark (an instantaneous event) that may be omitted. Distance is from the focus. */
-  private record Item(Kind kind, long distanceMicros, int eventCount, Object value) {
-
+  /**
+   * An RPC or mark (an instantaneous event) that may be omitted.
+   *
+   * @param distanceMicros from the focus
+   * @param position counts the RPCs, and then the marks
+   */
+  private record Item(Kind kind, long distanceMicros, int eventCount, int position) {
     boolean isInFocus() {
       return distanceMicros == 0;
     }
@@ -57,33 +60,50 @@ final class PageThinning {
 
   private final PageFocus focus;
   private final long endMicros;
-  private final Set<IdentityKey> omitted = new HashSet<>();
+  private final List<Rpc> rpcs;
+  private final List<Mark> marks;
+  private final BitSet omitted = new BitSet(); // by position
   private final List<String> notes = new ArrayList<>();
 
   /** Chooses what to omit, so that the RPCs and marks have at most {@code room} events in all. */
   PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int room) {
     this.focus = focus;
+    this.marks = marks;
+    rpcs = timeline.rpcs();
     this.endMicros = timeline.endMicros();
     notes.addAll(DroppedEvents.notes(timeline.recording().log()));
     List<Item> items = new ArrayList<>();
     int eventCount = marks.size();
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
+    for (int i = 0; i < rpcs.size(); i++) {
+      Rpc rpc = rpcs.get(i);
       eventCount += rpc.eventCount();
-      if (!focus.isEvidence(rpc) && !focus.isNearCause(rpc.sentMicros())) {
+      if (!focus.isEvidence(rpc) && !focus.isNearCause(rpc.start.micros())) {
         Kind kind = rpc.request().isHeartbeat() ? Kind.HEARTBEAT : Kind.MESSAGE;
-        items.add(new Item(kind, focus.distanceMicros(rpc.sentMicros()), rpc.eventCount(), rpc));
+        items.add(new Item(kind, focus.distanceMicros(rpc.start.micros()), rpc.eventCount(), i));
       }
     }
-    for (Mark mark : marks) {
+    for (int i = 0; i < marks.size(); i++) {
+      Mark mark = marks.get(i);
       if (mark.kind() != PageData.MarkKind.ERROR && !focus.isNearCause(mark.atMicros())) {
-        items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
+        items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, rpcs.size() + i));
       }
     }
     omit(items, eventCount - Math.max(0, room));
   }
 
-  <T> List<T> withoutOmitted(Collection<T> all) {
-    return all.stream().filter(item -> !omitted.contains(new IdentityKey(item))).toList();
+  List<Rpc> keptRpcs() {
+    return kept(rpcs, 0);
+  }
+
+  List<Mark> keptMarks() {
+    return kept(marks, rpcs.size());
+  }
+
+  private <T> List<T> kept(List<T> all, int offset) {
+    return IntStream.range(0, all.size())
+        .filter(i -> !omitted.get(offset + i))
+        .mapToObj(all::get)
+        .toList();
   }
 
   /** Keeps every nth state of a server, its last, those in the focus, and each new role or term. */
@@ -127,7 +147,7 @@ final class PageThinning {
         break;
       }
       remaining -= item.eventCount();
-      omitted.add(new IdentityKey(item.value()));
+      omitted.set(item.position());
       (item.isInFocus() ? insideFocus : outsideFocus).merge(item.kind(), 1, Integer::sum);
       nearestMicros.put(item.kind(), item.distanceMicros());
     }

@@ -12,22 +12,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.zip.GZIPOutputStream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.messages.RaftReply;
 import labkit.report.ResultText;
-import labkit.timeline.ClientCall;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerRole;
+import labkit.timeline.ServerState;
 import labkit.timeline.Timeline;
-import labkit.viewer.ClusterData.State;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.Phase;
 
@@ -38,7 +37,7 @@ import labkit.viewer.PageData.Phase;
  * (slice), i (instant), C (counter), b and e (asynchronous slice), and s and f (start and finish of
  * an arrow).
  */
-record TraceEvents(Timeline timeline, JsonWriter out) {
+record TraceEvents(Timeline timeline, EventFormatter formatter, JsonWriter out) {
 
   /** A row in the trace. Events that belong to a whole process go on its thread 0. */
   private record Track(int process, int thread) {
@@ -76,7 +75,7 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
                 new BufferedWriter(
                     new OutputStreamWriter(bytes, StandardCharsets.UTF_8), BUFFER_BYTES))) {
       out.beginObject().name("displayTimeUnit").value("ms").name("traceEvents").beginArray();
-      new TraceEvents(timeline, out).writeEvents(servers);
+      new TraceEvents(timeline, new EventFormatter(timeline), out).writeEvents(servers);
       out.endArray().name("otherData").beginObject();
       out.name("test").value(OneLine.of(timeline.recording().test()));
       out.name("seed").value(String.valueOf(timeline.recording().seed()));
@@ -95,7 +94,7 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
     nameThread(NETWORK, "network");
 
     for (PageData.Server server : servers.lanes()) {
-      writeServer(server, servers.history().statesOf(server.number()));
+      writeServer(server);
     }
     for (Mark mark : servers.marks()) {
       Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.withThread(mark.server());
@@ -103,17 +102,17 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
     }
     // The order matters: Perfetto attaches an arrow to the thread's latest slice, and reads
     // simultaneous events in file order. So write replies, then operations, then requests.
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
+    for (Rpc rpc : timeline.rpcs()) {
       writeReply(rpc);
     }
     writeOperations();
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
+    for (Rpc rpc : timeline.rpcs()) {
       writeRequest(rpc);
     }
     writeTestEvents();
   }
 
-  private void writeServer(PageData.Server server, List<State> states) throws IOException {
+  private void writeServer(PageData.Server server) throws IOException {
     Track track = SERVERS.withThread(server.number());
     String name = "S" + server.number();
     nameThread(track, name);
@@ -125,18 +124,18 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
       String role = phase.role().label() + term + (phase.isCutOff() ? ", isolated" : "");
       slice(track, phase.atMicros(), untilMicros, role);
     }
-    counter(name + " term", states, State::term);
+    counter(name + " term", server.number(), ServerState::term);
     if (roles.stream().noneMatch(it -> it.role() == ServerRole.RUNNING)) {
-      counter(name + " commit", states, State::commit);
-      counter(name + " applied", states, State::applied);
+      counter(name + " commit", server.number(), ServerState::knownCommit);
+      counter(name + " applied", server.number(), ServerState::applied);
     }
   }
 
-  private void writeRequest(RecordedRpc rpc) throws IOException {
-    Caller from = rpc.sent().from();
+  private void writeRequest(Rpc rpc) throws IOException {
+    Caller from = rpc.from();
     String name = rpc.request().describe();
     if (rpc.lost().isPresent()) {
-      String text = name + " -> S" + rpc.sent().to() + " " + rpc.describeOutcome();
+      String text = name + " -> S" + rpc.to() + " " + formatter.describeOutcome(rpc);
       long atMicros = rpc.lost().get().micros();
       if (from.server().isPresent()) {
         instant(Track.of(from), atMicros, text);
@@ -145,17 +144,17 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
       }
     }
     if (rpc.delivered().isPresent()) {
-      Track to = SERVERS.withThread(rpc.sent().to());
+      Track to = SERVERS.withThread(rpc.to());
       long deliveredMicros = rpc.delivered().get().micros();
-      arrow(2 * rpc.number(), name, Track.of(from), rpc.sentMicros(), to, deliveredMicros);
+      arrow(2 * rpc.number(), name, Track.of(from), rpc.start.micros(), to, deliveredMicros);
     }
   }
 
-  private void writeReply(RecordedRpc rpc) throws IOException {
+  private void writeReply(Rpc rpc) throws IOException {
     if (rpc.delivered().isEmpty() || rpc.answered().isEmpty()) {
       return;
     }
-    Track server = SERVERS.withThread(rpc.sent().to());
+    Track server = SERVERS.withThread(rpc.to());
     long answeredMicros = rpc.answered().get().micros();
     // Handlers are asynchronous slices, because several can run at once.
     String name = rpc.request().describe();
@@ -166,10 +165,10 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
     beginEvent("e", name, server, answeredMicros);
     addId(category, rpc.number()).endObject();
     if (rpc.arrived().isPresent()) {
-      Track caller = Track.of(rpc.sent().from());
+      Track caller = Track.of(rpc.from());
       long arrivedMicros = rpc.arrived().get().micros();
       long id = 2 * rpc.number() + 1; // the request's arrow has the even ID
-      arrow(id, rpc.describeOutcome(), server, answeredMicros, caller, arrivedMicros);
+      arrow(id, formatter.describeOutcome(rpc), server, answeredMicros, caller, arrivedMicros);
     }
   }
 
@@ -179,7 +178,7 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
     Map<Caller, List<Track>> tracksByClient = new HashMap<>();
     Map<Track, Long> busyUntilMicros = new HashMap<>();
     int nextSpareThread = FIRST_SPARE_THREAD;
-    for (ClientCall call : timeline.calls()) {
+    for (Call call : timeline.calls()) {
       Caller client = call.client();
       long fromMicros = call.start.micros();
       long toMicros = call.end().map(RecordedEvent::micros).orElse(timeline.endMicros());
@@ -205,7 +204,7 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
   }
 
   private void writeTestEvents() throws IOException {
-    EventFormatter formatter = new EventFormatter(timeline);
+
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
         case Event.Step _,
@@ -217,7 +216,7 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
             Event.NotLinearizable _ ->
             instant(TEST, entry.micros(), formatter.describe(entry.event()));
         case Event.PartitionChanged _, Event.NetworkModeChanged _ ->
-            instant(NETWORK, entry.micros(), formatter.describeInContext(entry, Optional.empty()));
+            instant(NETWORK, entry.micros(), formatter.describe(entry));
         default -> {}
       }
     }
@@ -240,14 +239,14 @@ record TraceEvents(Timeline timeline, JsonWriter out) {
     beginEvent("i", name, track, atMicros).name("s").value("t").endObject(); // thread scope
   }
 
-  private void counter(String name, List<State> states, ToIntFunction<State> field)
+  private void counter(String name, int server, ToIntFunction<ServerState> field)
       throws IOException {
     int last = -1;
-    for (State state : states) {
-      int value = field.applyAsInt(state);
+    for (var change : timeline.states().historyOf(server).tailMap(0).entrySet()) {
+      int value = field.applyAsInt(change.getValue());
       if (value >= 0 && value != last) {
         last = value;
-        beginEvent("C", name, SERVERS, state.atMicros());
+        beginEvent("C", name, SERVERS, timeline.entries().get(change.getKey()).micros());
         out.name("args").beginObject().name("index").value(value).endObject().endObject();
       }
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.script.Action;
 import labkit.timeline.LogCommands;
-import labkit.timeline.LogSegment;
+import labkit.timeline.LogTable;
 import labkit.timeline.SyntheticRun;
 import labkit.viewer.ClusterData.Problem;
 import labkit.viewer.ClusterData.Step;
@@ -25,13 +25,15 @@ class ClusterDataTest {
     return ScriptedRuns.passed(run).cluster();
   }
 
+  record Entries(int first, int last, int term) {}
+
   /** A server's log at the end of the run. */
-  static List<LogSegment> finalLog(ClusterData cluster, int server) {
-    List<LogSegment> log = new ArrayList<>();
+  static List<Entries> finalLog(ClusterData cluster, int server) {
+    List<Entries> log = new ArrayList<>();
     int position = cluster.servers().get(server).states().getLast().log();
-    while (position != ClusterData.NO_SEGMENT) {
-      ClusterData.LinkedSegment run = Objects.requireNonNull(cluster.logs().get(position));
-      log.addFirst(new LogSegment(run.first(), run.last(), run.term()));
+    while (position != LogTable.EMPTY) {
+      LogTable.Segment run = Objects.requireNonNull(cluster.logs().get(position));
+      log.addFirst(new Entries(run.first(), run.last(), run.term()));
       position = run.previous();
     }
     return log;
@@ -57,8 +59,8 @@ class ClusterDataTest {
   @Test
   void showsAnEntryThatTheLeaderHasNotSent() {
     ClusterData cluster = cluster(ScriptedRuns.story("x"));
-    assertThat(finalLog(cluster, 0)).containsExactly(new LogSegment(1, 2, 1));
-    assertThat(finalLog(cluster, 1)).containsExactly(new LogSegment(1, 1, 1));
+    assertThat(finalLog(cluster, 0)).containsExactly(new Entries(1, 2, 1));
+    assertThat(finalLog(cluster, 1)).containsExactly(new Entries(1, 1, 1));
     assertThat(cluster.commands().getFirst().entries())
         .containsExactly(new LogCommands.Entry(1, 1, "x"), new LogCommands.Entry(2, 1, "unsent"));
   }
@@ -79,7 +81,7 @@ class ClusterDataTest {
     SyntheticRun run = ScriptedRuns.story("x").add(new Event.Accepted(0, 3, 1));
     run.appendEntries(1, 0, 2, 1, 1, 0).accept(0, 2);
     assertThat(finalLog(cluster(run), 0))
-        .containsExactly(new LogSegment(1, 1, 1), new LogSegment(2, 2, 2));
+        .containsExactly(new Entries(1, 1, 1), new Entries(2, 2, 2));
   }
 
   @Test
@@ -89,8 +91,7 @@ class ClusterDataTest {
     String heartbeat = "{'term':2,'prevLogIndex':20,'prevLogTerm':2,'entries':[],'leaderCommit':0}";
     run.send(0, 1, "Raft.appendEntries", heartbeat).accept(1, 2);
     assertThat(finalLog(cluster(run), 1))
-        .containsExactly(
-            new LogSegment(1, 10, 1), new LogSegment(11, 19, 0), new LogSegment(20, 20, 2));
+        .containsExactly(new Entries(1, 10, 1), new Entries(11, 19, 0), new Entries(20, 20, 2));
   }
 
   @ParameterizedTest

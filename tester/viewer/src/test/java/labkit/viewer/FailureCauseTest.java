@@ -20,8 +20,9 @@ import labkit.monitors.facts.Evidence;
 import labkit.report.Cause;
 import labkit.report.FailureSummary;
 import labkit.timeline.FirstDifference;
-import labkit.timeline.LogSegment;
+import labkit.timeline.LogTable;
 import labkit.timeline.SyntheticRun;
+import labkit.viewer.ClusterDataTest.Entries;
 import org.junit.jupiter.api.Test;
 
 /** The timeline opens at the cause of a failure rather than at its symptom. */
@@ -163,9 +164,8 @@ class FailureCauseTest {
         .containsExactly(tuple(0, Map.of(1, 1)), tuple(0, null));
     assertThat(finalLog(cluster, 0))
         .isEqualTo(finalLog(cluster, 1))
-        .containsExactly(new LogSegment(1, 1, 3));
-    assertThat(cluster.servers().get(1).states().getFirst().log())
-        .isEqualTo(ClusterData.NO_SEGMENT);
+        .containsExactly(new Entries(1, 1, 3));
+    assertThat(cluster.servers().get(1).states().getFirst().log()).isEqualTo(LogTable.EMPTY);
   }
 
   @Test
@@ -173,9 +173,9 @@ class FailureCauseTest {
     run.start(2).appendEntries(0, 1, 3, 0, 3, 0).accept(1, 3);
     run.appendEntries(0, 1, 4, 3, 2, 0).accept(1, 4);
     assertThat(finalLog(build().cluster(), 1))
-        .containsExactly(new LogSegment(1, 2, 3), new LogSegment(3, 3, 1), new LogSegment(4, 5, 4));
+        .containsExactly(new Entries(1, 2, 3), new Entries(3, 3, 1), new Entries(4, 5, 4));
     run.appendEntries(1, 0, 5, 0, 2, 0).accept(0, 5);
-    assertThat(finalLog(build().cluster(), 0)).containsExactly(new LogSegment(1, 2, 5));
+    assertThat(finalLog(build().cluster(), 0)).containsExactly(new Entries(1, 2, 5));
   }
 
   @Test

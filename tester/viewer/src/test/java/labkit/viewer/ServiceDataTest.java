@@ -13,11 +13,11 @@ import labkit.events.Response.Found;
 import labkit.events.Violation.Certainty;
 import labkit.script.Action;
 import labkit.timeline.SyntheticRun;
-import labkit.timeline.service.Finding;
-import labkit.timeline.service.Restore;
 import labkit.timeline.service.ServiceData;
 import labkit.timeline.service.ServiceData.Attempt;
 import labkit.timeline.service.ServiceData.Entry;
+import labkit.timeline.service.ServiceData.Restore;
+import labkit.timeline.service.ServiceData.WrongResult;
 import labkit.viewer.ServiceRun.Command;
 import labkit.viewer.ServiceRun.PutArgs;
 import org.junit.jupiter.api.Test;
@@ -37,9 +37,9 @@ class ServiceDataTest {
 
   private final ServiceRun service = new ServiceRun();
 
-  private static Finding onlyFinding(ServiceData data) {
-    assertThat(data.findings()).hasSize(1);
-    return data.findings().getFirst();
+  private static WrongResult onlyFinding(ServiceData data) {
+    assertThat(data.wrongResults()).hasSize(1);
+    return data.wrongResults().getFirst();
   }
 
   @Test
@@ -51,7 +51,7 @@ class ServiceDataTest {
     assertThat(data.attempts())
         .extracting(Attempt::server, Attempt::entries, Attempt::isMatched)
         .containsExactly(tuple(0, List.of(0), true), tuple(1, List.of(1), true));
-    assertThat(data.findings()).isEmpty();
+    assertThat(data.wrongResults()).isEmpty();
   }
 
   @Test
@@ -70,7 +70,7 @@ class ServiceDataTest {
     service.append(0, 1, 1, 2, put("a", 0));
     service.apply(2, put("a", 0), 0);
     service.reply(retry, 0, 0, "{'err':'OK'}");
-    assertThat(service.page().service().findings()).isEmpty();
+    assertThat(service.page().service().wrongResults()).isEmpty();
   }
 
   @Test
@@ -87,7 +87,7 @@ class ServiceDataTest {
     service.reply(retry, 1, 0, "{'err':'ErrNoKey'}");
     ServiceData passed = PageBuilder.build(service.run.timeline(), SyntheticRun.PASSED).service();
     assertThat(passed.knownThrough()).isEqualTo(3);
-    assertThat(passed.findings()).isEmpty(); // a server may remember its reply to a retried Get
+    assertThat(passed.wrongResults()).isEmpty(); // a server may remember its reply to a retried Get
     assertThat(onlyFinding(service.page().service()).sentences().getFirst())
         .startsWith(Certainty.SUSPECTED.prefix);
   }
@@ -95,7 +95,7 @@ class ServiceDataTest {
   @Test
   void tracesAStaleReplyToTheSnapshotThatCoveredTheMissedWrite() {
     ServiceData data = ServiceRun.staleAfterSnapshot().page().service();
-    Finding finding = onlyFinding(data);
+    WrongResult finding = onlyFinding(data);
     assertThat(finding.server()).isEqualTo(2);
     assertThat(finding.indexes()).containsExactly(3, 2);
     assertThat(finding.restore()).extracting(Restore::sender, Restore::index).containsExactly(0, 2);
@@ -114,7 +114,7 @@ class ServiceDataTest {
       service.reply(service.deliver(1, 2, get()), 1, 2, reply);
       service.run.done(OperationText.value(read.value(), read.version()));
     }
-    Finding finding = onlyFinding(service.page().service());
+    WrongResult finding = onlyFinding(service.page().service());
     assertThat(finding.operation()).isEqualTo(3);
     assertThat(finding.server()).isEqualTo(2);
     assertThat(finding.indexes()).containsExactly(2);
@@ -178,7 +178,7 @@ class ServiceDataTest {
     ServiceData data = service.page().service();
     assertThat(data.knownThrough()).isEqualTo(1);
     assertThat(data.entries()).extracting(Entry::result).containsExactly("OK", null);
-    assertThat(data.findings()).isEmpty();
+    assertThat(data.wrongResults()).isEmpty();
   }
 
   @Test

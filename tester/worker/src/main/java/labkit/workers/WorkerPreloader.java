@@ -31,6 +31,7 @@ public final class WorkerPreloader {
           "labkit/checker/",
           "labkit/messages/",
           "labkit/monitors/",
+          "labkit/index/",
           "labkit/advice/",
           "labkit/explain/",
           "labkit/timeline/",

@@ -17,8 +17,10 @@ import labkit.events.Response;
 import labkit.events.Response.Code;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.timeline.ClientCall;
+import labkit.index.Call;
 import labkit.timeline.Timeline;
+import labkit.timeline.service.ServiceData.Restore;
+import labkit.timeline.service.ServiceData.WrongResult;
 
 /**
  * Attaches the monitors' violations to the operations whose results they blame, and to the log
@@ -41,17 +43,18 @@ record Blame(
 
   static final int MAX_SENTENCE_LENGTH = 300;
 
-  /** At most one finding for each operation. Also marks the attempts that they blame. */
-  List<Finding> all() {
-    Map<ClientCall, Finding> findings = new LinkedHashMap<>();
+  /** At most one for each operation. Also marks the attempts that they blame. */
+  List<WrongResult> all() {
+    Map<Call, WrongResult> wrongResults = new LinkedHashMap<>();
     for (Violation violation : violations()) {
       Optional<RecordedEvent> event = timeline.entry(violation.eventNumber());
       event
           .flatMap(timeline::callAnsweredBy)
           .ifPresent(call ->
-              findings.computeIfAbsent(call, _ -> describe(violation, call, event.orElseThrow())));
+              wrongResults.computeIfAbsent(
+                  call, _ -> describe(violation, call, event.orElseThrow())));
     }
-    return List.copyOf(findings.values());
+    return List.copyOf(wrongResults.values());
   }
 
   /**
@@ -67,7 +70,7 @@ record Blame(
         .toList();
   }
 
-  private Finding describe(Violation violation, ClientCall call, RecordedEvent event) {
+  private WrongResult describe(Violation violation, Call call, RecordedEvent event) {
     boolean isWrongRead = WRONG_READS.contains(violation.kind());
     Optional<Attempt> wrong =
         attempts.stream()
@@ -89,7 +92,7 @@ record Blame(
     }
     Stream<Integer> entryIndexes =
         Stream.concat(own.stream(), missed.stream()).map(it -> it.entry.position.index);
-    return new Finding(
+    return new WrongResult(
         call.position,
         wrong.map(it -> it.server).orElse(-1),
         wrong.map(it -> it.result).map(Blame::abbreviate).orElse("wrong reply"),

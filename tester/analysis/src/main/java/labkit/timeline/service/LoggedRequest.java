@@ -2,8 +2,8 @@ package labkit.timeline.service;
 
 import labkit.events.Request;
 import labkit.events.Response;
+import labkit.index.Call;
 import labkit.messages.ServiceModel.Effect;
-import labkit.timeline.ClientCall;
 import org.jspecify.annotations.Nullable;
 
 /** A request in a log entry. A service that batches its requests has several in one entry. */
@@ -18,7 +18,7 @@ final class LoggedRequest {
   @Nullable Attempt attempt;
 
   /** The call that it came from; null if several calls could be its source. */
-  @Nullable ClientCall call;
+  @Nullable Call call;
 
   LoggedRequest(Entry entry, Request request) {
     this.entry = entry;

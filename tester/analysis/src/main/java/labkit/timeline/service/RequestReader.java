@@ -3,6 +3,8 @@ package labkit.timeline.service;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,8 +24,8 @@ import labkit.events.KvOperation;
 import labkit.events.RecordValue;
 import labkit.events.Request;
 import labkit.events.ServerId;
+import labkit.index.Call;
 import labkit.messages.StandardRequests;
-import labkit.timeline.ClientCall;
 import labkit.timeline.Timeline;
 
 /**
@@ -46,14 +48,17 @@ public final class RequestReader {
   }
 
   /** The calls that made each request. */
-  private final Map<Request, List<ClientCall>> callsByRequest = new HashMap<>();
+  private final Map<Request, List<Call>> callsByRequest = new HashMap<>();
 
   private final Set<String> keys = new HashSet<>();
   private final Map<String, Verb> verbsByName = new HashMap<>();
   private boolean hasSubmits;
 
-  RequestReader(List<ClientCall> calls) {
-    for (ClientCall call : calls) {
+  /** A clerk's retries have the same method and JSON, so each is parsed once. */
+  private final Map<String, List<Request>> requestsByRpc = new HashMap<>();
+
+  RequestReader(List<Call> calls) {
+    for (Call call : calls) {
       Request request = call.called.request();
       hasSubmits |= request instanceof RecordValue;
       if (request instanceof KvOperation) {
@@ -95,8 +100,8 @@ public final class RequestReader {
   }
 
   /** The only call that made this request; empty if there are several. */
-  Optional<ClientCall> onlyCallOf(Request request) {
-    List<ClientCall> calls = callsByRequest.getOrDefault(request, List.of());
+  Optional<Call> onlyCallOf(Request request) {
+    List<Call> calls = callsByRequest.getOrDefault(request, List.of());
     return calls.size() == 1 ? Optional.of(calls.getFirst()) : Optional.empty();
   }
 
@@ -105,6 +110,19 @@ public final class RequestReader {
     List<Request> found = new ArrayList<>(1);
     StandardRequests.collect(json, name, hasSubmits ? this::asSubmitted : this::asKv, found);
     return found;
+  }
+
+  /** Empty unless the RPC holds exactly one request. */
+  Optional<Request> onlyRequestIn(Event.Sent sent) {
+    String json = sent.request().text();
+    try {
+      List<Request> found =
+          requestsByRpc.computeIfAbsent(
+              sent.method() + json, _ -> read(JsonParser.parseString(json), sent.method()));
+      return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    } catch (JsonParseException _) {
+      return Optional.empty(); // it was truncated
+    }
   }
 
   /** Whether some string in the JSON is one of the clients' keys. */

@@ -1,5 +1,6 @@
 package labkit.timeline.service;
 
+import com.google.gson.annotations.SerializedName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public record ServiceData(
     int knownThrough,
     List<Attempt> attempts,
     List<Restore> restores,
-    List<Finding> findings,
+    @SerializedName("findings") List<WrongResult> wrongResults,
     int guilty,
     List<String> proof) {
 
@@ -55,7 +56,7 @@ public record ServiceData(
    * @param message an index into the page's messages; -1 if it is not among them
    * @param entries indexes into {@link ServiceData#entries}: its entry if {@code isMatched}, and
    *     otherwise the few that it may be; empty if there are too many to list
-   * @param isWrong whether a finding blames its reply
+   * @param isWrong whether a violation blames its reply
    */
   public record Attempt(
       int operation,
@@ -66,4 +67,34 @@ public record ServiceData(
       List<Integer> entries,
       boolean isMatched,
       boolean isWrong) {}
+
+  /**
+   * A service replaces its state with a snapshot.
+   *
+   * @param index the last index that the snapshot covers
+   * @param sender the server whose InstallSnapshot carried it, {@link #DISK} or {@link #UNKNOWN}
+   */
+  public record Restore(long atMicros, int server, int index, int sender) {
+    /** The server restarted from its own snapshot. */
+    public static final int DISK = -1;
+
+    public static final int UNKNOWN = -2;
+  }
+
+  /**
+   * What the monitors found wrong with an operation's result.
+   *
+   * @param server the server that gave the wrong reply; -1 if the clerk drew the wrong conclusion
+   * @param reply that reply in a word or two
+   * @param sentences what is wrong, and then why
+   * @param indexes the log indexes involved, most important first
+   * @param restore the snapshot that is blamed, if any
+   */
+  public record WrongResult(
+      int operation,
+      int server,
+      String reply,
+      List<String> sentences,
+      List<Integer> indexes,
+      @Nullable Restore restore) {}
 }

@@ -12,13 +12,15 @@ import labkit.events.OperationText;
 import labkit.events.RecordedEvent;
 import labkit.events.Response;
 import labkit.events.ServerId;
+import labkit.index.Call;
+import labkit.index.Rpc;
 import labkit.messages.ServiceModel.Effect;
-import labkit.timeline.ClientCall;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.LogSegment;
-import labkit.timeline.RecordedRpc;
+import labkit.timeline.LogTable;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
+import labkit.timeline.service.ServiceData.Restore;
+import labkit.timeline.service.ServiceData.WrongResult;
 
 /** What became of a run's operations inside the service. */
 public final class ServiceHistory {
@@ -29,7 +31,7 @@ public final class ServiceHistory {
   private record Snapshot(int receiver, int index) {}
 
   private final Timeline timeline;
-  private final ServerStates servers;
+
   private final RequestReader reader;
   private final ScriptedNames names = new ScriptedNames();
   private final List<Restore> restores = new ArrayList<>();
@@ -47,25 +49,25 @@ public final class ServiceHistory {
 
   private final List<Attempt> attempts;
   private final int knownThrough;
-  private final List<Finding> findings;
+  private final List<WrongResult> wrongResults;
 
   public ServiceHistory(Timeline timeline) {
     this.timeline = timeline;
-    servers = new ServerStates(timeline);
+
     reader = new RequestReader(timeline.calls());
     timeline.entries().forEach(this::update);
 
     log = logs.stream().flatMap(it -> it.requests().stream()).toList();
-    attempts = log.isEmpty() ? List.of() : Attempts.of(timeline, reader);
+    attempts = log.isEmpty() ? List.of() : Attempt.allOf(timeline.index, reader);
     AttemptMatcher.match(attempts, log, reader);
     // A sharded store's results also depend on which shards a group owns, which is not modeled.
     boolean canReplay = !log.isEmpty() && !isSharded && logs.size() == 1;
     knownThrough = canReplay ? logs.getFirst().replay() : 0;
-    findings = canReplay ? new Blame(timeline, log, attempts, restores).all() : List.of();
+    wrongResults = canReplay ? new Blame(timeline, log, attempts, restores).all() : List.of();
   }
 
-  public List<Finding> findings() {
-    return findings;
+  public List<WrongResult> wrongResults() {
+    return wrongResults;
   }
 
   public ScriptedNames names() {
@@ -73,9 +75,9 @@ public final class ServiceHistory {
   }
 
   private void update(RecordedEvent entry) {
-    servers.update(entry);
+
     names.update(entry.event());
-    RecordedRpc rpc = timeline.rpcs().of(entry.event()).orElse(null);
+    Rpc rpc = timeline.rpcOf(entry.event()).orElse(null);
     switch (entry.event()) {
       case Event.GroupAdded(int group, int _) -> {
         isSharded |= group > 0;
@@ -86,15 +88,19 @@ public final class ServiceHistory {
       case Event.Applied applied -> {
         lastApplied.put(applied.server(), applied.index());
         if (reader.hasRequests()) {
-          logOf(applied.server()).onApplied(entry, applied, () -> inferredTerm(applied));
+          logOf(applied.server())
+              .onApplied(entry, applied, () -> inferredTerm(entry, applied.index()));
         }
       }
       case Event.Delivered _, Event.Redelivered _ when rpc != null && rpc.request().isSnapshot() ->
-          senders.putIfAbsent(
-              new Snapshot(rpc.sent().to(), rpc.request().lastIndex), rpc.sent().from().number());
+          senders.putIfAbsent(new Snapshot(rpc.to(), rpc.request().lastIndex), rpc.from().number());
       case Event.Started(int server) -> senders.keySet().removeIf(it -> it.receiver == server);
       case Event.StateRestored(int server, int _, int snapshotBytes) when snapshotBytes > 0 ->
-          addRestore(entry, server, servers.stateOf(server).snapshotIndex(), Restore.DISK);
+          addRestore(
+              entry,
+              server,
+              timeline.states().after(entry).orElseThrow().snapshotIndex(),
+              Restore.DISK);
       case Event.SnapshotApplied(int server, int index) -> {
         int sender = senders.getOrDefault(new Snapshot(server, index), Restore.UNKNOWN);
         addRestore(entry, server, index, sender);
@@ -121,10 +127,13 @@ public final class ServiceHistory {
         });
   }
 
-  private int inferredTerm(Event.Applied applied) {
-    return servers.log(applied.server()).stream()
-        .filter(it -> it.first() <= applied.index() && applied.index() <= it.last())
-        .mapToInt(LogSegment::term)
+  private int inferredTerm(RecordedEvent apply, int index) {
+    ServerStates states = timeline.states();
+    return states
+        .logs
+        .segments(states.after(apply).orElseThrow().log())
+        .filter(it -> it.first() <= index && index <= it.last())
+        .map(LogTable.Segment::term)
         .findFirst()
         .orElse(Entry.UNKNOWN_TERM);
   }
@@ -132,8 +141,8 @@ public final class ServiceHistory {
   // ---- The page's data
 
   /** {@code shown} lists the RPCs on the page, to which the result's indexes refer. */
-  public ServiceData toData(List<RecordedRpc> shown, Optional<ClientCall> guilty) {
-    Map<RecordedRpc, Integer> messages = indexesOf(shown);
+  public ServiceData toData(List<Rpc> shown, Optional<Call> guilty) {
+    Map<Rpc, Integer> messages = indexesOf(shown);
     Map<LoggedRequest, Integer> entries = indexesOf(log);
     return new ServiceData(
         log.stream().map(this::entryData).toList(),
@@ -143,7 +152,7 @@ public final class ServiceHistory {
             .map(it -> attemptData(it, messages, entries))
             .toList(),
         restores,
-        findings,
+        wrongResults,
         guilty.map(it -> it.position).orElse(NONE),
         timeline.linearizabilityViolation().stream()
             .flatMap(it -> it.argument().stream())
@@ -175,13 +184,13 @@ public final class ServiceHistory {
   }
 
   private static ServiceData.Attempt attemptData(
-      Attempt attempt, Map<RecordedRpc, Integer> messages, Map<LoggedRequest, Integer> entries) {
+      Attempt attempt, Map<Rpc, Integer> messages, Map<LoggedRequest, Integer> entries) {
     return new ServiceData.Attempt(
         attempt.call.position,
         attempt.rpc.map(messages::get).orElse(NONE),
         attempt.server,
         attempt.delivered.micros(),
-        attempt.delivered.event() instanceof Event.Redelivered,
+        attempt.rpc.filter(Rpc::isCopy).isPresent(),
         attempt.candidates.size() > MAX_CANDIDATES
             ? List.of()
             : attempt.candidates.stream().map(it -> entries.getOrDefault(it, NONE)).toList(),

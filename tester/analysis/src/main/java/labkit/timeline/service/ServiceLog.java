@@ -12,11 +12,11 @@ import java.util.function.IntSupplier;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.Request;
+import labkit.index.Rpc;
 import labkit.messages.CommandReader;
 import labkit.messages.RaftMessage;
 import labkit.messages.ServiceModel;
 import labkit.timeline.LogCommands;
-import labkit.timeline.RecordedRpc;
 import labkit.timeline.service.Entry.Position;
 
 /** The entries of one Raft group, read from its AppendEntries and from what its servers apply. */
@@ -41,7 +41,7 @@ final class ServiceLog {
     this.reader = reader;
   }
 
-  void onSent(RecordedEvent event, RecordedRpc rpc, int sender) {
+  void onSent(RecordedEvent event, Rpc rpc, int sender) {
     RaftMessage message = rpc.request();
     if (message.isFromLeader() && message.term > 0) {
       leadersByTerm.putIfAbsent(message.term, new Leader(sender, event));

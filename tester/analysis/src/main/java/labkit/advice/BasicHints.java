@@ -8,27 +8,40 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Notice;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
+import labkit.index.RunIndex;
 import labkit.monitors.Explainer;
 
-/** Notes behavior that fails no test, but would hurt a real service. It aims no faults. */
-public final class Habits implements Explainer {
+/** The hints that every run gets, even in a sweep, and the index that all hints share. */
+public sealed class BasicHints implements Explainer permits RunHints {
+
+  /** A monitor sees it as it was before the current event, because monitors are called first. */
+  final RunIndex index = RunIndex.live();
 
   private final UnpausedRetries retries = new UnpausedRetries();
   private final Supplier<OptionalInt> runningServer;
   private Optional<String> unknownSenders = Optional.empty();
 
   /** {@code runningServer} owns the thread that records an event; empty if that is unknown. */
-  public Habits(Supplier<OptionalInt> runningServer) {
+  public BasicHints(Supplier<OptionalInt> runningServer) {
     this.runningServer = runningServer;
   }
 
   @Override
   public void onEvent(RecordedEvent recorded) {
-    retries.onEvent(recorded);
-    if (unknownSenders.isEmpty()
-        && recorded.event() instanceof Event.Sent sent
-        && sent.from().kind() == Caller.Kind.SERVER) {
-      checkSender(sent.from().number());
+    Rpc rpc = index.add(recorded).orElse(null);
+    if (rpc != null) {
+      onRpcEvent(recorded, rpc);
+    }
+  }
+
+  void onRpcEvent(RecordedEvent recorded, Rpc rpc) {
+    if (!rpc.calls.isEmpty()) {
+      retries.onRpcEvent(recorded, rpc);
+    } else if (unknownSenders.isEmpty()
+        && recorded.event() instanceof Event.Sent
+        && rpc.from().kind() == Caller.Kind.SERVER) {
+      checkSender(rpc.from().number());
     }
   }
 

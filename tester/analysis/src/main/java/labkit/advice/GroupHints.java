@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Optional;
 import labkit.advice.ServiceStages.Unanswered;
 import labkit.events.ThreadPosition;
+import labkit.index.RunIndex;
 import labkit.monitors.Pace;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
 /** The notes about one group of servers, and the order in which its stages are examined. */
-final class GroupAdvice {
+final class GroupHints {
 
   /** An older election is unlikely to be what a test has just failed for. */
   private static final long RECENT_NANOS = 3 * SECOND;
 
   final StageTimes times = new StageTimes();
-  private final RaftProgress raft;
+  final RaftProgress raft;
   private final Elections elections;
   private final PreVotes preVotes;
   private final Transfers transfers;
@@ -30,14 +31,14 @@ final class GroupAdvice {
   private final Operations operations;
   private final List<Monitor> monitors;
 
-  GroupAdvice(Pace pace, Findings findings) {
+  GroupHints(Pace pace, RunIndex index, HintLog hints) {
     raft = new RaftProgress(pace);
     elections = new Elections(raft);
-    preVotes = new PreVotes(raft);
+    preVotes = new PreVotes(raft, index);
     transfers = new Transfers(raft);
     changes = new RefusedChanges(raft);
     duties = new RsmDuties(raft);
-    operations = new Operations(raft, times);
+    operations = new Operations(raft, index, times);
     monitors =
         new ArrayList<>(
             List.of(
@@ -48,12 +49,11 @@ final class GroupAdvice {
                 transfers,
                 changes,
                 duties,
-                new StaleReads(raft, findings).assuming(RAFT),
-                new StaleRequests(findings).assuming(RAFT),
-                new UnwonTerms(findings).assuming(RAFT, FIXED_MEMBERSHIP),
-                new SnapshotLabels(findings).assuming(RAFT),
-                new ReplicaResults(findings),
-                new MisdirectedResults(findings),
+                new StaleReads(raft, index, hints).assuming(RAFT),
+                new StaleRequests(hints).assuming(RAFT),
+                new UnwonTerms(hints).assuming(RAFT, FIXED_MEMBERSHIP),
+                new SnapshotLabels(hints).assuming(RAFT),
+                new ReplicaResults(hints),
                 new ServerHints.RepeatedTasks(),
                 new HeartbeatPace().assuming(RAFT, REGULAR_TIMING),
                 new ServerHints.FailedLookups().assuming(RAFT),

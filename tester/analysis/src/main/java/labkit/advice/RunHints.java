@@ -4,16 +4,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import labkit.events.Event;
 import labkit.events.ExpiredWait;
 import labkit.events.Harm;
-import labkit.events.Notice;
 import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
 import labkit.events.ThreadPosition;
 import labkit.events.Violation;
-import labkit.monitors.Explainer;
+import labkit.index.Rpc;
 import labkit.monitors.GuardedMonitors;
 import labkit.monitors.Pace;
 import labkit.monitors.clients.ShardMonitors;
@@ -24,26 +25,26 @@ import org.jspecify.annotations.Nullable;
  * Listens to a run for everything that only explains a failure. {@link GuardedMonitors} guards it,
  * so a bug in this package costs the explanation, and nothing else.
  */
-public final class Advisor implements Explainer {
+public final class RunHints extends BasicHints {
 
   private final Pace pace;
-  private final Map<Integer, GroupAdvice> groups = new TreeMap<>();
-  private final Findings findings = new Findings();
+  private final Map<Integer, GroupHints> groups = new TreeMap<>();
+  private final HintLog hints = new HintLog();
   private final Map<Violation, OpenQuestion> questions = new HashMap<>();
-  private final Habits habits;
+  private final MisdirectedResults misdirected = new MisdirectedResults(hints);
   private final WaitingCalls calls;
   private long nowNanos;
   private boolean hasThrown;
 
-  public Advisor(Pace pace, ShardMonitors shards, Habits habits) {
-    this.habits = habits;
+  public RunHints(Pace pace, ShardMonitors shards, Supplier<OptionalInt> runningServer) {
+    super(runningServer);
     this.pace = pace;
-    calls = new WaitingCalls(shards);
+    calls = new WaitingCalls(index, shards);
   }
 
   @Override
   public List<Monitor> observersOf(int number) {
-    GroupAdvice group = new GroupAdvice(pace, findings);
+    GroupHints group = new GroupHints(pace, index, hints);
     groups.put(number, group);
     return group.monitors();
   }
@@ -55,18 +56,21 @@ public final class Advisor implements Explainer {
     if (recorded.event() instanceof Event.GroupRemoved(int group)) {
       groups.remove(group);
     }
+    super.onEvent(recorded);
     calls.onEvent(recorded);
-    habits.onEvent(recorded);
+    GroupHints only = onlyGroup().orElse(null);
+    if (only != null) {
+      misdirected.onEvent(recorded, only.raft.facts());
+    }
   }
 
   @Override
-  public List<Notice> notices() {
-    return habits.notices();
-  }
-
-  @Override
-  public Optional<String> describeUnknownSenders() {
-    return habits.describeUnknownSenders();
+  void onRpcEvent(RecordedEvent recorded, Rpc rpc) {
+    super.onRpcEvent(recorded, rpc);
+    calls.onRpcEvent(recorded.event(), rpc);
+    if (recorded.event() instanceof Event.Sent && !rpc.calls.isEmpty() && onlyGroup().isPresent()) {
+      misdirected.onSent(rpc);
+    }
   }
 
   @Override
@@ -75,7 +79,7 @@ public final class Advisor implements Explainer {
   }
 
   /** In Lab 5, a call may rightly be waiting for another group, or for its shard to move. */
-  private Optional<GroupAdvice> onlyGroup() {
+  private Optional<GroupHints> onlyGroup() {
     return groups.size() == 1 ? Optional.ofNullable(groups.get(0)) : Optional.empty();
   }
 
@@ -92,7 +96,7 @@ public final class Advisor implements Explainer {
 
   @Override
   public List<Violation> explanatoryViolations() {
-    return findings.violations();
+    return hints.violations();
   }
 
   @Override
@@ -102,14 +106,14 @@ public final class Advisor implements Explainer {
 
   @Override
   public Optional<String> describeDivergence() {
-    return findings.divergence();
+    return hints.divergence();
   }
 
   private Optional<Holdup> holdup(long atNanos, @Nullable Harm harm, List<ThreadPosition> threads) {
     if (hasThrown) { // the exception is the failure
       return Optional.empty();
     }
-    Optional<GroupAdvice> only = onlyGroup();
+    Optional<GroupHints> only = onlyGroup();
     return groups.values().stream()
         .flatMap(group -> group.stuck(atNanos, threads).stream())
         .findFirst()

@@ -6,10 +6,10 @@ import java.util.Optional;
 import labkit.events.Violation;
 
 /**
- * What this package has found in one run. It is kept apart from the monitors' violations, which aim
- * faults, so that a new finding can never change a verdict.
+ * The hints that one run has produced. They are kept apart from the monitors' violations, which aim
+ * faults, so that a new hint can never change a verdict.
  */
-final class Findings {
+final class HintLog {
 
   private final List<Violation> violations = new ArrayList<>();
   private Optional<String> divergence = Optional.empty();

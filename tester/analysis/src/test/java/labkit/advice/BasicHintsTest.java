@@ -12,7 +12,7 @@ import labkit.events.Notice;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 
-class HabitsTest {
+class BasicHintsTest {
 
   @Test
   void notesAClientThatRepeatsARequestWithoutPausing() {
@@ -36,9 +36,9 @@ class HabitsTest {
   void knowsNoSendersOnceAServerUsesAnothersEndpoint() {
     SyntheticRun run = new SyntheticRun().start(3);
     run.send(Caller.server(2), 1, "Raft.requestVote", "{'term':1}");
-    assertThat(run.replayTo(new Habits(() -> OptionalInt.of(2))).describeUnknownSenders())
+    assertThat(run.replayTo(new BasicHints(() -> OptionalInt.of(2))).describeUnknownSenders())
         .isEmpty();
-    assertThat(run.replayTo(new Habits(() -> OptionalInt.of(0))).describeUnknownSenders())
+    assertThat(run.replayTo(new BasicHints(() -> OptionalInt.of(0))).describeUnknownSenders())
         .get()
         .asString()
         .startsWith("a thread of S0 sent an RPC through a ClientEnd of S2");
@@ -58,7 +58,7 @@ class HabitsTest {
     return run.monitors();
   }
 
-  private static List<String> texts(EventListener advisor) {
-    return advisor.ask(Analysis::notices).stream().map(Notice::text).toList();
+  private static List<String> texts(EventListener hints) {
+    return hints.ask(Analysis::notices).stream().map(Notice::text).toList();
   }
 }

@@ -18,7 +18,7 @@ import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;
 
 /** What the synthetic runs in stages.txt cannot express: threads, timed waits and slowness. */
-class AdvisorTest {
+class RunHintsTest {
 
   private static final String HEARTBEATS =
       "15 times every 0.1 s: S0 sends S1 t1 1+0 commit 1: ok; S0 sends S2 t1 1+0 commit 1: ok";
@@ -68,30 +68,30 @@ class AdvisorTest {
     run.step(
         "5 times: C1 calls Get(\"x\"); late C1 sends S0 get x: delivered; S0 sends S1 t1 {0+i}+1: ok;"
             + " S0 sends S2 t1 {0+i}+1: ok; S0 applies {1+i}; wait 0.1; late: ErrNoKey; C1 returns ErrNoKey");
-    EventListener advisor = SyntheticRun.newMonitors(Pace.STEADY);
-    run.run().replayTo(new WakesBeforeReplies(advisor));
+    EventListener hints = SyntheticRun.newMonitors(Pace.STEADY);
+    run.run().replayTo(new WakesBeforeReplies(hints));
 
     long now = run.run().nowNanos();
-    Violation account = advisor.ask(it -> it.account(now, Harm.TIME, List.of())).orElseThrow();
+    Violation account = hints.ask(it -> it.account(now, Harm.TIME, List.of())).orElseThrow();
 
     assertThat(account.headline()).matches(".* 10\\d ms between the service's receipt .* reply");
     assertThat(account.moreEvidence().getFirst()).endsWith("100 ms times out in Rsm.submit");
-    assertThat(advisor.ask(it -> it.account(now, null, List.of())).isEmpty()).isTrue();
+    assertThat(hints.ask(it -> it.account(now, null, List.of())).isEmpty()).isTrue();
   }
 
   /** Raft's ticker happens to wake at the same moments, but cannot end that stage. */
-  private record WakesBeforeReplies(EventListener advisor) implements EventListener {
+  private record WakesBeforeReplies(EventListener hints) implements EventListener {
 
     @Override
     public void onEvent(RecordedEvent entry) {
       if (entry.event() instanceof Event.Answered) {
-        advisor.onWaitExpired(
+        hints.onWaitExpired(
             new ExpiredWait(
                 entry.nanos(), 100_000_000, inRsm(Activity.TIMED_WAITING, "Rsm.submit")));
-        advisor.onWaitExpired(
+        hints.onWaitExpired(
             new ExpiredWait(entry.nanos(), 300_000_000, inRaft(Activity.SLEEPING, "Raft.tick")));
       }
-      advisor.onEvent(entry);
+      hints.onEvent(entry);
     }
 
     @Override
