@@ -110,9 +110,9 @@ public final class ServerTable {
     shown.forEach((server, state) -> {
       int group = ServerId.groupOf(server);
       List<ServerState> peers =
-          shown.keySet().stream()
-              .filter(id -> ServerId.groupOf(id) == group)
-              .map(shown::get)
+          shown.entrySet().stream()
+              .filter(it -> ServerId.groupOf(it.getKey()) == group)
+              .map(Map.Entry::getValue)
               .toList();
       if (shown.size() <= MANY_SERVERS || peers.size() == 1 || !areAlike(peers)) {
         rows.add(new Row("S" + server, state.role().label(), state));

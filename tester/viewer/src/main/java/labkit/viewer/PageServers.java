@@ -1,11 +1,8 @@
 package labkit.viewer;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.OneLine;
@@ -26,23 +23,19 @@ final class PageServers {
   private final EventFormatter formatter;
   private final Optional<CommandConflict> conflict; // two commands applied at the same index
 
-  private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
+  private final List<PageData.Server> lanes;
   private final List<Mark> marks = new ArrayList<>();
-  private long lastProgressNanos;
 
   PageServers(Timeline timeline) {
-
     this.timeline = timeline;
     formatter = new EventFormatter(timeline);
     conflict = CommandConflict.of(timeline);
-    for (int server : timeline.servers()) {
-      lanes.put(server, new PageData.Server(server, new ArrayList<>()));
-    }
-    timeline.entries().forEach(this::update);
+    lanes = timeline.servers().stream().map(it -> new PageData.Server(it, phasesOf(it))).toList();
+    timeline.entries().forEach(this::addMarks);
   }
 
   List<PageData.Server> lanes() {
-    return List.copyOf(lanes.values());
+    return lanes;
   }
 
   List<Mark> marks() {
@@ -54,29 +47,20 @@ final class PageServers {
    * partition, an apply, or a reply to anything but a heartbeat.
    */
   long lastProgressNanos() {
-    return lastProgressNanos;
+    return timeline.untilFailure().reversed().stream()
+        .filter(it -> isProgress(it.event()) || hasNewRoleOrTerm(it))
+        .findFirst()
+        .map(RecordedEvent::nanos)
+        .orElse(0L);
   }
 
-  /** If the event log has evicted a server's start, its lane does not begin as down. */
-  private boolean isStartEvicted(int server) {
-    return timeline
-        .events(Event.class)
-        .filter(it -> it.laneServer().equals(Optional.of(server)))
-        .limit(1)
-        .anyMatch(first -> !(first instanceof Event.Started));
+  private boolean hasNewRoleOrTerm(RecordedEvent entry) {
+    Optional<ServerState> before = timeline.states().before(entry);
+    return before.isPresent() && !before.get().hasSameRoleAndTerm(stateAfter(entry));
   }
 
-  private void update(RecordedEvent entry) {
-
-    if (isProgress(entry.event())) {
-      recordProgress(entry);
-    }
-    entry.event().laneServer().ifPresent(server -> updateLane(server, entry));
-    if (entry.event() instanceof Event.PartitionChanged
-        || entry.event() instanceof Event.GroupAdded) {
-      timeline.servers().forEach(server -> updateLane(server, entry));
-    }
-    addMarkIfShown(entry);
+  private ServerState stateAfter(RecordedEvent entry) {
+    return timeline.states().after(entry).orElseThrow();
   }
 
   private boolean isProgress(Event event) {
@@ -94,37 +78,46 @@ final class PageServers {
     };
   }
 
-  private void recordProgress(RecordedEvent entry) {
-    if (timeline.failure().filter(it -> it.number() <= entry.number()).isEmpty()) {
-      lastProgressNanos = entry.nanos();
-    }
+  private List<Phase> phasesOf(int server) {
+    List<Phase> phases = new ArrayList<>(List.of(new Phase(0, initialRole(server), 0, false)));
+    timeline
+        .states()
+        .historyOf(server)
+        .tailMap(0)
+        .forEach((event, state) -> {
+          long atMicros = timeline.entries().get(event).micros();
+          Phase last = phases.getLast();
+          Phase now =
+              new Phase(atMicros, state.role(), Math.max(0, state.term()), state.isCutOff());
+          if (!now.equals(new Phase(atMicros, last.role(), last.term(), last.isCutOff()))) {
+            if (last.atMicros() == atMicros && phases.size() > 1) {
+              phases.removeLast(); // a phase of zero length would be invisible
+            }
+            phases.add(now);
+          }
+        });
+    return phases;
   }
 
-  private void updateLane(int server, RecordedEvent entry) {
-    long atMicros = entry.micros();
-    ServerState state = timeline.states().after(server, timeline.indexOf(entry));
-    PageData.Server lane = Objects.requireNonNull(lanes.get(server));
-    if (lane.roles().isEmpty()) {
-      ServerRole ifUp = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
-      ServerRole first = isStartEvicted(server) ? ifUp : ServerRole.DOWN;
-      lane.roles().add(new Phase(0, first, 0, false));
-    }
-    Phase before = lane.roles().getLast();
-    Phase now = new Phase(atMicros, state.role(), Math.max(0, state.term()), state.isCutOff());
-    boolean isNewRoleOrTerm = before.role() != now.role() || before.term() != now.term();
-    if (isNewRoleOrTerm || before.isCutOff() != now.isCutOff()) {
-      if (before.atMicros() == atMicros && lane.roles().size() > 1) {
-        lane.roles().removeLast(); // a phase of zero length would be invisible
-      }
-      lane.roles().add(now);
-      recordProgress(entry);
-      if (isNewRoleOrTerm && (state.isCandidate() || state.isLeader())) {
-        marks.add(new Mark(atMicros, server, MarkKind.ELECTION, state.roleAndTerm()));
-      }
-    }
+  /** If the event log has evicted a server's start, its lane does not begin as down. */
+  private ServerRole initialRole(int server) {
+    return timeline
+        .events(Event.class)
+        .filter(it -> it.laneServer().equals(Optional.of(server)))
+        .findFirst()
+        .filter(first -> !(first instanceof Event.Started))
+        .map(_ -> timeline.states().hasLog(server) ? ServerRole.FOLLOWER : ServerRole.RUNNING)
+        .orElse(ServerRole.DOWN);
   }
 
-  private void addMarkIfShown(RecordedEvent entry) {
+  private void addMarks(RecordedEvent entry) {
+    if (hasNewRoleOrTerm(entry)) {
+      ServerState state = stateAfter(entry);
+      if (state.isCandidate() || state.isLeader()) {
+        int server = entry.event().laneServer().orElseThrow();
+        marks.add(new Mark(entry.micros(), server, MarkKind.ELECTION, state.roleAndTerm()));
+      }
+    }
     switch (entry.event()) {
       case Event.Started(int server) -> {
         Optional<RecordedEvent> restore = timeline.index.serverAt(server, entry).restore();
@@ -136,11 +129,7 @@ final class PageServers {
       case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION);
       case Event.Saved saved -> {
         MarkKind kind = saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE;
-        addMark(
-            entry,
-            saved.server(),
-            kind,
-            describeSave(saved, timeline.states().after(entry).orElseThrow()));
+        addMark(entry, saved.server(), kind, describeSave(saved, stateAfter(entry)));
       }
       case Event.Applied it when conflict.isPresent() && conflict.get().involves(entry) -> {
         String text = formatter.describe(it) + roleSuffix(it.server(), entry);
@@ -178,7 +167,7 @@ final class PageServers {
   private String describeRestore(RecordedEvent entry) {
     Event.StateRestored restored = (Event.StateRestored) entry.event();
     return restored.snapshotBytes() > 0
-        ? "starts with a snapshot" + timeline.states().after(entry).orElseThrow().describeSnapshot()
+        ? "starts with a snapshot" + stateAfter(entry).describeSnapshot()
         : String.format(Locale.ROOT, "starts with %,d B", restored.stateBytes());
   }
 

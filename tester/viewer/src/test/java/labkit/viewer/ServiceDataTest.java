@@ -37,7 +37,7 @@ class ServiceDataTest {
 
   private final ServiceRun service = new ServiceRun();
 
-  private static WrongResult onlyFinding(ServiceData data) {
+  private static WrongResult onlyWrongResult(ServiceData data) {
     assertThat(data.wrongResults()).hasSize(1);
     return data.wrongResults().getFirst();
   }
@@ -57,8 +57,8 @@ class ServiceDataTest {
   @Test
   void blamesAClerkThatDeniesAnExecutedPut() {
     ServiceData data = ServiceRun.retriedPut(Event.Answer.REFUSED, "ErrVersion").page().service();
-    assertThat(onlyFinding(data).indexes()).containsExactly(1, 2);
-    assertThat(onlyFinding(data).server()).isEqualTo(-1);
+    assertThat(onlyWrongResult(data).indexes()).containsExactly(1, 2);
+    assertThat(onlyWrongResult(data).server()).isEqualTo(-1);
     assertThat(data.guilty()).isZero();
   }
 
@@ -88,17 +88,17 @@ class ServiceDataTest {
     ServiceData passed = PageBuilder.build(service.run.timeline(), SyntheticRun.PASSED).service();
     assertThat(passed.knownThrough()).isEqualTo(3);
     assertThat(passed.wrongResults()).isEmpty(); // a server may remember its reply to a retried Get
-    assertThat(onlyFinding(service.page().service()).sentences().getFirst())
+    assertThat(onlyWrongResult(service.page().service()).sentences().getFirst())
         .startsWith(Certainty.SUSPECTED.prefix);
   }
 
   @Test
   void tracesAStaleReplyToTheSnapshotThatCoveredTheMissedWrite() {
     ServiceData data = ServiceRun.staleAfterSnapshot().page().service();
-    WrongResult finding = onlyFinding(data);
-    assertThat(finding.server()).isEqualTo(2);
-    assertThat(finding.indexes()).containsExactly(3, 2);
-    assertThat(finding.restore()).extracting(Restore::sender, Restore::index).containsExactly(0, 2);
+    WrongResult wrong = onlyWrongResult(data);
+    assertThat(wrong.server()).isEqualTo(2);
+    assertThat(wrong.indexes()).containsExactly(3, 2);
+    assertThat(wrong.restore()).extracting(Restore::sender, Restore::index).containsExactly(0, 2);
     assertThat(data.guilty()).isEqualTo(2);
     assertThat(data.proof()).containsExactly("a Get returned version 1");
   }
@@ -114,17 +114,17 @@ class ServiceDataTest {
       service.reply(service.deliver(1, 2, get()), 1, 2, reply);
       service.run.done(OperationText.value(read.value(), read.version()));
     }
-    WrongResult finding = onlyFinding(service.page().service());
-    assertThat(finding.operation()).isEqualTo(3);
-    assertThat(finding.server()).isEqualTo(2);
-    assertThat(finding.indexes()).containsExactly(2);
+    WrongResult wrong = onlyWrongResult(service.page().service());
+    assertThat(wrong.operation()).isEqualTo(3);
+    assertThat(wrong.server()).isEqualTo(2);
+    assertThat(wrong.indexes()).containsExactly(2);
   }
 
   @Test
   void findsTheIndexAtWhichASubmitGotAnotherOperationsResult() {
     ServiceData data = ServiceRun.overwrittenSubmit().page().service();
-    assertThat(onlyFinding(data).operation()).isZero();
-    assertThat(onlyFinding(data).indexes()).containsExactly(1);
+    assertThat(onlyWrongResult(data).operation()).isZero();
+    assertThat(onlyWrongResult(data).indexes()).containsExactly(1);
     assertThat(data.entries())
         .extracting(Entry::label, Entry::index, Entry::isCommitted, Entry::operation)
         .containsExactly(
