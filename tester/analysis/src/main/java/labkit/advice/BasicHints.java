@@ -1,8 +1,10 @@
 package labkit.advice;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -16,7 +18,7 @@ import labkit.monitors.Explainer;
 public sealed class BasicHints implements Explainer permits RunHints {
 
   /** A monitor sees it as it was before the current event, because monitors are called first. */
-  final RunIndex index = RunIndex.live();
+  final RunIndex index;
 
   private final UnpausedRetries retries = new UnpausedRetries();
   private final Supplier<OptionalInt> runningServer;
@@ -24,25 +26,29 @@ public sealed class BasicHints implements Explainer permits RunHints {
 
   /** {@code runningServer} owns the thread that records an event; empty if that is unknown. */
   public BasicHints(Supplier<OptionalInt> runningServer) {
+    this(runningServer, EnumSet.of(Caller.Kind.CLIENT)); // the servers' RPCs are far more numerous
+  }
+
+  BasicHints(Supplier<OptionalInt> runningServer, Set<Caller.Kind> indexedSenders) {
+    index = RunIndex.live(indexedSenders);
     this.runningServer = runningServer;
   }
 
   @Override
   public void onEvent(RecordedEvent recorded) {
     Rpc rpc = index.add(recorded).orElse(null);
-    if (rpc != null) {
-      onRpcEvent(recorded, rpc);
+    if (rpc != null && !rpc.calls.isEmpty()) {
+      onClientRpc(recorded, rpc);
+    } else if (unknownSenders.isEmpty()
+        && recorded.event() instanceof Event.Sent sent
+        && sent.from().kind() == Caller.Kind.SERVER) {
+      checkSender(sent.from().number());
     }
   }
 
-  void onRpcEvent(RecordedEvent recorded, Rpc rpc) {
-    if (!rpc.calls.isEmpty()) {
-      retries.onRpcEvent(recorded, rpc);
-    } else if (unknownSenders.isEmpty()
-        && recorded.event() instanceof Event.Sent
-        && rpc.from().kind() == Caller.Kind.SERVER) {
-      checkSender(rpc.from().number());
-    }
+  /** Gets each event of an RPC that a client sent during a call. */
+  void onClientRpc(RecordedEvent recorded, Rpc rpc) {
+    retries.onClientRpc(recorded, rpc);
   }
 
   /** The network attributes a request to the owner of its endpoint. */

@@ -49,8 +49,8 @@ final class Operations extends Monitor {
     final EnumMap<Stage, StageTimes.Mark> marks = new EnumMap<>(Stage.class);
     private int index;
 
-    /** The submit() call that it is paired with, if any. */
-    private int submit = ContractEvent.NONE;
+    /** Its submit() call, once it has reached {@link Stage#SUBMITTED}. */
+    private int submit;
 
     private Attempt(int server, Origin origin, long sinceNanos, int lastIndexBefore) {
       this.server = server;
@@ -228,7 +228,9 @@ final class Operations extends Monitor {
   }
 
   private static Optional<Attempt> attemptOf(ContractEvent.OfSubmit step, Server server) {
-    return server.attempts.values().stream().filter(it -> it.submit == step.call()).findFirst();
+    return server.attempts.values().stream()
+        .filter(it -> it.marks.containsKey(Stage.SUBMITTED) && it.submit == step.call())
+        .findFirst();
   }
 
   // ---- Raft

@@ -1,5 +1,6 @@
 package labkit.advice;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ExpiredWait;
 import labkit.events.Harm;
@@ -37,7 +39,7 @@ public final class RunHints extends BasicHints {
   private boolean hasThrown;
 
   public RunHints(Pace pace, ShardMonitors shards, Supplier<OptionalInt> runningServer) {
-    super(runningServer);
+    super(runningServer, EnumSet.allOf(Caller.Kind.class));
     this.pace = pace;
     calls = new WaitingCalls(index, shards);
   }
@@ -65,10 +67,10 @@ public final class RunHints extends BasicHints {
   }
 
   @Override
-  void onRpcEvent(RecordedEvent recorded, Rpc rpc) {
-    super.onRpcEvent(recorded, rpc);
-    calls.onRpcEvent(recorded.event(), rpc);
-    if (recorded.event() instanceof Event.Sent && !rpc.calls.isEmpty() && onlyGroup().isPresent()) {
+  void onClientRpc(RecordedEvent recorded, Rpc rpc) {
+    super.onClientRpc(recorded, rpc);
+    calls.onClientRpc(recorded.event(), rpc);
+    if (recorded.event() instanceof Event.Sent && onlyGroup().isPresent()) {
       misdirected.onSent(rpc);
     }
   }

@@ -47,7 +47,7 @@ final class UnpausedRetries {
   private final Map<Integer, Burst> burstsByClient = new HashMap<>();
   private @Nullable Longest longest;
 
-  void onRpcEvent(RecordedEvent recorded, Rpc rpc) {
+  void onClientRpc(RecordedEvent recorded, Rpc rpc) {
     Burst burst = burstsByClient.get(rpc.from().number());
     // A call that fails has taken a while, which is as good as a pause.
     if (recorded.event() instanceof Event.Arrived && burst != null) {

@@ -112,14 +112,11 @@ final class WaitingCalls {
     }
   }
 
-  void onRpcEvent(Event event, Rpc rpc) {
+  void onClientRpc(Event event, Rpc rpc) {
     for (Call call : rpc.calls) {
       if (event instanceof Event.Sent) {
-        tries
-                .computeIfAbsent(call, _ -> new TreeMap<>())
-                .computeIfAbsent(rpc.to(), _ -> new Tries(rpc))
-                .lastSent =
-            rpc;
+        Map<Integer, Tries> byServer = tries.computeIfAbsent(call, _ -> new TreeMap<>());
+        byServer.computeIfAbsent(rpc.to(), _ -> new Tries(rpc)).lastSent = rpc;
       } else if (event instanceof Event.Arrived || event instanceof Event.Lost) {
         Optional.ofNullable(triesOf(call).get(rpc.to())).ifPresent(it -> it.onEnded(rpc));
       }

@@ -3,11 +3,13 @@ package labkit.index;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.events.Caller;
@@ -31,6 +33,7 @@ public final class RunIndex {
   private record Request(Caller client, String json) {}
 
   private final boolean keepsHistory;
+  private final Set<Caller.Kind> senders;
   private final Map<Integer, Call> calls = new LinkedHashMap<>();
   private final Map<Long, Rpc> rpcs = new LinkedHashMap<>();
 
@@ -46,18 +49,22 @@ public final class RunIndex {
 
   private boolean isShuttingDown;
 
-  private RunIndex(boolean keepsHistory) {
+  private RunIndex(boolean keepsHistory, Set<Caller.Kind> senders) {
+    this.senders = senders;
     this.keepsHistory = keepsHistory;
   }
 
-  /** An index of what is under way in a running test. It ignores redelivered requests. */
-  public static RunIndex live() {
-    return new RunIndex(/* keepsHistory= */ false);
+  /**
+   * An index of what is under way in a running test. It has only the RPCs of these senders, and no
+   * redelivered copies.
+   */
+  public static RunIndex live(Set<Caller.Kind> senders) {
+    return new RunIndex(/* keepsHistory= */ false, senders);
   }
 
   /** An index of a whole run, whose events must be in chronological order. */
   public static RunIndex of(List<RecordedEvent> entries) {
-    RunIndex index = new RunIndex(/* keepsHistory= */ true);
+    RunIndex index = new RunIndex(/* keepsHistory= */ true, EnumSet.allOf(Caller.Kind.class));
     entries.forEach(index::add);
     return index;
   }
@@ -139,7 +146,7 @@ public final class RunIndex {
   /** Adds the next event. Returns its RPC, if any, which a live index may just have forgotten. */
   public Optional<Rpc> add(RecordedEvent entry) {
     switch (entry.event()) {
-      case Event.Sent sent -> {
+      case Event.Sent sent when senders.contains(sent.from().kind()) -> {
         return Optional.of(rpcs.computeIfAbsent(sent.rpc(), _ -> newRpc(entry, sent)));
       }
       case Event.Delivered _, Event.Answered _, Event.Arrived _, Event.Lost _ -> {

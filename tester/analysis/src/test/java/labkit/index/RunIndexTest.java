@@ -2,6 +2,7 @@ package labkit.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.ContractEvent;
@@ -114,7 +115,7 @@ class RunIndexTest {
       run.appendEntries(0, 1, 7, 0, 0, 0).add(new Event.Crashed(0)).add(new Event.Started(0));
     }
     run.call(2, "b", "Get").request(2, "b").add(new ContractEvent.SubmitCalled(1, 50, "y"));
-    RunIndex index = RunIndex.live();
+    RunIndex index = RunIndex.live(EnumSet.allOf(Caller.Kind.class));
     run.replayTo(index::add);
 
     assertThat(index.calls()).singleElement().matches(it -> it.rpcs().isEmpty());
