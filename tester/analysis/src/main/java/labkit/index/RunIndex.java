@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
@@ -201,18 +200,18 @@ public final class RunIndex {
   private void onCall(RecordedEvent entry, Event.Called called) {
     Call call = new Call(calls.size(), entry, called);
     calls.put(called.operation(), call);
-    pendingCalls.put(
-        called.client(),
-        Stream.concat(pendingCallsOf(called.client()).stream(), Stream.of(call)).toList());
+    List<Call> pending = new ArrayList<>(pendingCallsOf(called.client()));
+    pending.add(call);
+    pendingCalls.put(called.client(), List.copyOf(pending));
   }
 
   private void onCallEnded(RecordedEvent entry, int operation) {
     Call call = keepsHistory ? calls.get(operation) : calls.remove(operation);
     if (call != null && call.end == null) {
       call.end = entry;
-      int client = call.called.client();
-      List<Call> others = pendingCallsOf(client).stream().filter(it -> it.end == null).toList();
-      pendingCalls.compute(client, (_, _) -> others.isEmpty() ? null : others);
+      List<Call> pending = new ArrayList<>(pendingCallsOf(call.called.client()));
+      pending.remove(call);
+      pendingCalls.put(call.called.client(), List.copyOf(pending));
     }
   }
 
