@@ -13,11 +13,11 @@ import labkit.events.Response.Found;
 import labkit.events.Violation.Certainty;
 import labkit.script.Action;
 import labkit.timeline.SyntheticRun;
-import labkit.timeline.service.Finding;
-import labkit.timeline.service.Restore;
 import labkit.timeline.service.ServiceData;
 import labkit.timeline.service.ServiceData.Attempt;
 import labkit.timeline.service.ServiceData.Entry;
+import labkit.timeline.service.ServiceData.Restore;
+import labkit.timeline.service.ServiceData.WrongResult;
 import labkit.viewer.ServiceRun.Command;
 import labkit.viewer.ServiceRun.PutArgs;
 import org.junit.jupiter.api.Test;
@@ -37,9 +37,9 @@ class ServiceDataTest {
 
   private final ServiceRun service = new ServiceRun();
 
-  private static Finding onlyFinding(ServiceData data) {
-    assertThat(data.findings()).hasSize(1);
-    return data.findings().getFirst();
+  private static WrongResult onlyWrongResult(ServiceData data) {
+    assertThat(data.wrongResults()).hasSize(1);
+    return data.wrongResults().getFirst();
   }
 
   @Test
@@ -51,14 +51,14 @@ class ServiceDataTest {
     assertThat(data.attempts())
         .extracting(Attempt::server, Attempt::entries, Attempt::isMatched)
         .containsExactly(tuple(0, List.of(0), true), tuple(1, List.of(1), true));
-    assertThat(data.findings()).isEmpty();
+    assertThat(data.wrongResults()).isEmpty();
   }
 
   @Test
   void blamesAClerkThatDeniesAnExecutedPut() {
     ServiceData data = ServiceRun.retriedPut(Event.Answer.REFUSED, "ErrVersion").page().service();
-    assertThat(onlyFinding(data).indexes()).containsExactly(1, 2);
-    assertThat(onlyFinding(data).server()).isEqualTo(-1);
+    assertThat(onlyWrongResult(data).indexes()).containsExactly(1, 2);
+    assertThat(onlyWrongResult(data).server()).isEqualTo(-1);
     assertThat(data.guilty()).isZero();
   }
 
@@ -70,7 +70,7 @@ class ServiceDataTest {
     service.append(0, 1, 1, 2, put("a", 0));
     service.apply(2, put("a", 0), 0);
     service.reply(retry, 0, 0, "{'err':'OK'}");
-    assertThat(service.page().service().findings()).isEmpty();
+    assertThat(service.page().service().wrongResults()).isEmpty();
   }
 
   @Test
@@ -87,18 +87,18 @@ class ServiceDataTest {
     service.reply(retry, 1, 0, "{'err':'ErrNoKey'}");
     ServiceData passed = PageBuilder.build(service.run.timeline(), SyntheticRun.PASSED).service();
     assertThat(passed.knownThrough()).isEqualTo(3);
-    assertThat(passed.findings()).isEmpty(); // a server may remember its reply to a retried Get
-    assertThat(onlyFinding(service.page().service()).sentences().getFirst())
+    assertThat(passed.wrongResults()).isEmpty(); // a server may remember its reply to a retried Get
+    assertThat(onlyWrongResult(service.page().service()).sentences().getFirst())
         .startsWith(Certainty.SUSPECTED.prefix);
   }
 
   @Test
   void tracesAStaleReplyToTheSnapshotThatCoveredTheMissedWrite() {
     ServiceData data = ServiceRun.staleAfterSnapshot().page().service();
-    Finding finding = onlyFinding(data);
-    assertThat(finding.server()).isEqualTo(2);
-    assertThat(finding.indexes()).containsExactly(3, 2);
-    assertThat(finding.restore()).extracting(Restore::sender, Restore::index).containsExactly(0, 2);
+    WrongResult wrong = onlyWrongResult(data);
+    assertThat(wrong.server()).isEqualTo(2);
+    assertThat(wrong.indexes()).containsExactly(3, 2);
+    assertThat(wrong.restore()).extracting(Restore::sender, Restore::index).containsExactly(0, 2);
     assertThat(data.guilty()).isEqualTo(2);
     assertThat(data.proof()).containsExactly("a Get returned version 1");
   }
@@ -114,17 +114,17 @@ class ServiceDataTest {
       service.reply(service.deliver(1, 2, get()), 1, 2, reply);
       service.run.done(OperationText.value(read.value(), read.version()));
     }
-    Finding finding = onlyFinding(service.page().service());
-    assertThat(finding.operation()).isEqualTo(3);
-    assertThat(finding.server()).isEqualTo(2);
-    assertThat(finding.indexes()).containsExactly(2);
+    WrongResult wrong = onlyWrongResult(service.page().service());
+    assertThat(wrong.operation()).isEqualTo(3);
+    assertThat(wrong.server()).isEqualTo(2);
+    assertThat(wrong.indexes()).containsExactly(2);
   }
 
   @Test
   void findsTheIndexAtWhichASubmitGotAnotherOperationsResult() {
     ServiceData data = ServiceRun.overwrittenSubmit().page().service();
-    assertThat(onlyFinding(data).operation()).isZero();
-    assertThat(onlyFinding(data).indexes()).containsExactly(1);
+    assertThat(onlyWrongResult(data).operation()).isZero();
+    assertThat(onlyWrongResult(data).indexes()).containsExactly(1);
     assertThat(data.entries())
         .extracting(Entry::label, Entry::index, Entry::isCommitted, Entry::operation)
         .containsExactly(
@@ -178,7 +178,7 @@ class ServiceDataTest {
     ServiceData data = service.page().service();
     assertThat(data.knownThrough()).isEqualTo(1);
     assertThat(data.entries()).extracting(Entry::result).containsExactly("OK", null);
-    assertThat(data.findings()).isEmpty();
+    assertThat(data.wrongResults()).isEmpty();
   }
 
   @Test

@@ -1,35 +1,54 @@
 package labkit.advice;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Notice;
 import labkit.events.RecordedEvent;
+import labkit.index.Rpc;
+import labkit.index.RunIndex;
 import labkit.monitors.Explainer;
 
-/** Notes behavior that fails no test, but would hurt a real service. It aims no faults. */
-public final class Habits implements Explainer {
+/** The hints that every run gets, even in a sweep, and the index that all hints share. */
+public sealed class BasicHints implements Explainer permits RunHints {
+
+  /** A monitor sees it as it was before the current event, because monitors are called first. */
+  final RunIndex index;
 
   private final UnpausedRetries retries = new UnpausedRetries();
   private final Supplier<OptionalInt> runningServer;
   private Optional<String> unknownSenders = Optional.empty();
 
   /** {@code runningServer} owns the thread that records an event; empty if that is unknown. */
-  public Habits(Supplier<OptionalInt> runningServer) {
+  public BasicHints(Supplier<OptionalInt> runningServer) {
+    this(runningServer, EnumSet.of(Caller.Kind.CLIENT)); // the servers' RPCs are far more numerous
+  }
+
+  BasicHints(Supplier<OptionalInt> runningServer, Set<Caller.Kind> indexedSenders) {
+    index = RunIndex.live(indexedSenders);
     this.runningServer = runningServer;
   }
 
   @Override
   public void onEvent(RecordedEvent recorded) {
-    retries.onEvent(recorded);
-    if (unknownSenders.isEmpty()
+    Rpc rpc = index.add(recorded).orElse(null);
+    if (rpc != null && !rpc.calls.isEmpty()) {
+      onClientRpc(recorded, rpc);
+    } else if (unknownSenders.isEmpty()
         && recorded.event() instanceof Event.Sent sent
         && sent.from().kind() == Caller.Kind.SERVER) {
       checkSender(sent.from().number());
     }
+  }
+
+  /** Gets each event of an RPC that a client sent during a call. */
+  void onClientRpc(RecordedEvent recorded, Rpc rpc) {
+    retries.onClientRpc(recorded, rpc);
   }
 
   /** The network attributes a request to the owner of its endpoint. */
