@@ -26,7 +26,7 @@ public enum KitModule {
   EXPLAIN(
       Decides.NOTHING,
       "labkit/index",
-      "labkit/advice",
+      "labkit/hints",
       "labkit/report",
       "labkit/timeline",
       "labkit/viewer",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
+import labkit.report.Screen;
 import labkit.verdict.ReplayLine;
 import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.MinimizedRun;

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import labkit.MoreOf;
-import labkit.events.Screen;
+import labkit.report.Screen;
 import labkit.verdict.TaskResult;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;

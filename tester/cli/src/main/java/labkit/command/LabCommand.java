@@ -132,7 +132,7 @@ public final class LabCommand {
     } catch (SolutionRejectedException e) {
       return e.report();
     } catch (IOException | UncheckedIOException e) {
-      System.err.println(Watch.describe(e));
+      System.err.println(WatchLoop.describe(e));
       return EXIT_USAGE;
     }
   }

@@ -82,7 +82,7 @@ final class Playground {
         | Worker.NotStartedException
         | IOException
         | UncheckedIOException e) {
-      solution.publishVersion(List.of(Watch.describe(e)));
+      solution.publishVersion(List.of(WatchLoop.describe(e)));
     }
   }
 

@@ -7,27 +7,27 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
-import labkit.UsageException;
 import labkit.runner.Flags;
 import labkit.runner.WatchRound;
 import labkit.runner.WatchScreen;
+import labkit.solution.InputFiles;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
-import labkit.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ./lab rsm1 -watch}: after each save, compiles the solution and simulates the lab's tests,
  * starting with those that failed last time. The screen shows the first failure.
  */
-final class Watch {
+final class Watch extends WatchLoop {
 
   private static final String DEFAULT_SEEDS = "1-3";
 
   private final LabRun labRun;
   private final String seeds;
-  private final WatchScreen screen;
   private Map<String, Long> failedSeedByTest = Map.of();
   private @Nullable PreparedRound prepared;
 
@@ -40,56 +40,52 @@ final class Watch {
 
   /** {@code notes} have been printed, and should stay on the screen. */
   Watch(LabRun labRun, List<String> notes) {
+    super(new WatchScreen(labRun.lab().name(), notes));
     this.labRun = labRun;
     seeds = labRun.variables().get("SEEDS").orElse(DEFAULT_SEEDS);
-    screen = new WatchScreen(labRun.lab().name(), notes);
   }
 
-  /** Runs until the user ends the process. */
-  void run() throws InterruptedException {
+  @Override
+  protected InputFiles inputs() {
+    return labRun.inputs();
+  }
+
+  @Override
+  protected Optional<Round> begin() throws IOException {
     try {
-      while (true) {
-        WatchedFiles files = WatchedFiles.start(labRun.inputs());
-        try {
-          runRound(files);
-        } catch (SolutionRejectedException | IOException | UncheckedIOException e) {
-          screen.showCompileErrors(describe(e));
-          prepared = null;
-        }
-        files.awaitChange();
+      PreparedRound next = prepared == null ? prepare(labRun.newBuild()) : prepared;
+      prepared = next;
+      String errors = compileAndCollectErrors(next.build, screen::showNotes);
+      if (errors.isEmpty()) {
+        return Optional.of(new Round(next.round::run, next.round::stop));
       }
-    } catch (Worker.NotStartedException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
+      screen.showCompileErrors(errors);
+    } catch (SolutionRejectedException e) {
+      show(e);
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  protected void afterRound() throws IOException {
+    PreparedRound last = Objects.requireNonNull(prepared);
+    failedSeedByTest = last.round.failedSeeds();
+    try {
+      prepared = prepare(last.build);
+    } catch (SolutionRejectedException e) {
+      show(e);
     }
   }
 
-  private void runRound(WatchedFiles files)
-      throws IOException,
-          InterruptedException,
-          SolutionRejectedException,
-          Worker.NotStartedException {
-    screen.beginRound();
-    if (prepared == null) {
-      prepared = prepare(labRun.newBuild());
-    }
-    String errors = compileAndCollectErrors(prepared.build, screen::showNotes);
-    if (!errors.isEmpty()) {
-      screen.showCompileErrors(errors);
-      return;
-    }
-    Thread thread = Thread.ofPlatform().name("watch-round").start(prepared.round::run);
-    files.awaitChangeOrThreadEnd(thread);
-    if (thread.isAlive()) {
-      prepared.round.stop();
-      thread.join();
-      screen.showRestart();
-    }
-    failedSeedByTest = prepared.round.failedSeeds();
-    prepared = prepare(prepared.build);
+  @Override
+  protected void show(Exception problem) {
+    screen.showCompileErrors(describe(problem));
+    Optional.ofNullable(prepared).ifPresent(it -> it.round.stop());
+    prepared = null;
   }
 
   private PreparedRound prepare(SolutionBuild previousBuild)
-      throws IOException, SolutionRejectedException, Worker.NotStartedException {
+      throws IOException, SolutionRejectedException {
     SolutionBuild build = previousBuild.inNewFolder();
     Flags flags = labRun.simulatedFlags(build);
     return new PreparedRound(build, new WatchRound(flags, seeds, failedSeedByTest, screen));
@@ -110,17 +106,5 @@ final class Watch {
     }
     notes.accept(diagnostics.toString(StandardCharsets.UTF_8));
     return "";
-  }
-
-  /**
-   * Says why a build failed. A file error must not end the watch, because editors and Git remove a
-   * file for a moment when they replace it.
-   */
-  static String describe(Exception problem) {
-    return switch (problem) {
-      case IOException _ -> "Cannot read or write a file: " + problem;
-      case UncheckedIOException _ -> "Cannot read or write a file: " + problem.getCause();
-      default -> String.valueOf(problem.getMessage());
-    };
   }
 }

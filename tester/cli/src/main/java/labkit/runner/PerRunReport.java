@@ -9,6 +9,7 @@ import java.util.Set;
 import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.execution.Failure;
+import labkit.report.Screen;
 import labkit.runner.RunList.Run;
 import labkit.verdict.EarlyFailure;
 import labkit.verdict.TaskResult;
@@ -111,7 +112,7 @@ final class PerRunReport extends Reporter {
       // A later failure may be abbreviated, which leaves out its notes.
       if (verdict.isUrgent() || (flags.verbose && !hasFailed)) {
         unannouncedVerdict = null;
-        unannounced(verdict.opening()).rows(columns()).forEach(this::printed);
+        Screen.wrap(unannounced(verdict.opening()), columns()).forEach(this::printed);
         verdict.opening().lines().forEach(line -> announced.add(line.role()));
       }
     } else if (!hasRunningTestFailed) {
@@ -128,7 +129,7 @@ final class PerRunReport extends Reporter {
   }
 
   private void show(Report report) {
-    report.rows(columns()).forEach(console::println);
+    Screen.wrap(report, columns()).forEach(console::println);
   }
 
   private void announceVerdict() {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import labkit.events.Report;
-import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
+import labkit.report.Screen;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
 
@@ -99,7 +99,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     } else {
       console.testStarted(tally.test.name());
     }
-    summarize(tally, nameWidth).rows(columns()).forEach(console::println);
+    Screen.wrap(summarize(tally, nameWidth), columns()).forEach(console::println);
     console.testEnded(tally.jsonAction(), tally.seconds());
   }
 

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import labkit.events.Notice;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.TaskResult;
@@ -210,7 +209,7 @@ final class TestTally {
             .sorted(Comparator.comparingLong(Group::lowestSeed))
             .limit(maxKinds)
             .toList();
-    int nested = Report.INDENT + Screen.HANG;
+    int nested = Report.INDENT + Report.HANG;
     Report report = Report.EMPTY;
     for (Group group : shown) {
       report =

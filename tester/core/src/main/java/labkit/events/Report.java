@@ -18,6 +18,11 @@ public record Report(List<Line> lines) {
   /** The indentation of whatever belongs to a message. */
   public static final int INDENT = 4;
 
+  /** How much further a line that continues or details another is indented. */
+  public static final int HANG = 2;
+
+  private static final int MAX_INDENT = 120;
+
   public static final String SUSPECTS_HEADING =
       "suspect lines in your code (a guess, likeliest first):";
 
@@ -54,7 +59,7 @@ public record Report(List<Line> lines) {
     SIMULATION;
 
     /** Commands and paths have to be copied whole, and a quoted report keeps its margin. */
-    boolean canWrap() {
+    public boolean canWrap() {
       return this != COMMAND && this != FILE && this != SIMULATION;
     }
   }
@@ -79,7 +84,7 @@ public record Report(List<Line> lines) {
       Objects.requireNonNull(role);
       Objects.requireNonNull(text);
       Objects.requireNonNull(visibility);
-      indent = Math.clamp(indent, 0, Screen.COLUMNS);
+      indent = Math.clamp(indent, 0, MAX_INDENT);
     }
 
     public Line(Role role, int indent, String text) {
@@ -175,21 +180,11 @@ public record Report(List<Line> lines) {
 
   /** The suspect lines and their facts, without a heading or its indentation. */
   public List<String> suspectLines() {
-    return only(Role.SUSPECT, Role.FACT).indented(-INDENT - Screen.HANG).text();
+    return only(Role.SUSPECT, Role.FACT).indented(-INDENT - HANG).text();
   }
 
   /** Every line, unwrapped. */
   public List<String> text() {
     return lines.stream().map(Line::toString).toList();
-  }
-
-  /** What a terminal of this width shows. */
-  public List<String> rows(int columns) {
-    return onScreen().lines.stream()
-        .flatMap(line ->
-            line.role.canWrap()
-                ? Screen.wrap(line.toString(), Screen.HANG, columns).stream()
-                : Stream.of(line.toString()))
-        .toList();
   }
 }

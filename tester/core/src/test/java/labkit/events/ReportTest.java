@@ -12,16 +12,6 @@ import org.junit.jupiter.api.Test;
 class ReportTest {
 
   @Test
-  void wrapsEverythingButACommand() {
-    Report report =
-        Report.of(Role.MESSAGE, 0, "replay: is only a word")
-            .plus(Report.replay(2, "make SEED=1 raft1"));
-
-    assertThat(report.rows(12))
-        .containsExactly("replay: is", "  only a", "  word", "  replay: make SEED=1 raft1");
-  }
-
-  @Test
   void aMessageCannotPoseAsSuspectLines() {
     Report report =
         Report.of(Role.MESSAGE, 4, Report.SUSPECTS_HEADING)
@@ -48,7 +38,7 @@ class ReportTest {
         Report.of(Role.MESSAGE, 0, "no leader")
             .plus(Report.of(Role.STACK, 0, "RaftTest.java:7").with(Visibility.FILES_ONLY));
 
-    assertThat(report.rows(Screen.COLUMNS)).containsExactly("no leader");
+    assertThat(report.onScreen().text()).containsExactly("no leader");
     assertThat(report.text()).containsExactly("no leader", "RaftTest.java:7");
   }
 }

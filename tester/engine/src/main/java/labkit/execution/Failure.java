@@ -9,7 +9,6 @@ import labkit.events.Harm;
 import labkit.events.Report;
 import labkit.events.Report.Role;
 import labkit.events.Report.Visibility;
-import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
@@ -183,7 +182,7 @@ public record Failure(
   private static Report reportOn(Violation violation) {
     return Report.of(Role.DIAGNOSIS, Report.INDENT, violation.line())
         .plus(
-            Report.of(Role.DIAGNOSIS, Report.INDENT + Screen.HANG, violation.moreEvidence())
+            Report.of(Role.DIAGNOSIS, Report.INDENT + Report.HANG, violation.moreEvidence())
                 .with(Visibility.EVIDENCE));
   }
 

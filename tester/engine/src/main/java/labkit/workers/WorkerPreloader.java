@@ -32,7 +32,7 @@ public final class WorkerPreloader {
           "labkit/messages/",
           "labkit/monitors/",
           "labkit/index/",
-          "labkit/advice/",
+          "labkit/hints/",
           "labkit/explain/",
           "labkit/timeline/",
           "labkit/report/");

@@ -17,7 +17,6 @@ import labkit.events.Report;
 import labkit.events.Report.Line;
 import labkit.events.Report.Role;
 import labkit.events.Report.Visibility;
-import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.execution.Failure;
@@ -205,10 +204,10 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportD
     int room = Math.max(MIN_SOURCE_LENGTH, MAX_ROW_LENGTH - place.length());
     String source =
         SolutionSource.statementAt(lead.place()).map(text -> OneLine.of(text, room)).orElse(null);
-    int indent = Report.INDENT + Screen.HANG;
+    int indent = Report.INDENT + Report.HANG;
     return new Report(
         List.of(
             new Line(Role.SUSPECT, indent, place, source, Visibility.ALWAYS),
-            new Line(Role.FACT, indent + Screen.HANG, lead.fact())));
+            new Line(Role.FACT, indent + Report.HANG, lead.fact())));
   }
 }

@@ -1,9 +1,9 @@
 package labkit.explain;
 
-import labkit.advice.BasicHints;
-import labkit.advice.RunHints;
 import labkit.events.TraceLevel;
 import labkit.execution.Advice;
+import labkit.hints.BasicHints;
+import labkit.hints.RunHints;
 import labkit.monitors.Explainer;
 import labkit.monitors.Pace;
 import labkit.monitors.clients.ShardMonitors;

@@ -7,13 +7,13 @@ import labkit.events.Notice;
 import labkit.events.OneLine;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.execution.Execution;
 import labkit.execution.Failure;
 import labkit.execution.FailureText;
 import labkit.execution.RunEvidence;
+import labkit.report.Screen;
 import labkit.report.ScriptTranscript;
 import labkit.verdict.EarlyFailure;
 import labkit.verdict.Explanation;
@@ -133,7 +133,7 @@ final class VerdictExplainer implements Explanation {
     if (setup.fields().isEmpty() && FailureInvestigation.isPossible(setup)) {
       note = note.plus(investigationBy(reruns).explain(violation));
     }
-    note.rows(Screen.terminalColumns().orElse(Integer.MAX_VALUE)).forEach(progress::print);
+    Screen.wrap(note, Screen.terminalColumns().orElse(Integer.MAX_VALUE)).forEach(progress::print);
   }
 
   private FailureInvestigation investigationBy(DiagnosticReruns reruns) {

@@ -10,7 +10,6 @@ import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.index.Call;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalInt;
-import labkit.advice.BasicHints;
 import labkit.events.Violation;
+import labkit.hints.BasicHints;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 

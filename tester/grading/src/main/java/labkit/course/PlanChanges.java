@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import labkit.events.Screen;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PlanFormatter;
+import labkit.report.Screen;
 import org.jspecify.annotations.Nullable;
 
 /**

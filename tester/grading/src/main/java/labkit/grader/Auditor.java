@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import labkit.Lab;
 import labkit.engine.Outcome;
 import labkit.engine.Program;
@@ -29,10 +30,13 @@ import org.apache.commons.lang3.StringUtils;
  * Detects servers that share memory, by rerunning a test with each server and clerk in its own
  * sandboxed process (an audit). {@link AuditAttempts} decides what a failure means.
  *
- * <p>The test itself runs in a separate process that never loads the submission's classes.
+ * <p>The test itself runs in a separate process that never loads a submission's classes.
+ *
+ * @param testerClassPath that process's class path, given the audited one
  */
 @InvalidatesStoredRunsIfChanged
-public record Auditor(GradingMachine machine, Runner runner, String kitClassPath) {
+public record Auditor(
+    GradingMachine machine, Runner runner, UnaryOperator<String> testerClassPath) {
 
   /**
    * Audits one test once. Each class path pairs the submission with one Raft (the student's or the
@@ -56,7 +60,7 @@ public record Auditor(GradingMachine machine, Runner runner, String kitClassPath
   private Outcome runOnce(Lab lab, String test, int attempt, String classPath) throws IOException {
     Program tests =
         new Program(
-            kitClassPath,
+            testerClassPath.apply(classPath),
             WorkerSetup.forProcessMode(lab.testClass()),
             WorkerJvm.of(WorkerJvm.Role.SIDE_BY_SIDE));
     // The attempt number serves as both the task number and the seed.

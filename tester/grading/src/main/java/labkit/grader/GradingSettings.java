@@ -105,7 +105,11 @@ public record GradingSettings(
   }
 
   public Auditor auditor(Runner runner) {
-    return new Auditor(machine, runner, kit.referenceClassPath());
+    // A handout has no reference solution to link the tests against, but its code is the user's
+    // own.
+    boolean usesOwnCode = !kit.hasReference() && isolation() == Isolation.NONE;
+    return new Auditor(
+        machine, runner, audited -> usesOwnCode ? audited : kit.referenceClassPath());
   }
 
   public Lab lab(String test) {

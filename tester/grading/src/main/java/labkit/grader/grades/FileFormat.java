@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 
 /**
  * Versions the grader's stored files. The format number is the first field of each JSON file and
@@ -125,7 +124,7 @@ public final class FileFormat {
     }
     if (replay.get("suspects") instanceof JsonPrimitive) {
       List<String> suspects = replay.remove("suspects").getAsString().lines().toList();
-      report = report.plus(Report.of(Role.SUSPECT, Report.INDENT + Screen.HANG, suspects));
+      report = report.plus(Report.of(Role.SUSPECT, Report.INDENT + Report.HANG, suspects));
     }
     if (!report.isEmpty()) {
       replay.add("printed", GSON.toJsonTree(report));

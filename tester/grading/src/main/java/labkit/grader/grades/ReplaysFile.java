@@ -9,8 +9,8 @@ import java.util.Optional;
 import labkit.Adaptations;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 import labkit.grader.grades.TestResult.FailureGroup;
+import labkit.report.Screen;
 import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 

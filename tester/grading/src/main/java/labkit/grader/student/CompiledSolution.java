@@ -79,11 +79,6 @@ final class CompiledSolution implements RunCache.Code {
         .toList();
   }
 
-  /** A handout has no reference solution, so these classes stand in for it. */
-  String referenceClassPath() {
-    return settings.kit().classPath(folder, settings.rafts().iterator().next());
-  }
-
   /** Whether the packages that the run needs have compiled. */
   boolean isCompiled(StoredRun run) {
     return KitClasses.isCompiled(folder, run.key().raft(), settings.lab(run.key().test()));

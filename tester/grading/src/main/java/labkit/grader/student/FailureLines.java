@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 import labkit.ProjectLayout;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 import labkit.execution.Failure;
 import labkit.files.GeneratedFolder;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
+import labkit.report.Screen;
 import labkit.verdict.FailedScenario;
 import labkit.verdict.ReplayLine;
 
@@ -97,9 +97,11 @@ record FailureLines(
 
   /** Lines that the student's code may have influenced, as indented rows. */
   private static List<String> rows(Report report) {
-    return PlainText.sanitize(report, MAX_DETAIL_LENGTH)
-        .map(line -> line.withIndent(Math.clamp(line.indent(), Report.INDENT, 2 * Report.INDENT)))
-        .rows(columns());
+    return Screen.wrap(
+        PlainText.sanitize(report, MAX_DETAIL_LENGTH)
+            .map(line ->
+                line.withIndent(Math.clamp(line.indent(), Report.INDENT, 2 * Report.INDENT))),
+        columns());
   }
 
   static List<String> detail(String text) {

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import labkit.events.Plurals;
 import labkit.events.Report;
 import labkit.events.Report.Role;
-import labkit.events.Screen;
 import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.NotedRuns;
 import labkit.grader.grades.PartProgress;
@@ -23,6 +22,7 @@ import labkit.grader.grades.RunNote;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
+import labkit.report.Screen;
 import labkit.verdict.ReplayLine;
 
 /** Lays out what keeps a pass of {@code make grade} from being clean: notes and skipped runs. */
@@ -155,7 +155,7 @@ record NoteLines(
   }
 
   private static List<String> rows(Report report) {
-    return report.rows(FailureLines.columns());
+    return Screen.wrap(report, FailureLines.columns());
   }
 
   private List<NoteGroup> notes(Predicate<PartProgress> filter) {

@@ -20,7 +20,6 @@ import labkit.engine.Pool;
 import labkit.engine.Pool.Job;
 import labkit.engine.Runner;
 import labkit.events.Plurals;
-import labkit.events.Screen;
 import labkit.files.SourceText;
 import labkit.grader.AuditRounds;
 import labkit.grader.GradedRequest;
@@ -48,6 +47,7 @@ import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
+import labkit.report.Screen;
 import labkit.runner.ProgressLine;
 import labkit.sandbox.MachineException;
 import labkit.solution.InputFiles;
@@ -481,6 +481,10 @@ final class SelfGrading {
   void cancel() {
     isCanceled = true;
     stop();
+  }
+
+  boolean isCanceled() {
+    return isCanceled;
   }
 
   private void stop() {

@@ -11,7 +11,6 @@ import labkit.Lab;
 import labkit.command.HandoutGrader.Request;
 import labkit.events.Plurals;
 import labkit.events.Report;
-import labkit.events.Screen;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PartProgress;
@@ -24,6 +23,7 @@ import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.report.Screen;
 import labkit.solution.InputFiles;
 import org.apache.commons.lang3.Strings;
 

@@ -31,7 +31,7 @@ class KitHashTest {
     "labkit/verdict/Judge.class, true",
     "labkit/viewer/theme.css, false",
     "labkit/explain/code/Suspects.class, false",
-    "labkit/advice/RunHints.class, false",
+    "labkit/hints/RunHints.class, false",
     "labkit/runner/PerRunReport.class, false",
     "labkit/grader/RunResultConverter.class, true",
     "labkit/grader/InitializerOrders$Program.class, true",

@@ -14,7 +14,6 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
-import labkit.events.Screen;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
 import labkit.usercode.UserCode;
@@ -28,6 +27,8 @@ import labkit.usercode.UserCode;
  * own code meanwhile, and so does one that polls until a deadline of its own.
  */
 final class ProgressWatch implements AutoCloseable {
+
+  private static final int MAX_DETAIL_LENGTH = 240;
 
   static final Duration PERIOD = Duration.ofSeconds(1);
   private static final int QUIET_PERIODS = 10;
@@ -129,7 +130,7 @@ final class ProgressWatch implements AutoCloseable {
         account
             .map(it -> Stream.concat(Stream.of(it.headline()), it.moreEvidence().stream().limit(1)))
             .orElseGet(() -> describeCallAndLock(events));
-    details.forEach(line -> lines.add("    " + OneLine.of(line, 2 * Screen.COLUMNS)));
+    details.forEach(line -> lines.add("    " + OneLine.of(line, MAX_DETAIL_LENGTH)));
     return lines;
   }
 

@@ -85,7 +85,7 @@ class AuditorTest {
     Sandboxes.openOrSkip(isolation).close();
     MemoryBudget memory = MemoryBudget.reservingHeaps(16_384, 1024);
     try (Runner runner = new Runner(Machine.LOCAL, memory, isolation)) {
-      return new Auditor(GradingMachine.LOCAL, runner, KIT_CLASS_PATH)
+      return new Auditor(GradingMachine.LOCAL, runner, _ -> KIT_CLASS_PATH)
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(test),
               test,
