@@ -34,6 +34,9 @@ final class BatchScheduler {
   /** With fewer seeds left, starting another worker takes longer than running them. */
   private static final int MIN_SEEDS_TO_SHARE = 5;
 
+  /** The optimizing JIT compiler takes about this much of a worker's time to pay off. */
+  private static final double MIN_SECONDS_TO_OPTIMIZE = 50;
+
   /** The rank of a test that is not to be run. */
   private static final int UNWANTED = Integer.MAX_VALUE;
 
@@ -47,7 +50,6 @@ final class BatchScheduler {
   private RunJournal journal = new RunJournal();
   private List<PartProgress> progress = List.of();
   private Map<String, Integer> ranks = Map.of();
-  private boolean dividesWork; // between threads that explore and threads that run seeds
   private boolean isStopped;
 
   BatchScheduler(GradingSettings settings, Optional<RunOrder> order, int expectedThreads) {
@@ -80,12 +82,6 @@ final class BatchScheduler {
 
   private Optional<SeedBatch> nextBatch(PlannedTest test) {
     return settings.scorer().nextRaftToRun(test, journal).map(raft -> new SeedBatch(test, raft));
-  }
-
-  void divideWorkIfWorthwhile() {
-    double seconds =
-        wanted(waiting).mapToDouble(it -> RunCosts.seconds(it.test(), labOf(it))).sum();
-    dividesWork = RunCosts.isWorthDividing(seconds, expectedThreads);
   }
 
   /** Hands out no more batches, and ends each turn after its current run. */
@@ -151,34 +147,13 @@ final class BatchScheduler {
         running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
     String loaded = testClassByThread.get(Thread.currentThread());
     Optional<SeedBatch> next =
-        candidates().stream()
+        mostUrgent(waiting).stream()
             .min(
                 Comparator.comparing((SeedBatch it) -> !testClass(it).equals(loaded))
                     .thenComparing(it -> busyTestClasses.contains(testClass(it)))
                     .thenComparingInt(this::position));
     next.ifPresent(waiting::remove);
     return next.map(this::join);
-  }
-
-  private List<SeedBatch> candidates() {
-    List<SeedBatch> urgent = mostUrgent(waiting);
-    if (urgent.isEmpty() || !urgent.stream().allMatch(this::isForExplorers)) {
-      return urgent;
-    }
-    List<SeedBatch> seeds = waiting.stream().filter(it -> !it.isExploration()).toList();
-    long explorers = running.keySet().stream().filter(this::isForExplorers).count();
-    return RunCosts.hasEnoughExplorers(
-            explorers, expectedThreads, costOf(waiting) - costOf(seeds), costOf(seeds))
-        ? mostUrgent(seeds)
-        : urgent;
-  }
-
-  /**
-   * Whether it is a whole exploration, and other threads can run the seeds meanwhile; see {@link
-   * RunCosts}.
-   */
-  private boolean isForExplorers(SeedBatch batch) {
-    return dividesWork && batch.isExploration() && rank(batch) >= 0;
   }
 
   /** Joins a batch that another thread is running, if it has enough seeds left. */
@@ -197,7 +172,7 @@ final class BatchScheduler {
 
   Turn beginTurn(SeedBatch batch) {
     int rank = rank(batch);
-    return new Turn(batch, rank, rank < 0 || isForExplorers(batch) ? Jit.QUICK : jitFor(batch));
+    return new Turn(batch, rank, rank < 0 ? Jit.QUICK : jitFor(batch));
   }
 
   boolean isOver(Turn turn) {
@@ -215,15 +190,13 @@ final class BatchScheduler {
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private Jit jitFor(SeedBatch batch) {
-    long cost = costOf(List.of(batch)) + costOf(waiting);
-    return Jit.forCost(
-        Math.min(
-            cost / Math.max(expectedThreads, running.size()),
-            settings.plan().limits().runsPerWorker()));
-  }
-
-  private long costOf(Collection<SeedBatch> batches) {
-    return wanted(batches).mapToLong(it -> RunCosts.of(it.test(), labOf(it))).sum();
+    List<SeedBatch> left = Stream.concat(wanted(List.of(batch)), wanted(waiting)).toList();
+    int threads = Math.max(expectedThreads, running.size());
+    double seconds = left.stream().mapToDouble(it -> RunCosts.seconds(it.test(), labOf(it))).sum();
+    long cost = left.stream().mapToLong(it -> RunCosts.of(it.test(), labOf(it))).sum();
+    return seconds / threads < MIN_SECONDS_TO_OPTIMIZE
+        ? Jit.QUICK
+        : Jit.forCost(Math.min(cost / threads, settings.plan().limits().runsPerWorker()));
   }
 
   private Lab labOf(SeedBatch batch) {

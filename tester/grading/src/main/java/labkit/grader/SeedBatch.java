@@ -1,12 +1,7 @@
 package labkit.grader;
 
-import labkit.TestName;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 
 /** A test's seeds, numbered from 1, on the student's or the kit's Raft. Threads may share it. */
-record SeedBatch(PlannedTest test, RaftImplementation raft) {
-  boolean isExploration() {
-    return TestName.of(test.name()).isExploration();
-  }
-}
+record SeedBatch(PlannedTest test, RaftImplementation raft) {}

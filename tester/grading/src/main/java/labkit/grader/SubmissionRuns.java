@@ -58,11 +58,6 @@ public final class SubmissionRuns implements RunSource {
     scheduler.queueRunsMissingFrom(runs.read());
   }
 
-  /** Gives each thread its own labs, if that saves time. */
-  public synchronized void divideWork() {
-    scheduler.divideWorkIfWorthwhile();
-  }
-
   /** Drops the runs that have not begun. */
   synchronized void stop() {
     scheduler.stop();

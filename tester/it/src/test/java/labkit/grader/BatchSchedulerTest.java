@@ -16,10 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.TestName;
 import labkit.grader.BatchScheduler.Turn;
-import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.RunJournal;
@@ -198,25 +196,6 @@ class BatchSchedulerTest {
     order = Optional.of(_ -> Map.of(ELECTION, -1));
     Turn firstLook = firstTurn(scheduler(500, ELECTION));
     assertThat(firstLook.jit()).isEqualTo(Jit.QUICK);
-  }
-
-  @Test
-  void oneThreadExploresWhileAnotherRunsSeeds() throws IOException {
-    List<String> explorations =
-        DefaultPlan.of(samples.testList(), List.of("4"))
-            .tests()
-            .map(PlannedTest::name)
-            .filter(test -> TestName.of(test).isExploration())
-            .toList();
-    String one = explorations.getFirst();
-    String other = explorations.get(1);
-    order = Optional.of(_ -> Map.of(one, 0, other, 0, RSM, 1));
-    threads = 2;
-    BatchScheduler scheduler = scheduler(100, RSM, one, other);
-    scheduler.divideWorkIfWorthwhile();
-
-    assertThat(claimTest(scheduler)).isIn(one, other);
-    assertThat(claimTestOnNewThread(scheduler)).isEqualTo(RSM);
   }
 
   private BatchScheduler scheduler(int seeds, String... tests) throws IOException {

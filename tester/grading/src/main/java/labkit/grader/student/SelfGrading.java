@@ -310,7 +310,6 @@ final class SelfGrading {
     if (build().intake().isRunnable()) {
       live.reportCompileErrors(build().compileErrors());
       runs.queueMissingFrom(new PreviewingStore(cache, order, status, work, live, this::onSlowRun));
-      runs.divideWork();
     } else {
       runs.reorder();
     }

@@ -193,7 +193,6 @@ class AnyNumberOfThreadsTest {
         IntakeFile intake = compile(ada);
         runs.queueMissingFrom(
             new PreviewingStore(cache, order, status, new WorkShare(_ -> 1), live, (_, _) -> {}));
-        runs.divideWork();
         pool.add(runs, _ -> {});
         pool.run(List.of(), threads);
         return seen(runs, intake);
