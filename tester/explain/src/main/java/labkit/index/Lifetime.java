@@ -114,7 +114,8 @@ public final class Lifetime {
       if (keepsHistory) {
         submits.add(submit);
       }
-    } else if (pendingSubmits.get(step.call()) instanceof Submit submit) {
+    } else if (pendingSubmits.containsKey(step.call())) {
+      Submit submit = pendingSubmits.get(step.call());
       submit.steps.add(entry);
       if (submit.endNumber() == entry.number()) {
         pendingSubmits.remove(step.call());

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -172,7 +173,7 @@ public final class FieldTrace implements AutoCloseable {
 
   private static boolean areSame(@Nullable Object first, @Nullable Object second) {
     return switch (first) {
-      case Number _, Boolean _, Character _, String _ -> first.equals(second);
+      case Number _, Boolean _, Character _, String _ -> Objects.equals(first, second);
       case null, default -> first == second;
     };
   }
