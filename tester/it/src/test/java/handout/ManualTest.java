@@ -31,7 +31,7 @@ class ManualTest {
   private static final Pattern SKIPPED =
       Pattern.compile(
           ".*/(target|node_modules)/.*|.*\\.(jar|png|zip)"
-              + "|tester/.*/src/test/java/(.*/)?(handout|ownlab|released|term|uploads)/.*");
+              + "|tester/.*/src/test/java/(.*/)?(handout|ownlab|released|semester|uploads)/.*");
 
   @Test
   void everyLinkResolves() throws IOException {

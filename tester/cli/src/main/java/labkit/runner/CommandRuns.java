@@ -2,7 +2,6 @@ package labkit.runner;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import labkit.engine.InconclusiveException;
 import labkit.engine.MemoryBudget;
 import labkit.engine.Pool;
 import labkit.engine.Program;
@@ -13,6 +12,7 @@ import labkit.execution.Failure;
 import labkit.execution.FailureText;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.Isolation;
 import labkit.sandbox.MachineException;
 import labkit.verdict.TaskResult;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import labkit.engine.Outcome.Ending;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.MachineException;
 import labkit.workers.Worker;
 

@@ -17,6 +17,7 @@ import labkit.engine.RunRequest.Check;
 import labkit.engine.WorkerJvm.Role;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.Isolation;
 import labkit.sandbox.Sandbox;
 import labkit.workers.InProcessWorker;

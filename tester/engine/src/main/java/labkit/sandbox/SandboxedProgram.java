@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import labkit.UsageException;
-import labkit.engine.InconclusiveException;
 import labkit.files.FileTree;
 import labkit.workers.AwakeClock;
 import labkit.workers.Jvm;

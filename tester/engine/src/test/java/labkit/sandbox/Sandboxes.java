@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import labkit.RequiredTools;
-import labkit.engine.InconclusiveException;
 import labkit.files.FileTree;
 import labkit.sandbox.SandboxedProgram.Result;
 import labkit.solution.VerifierCommand;

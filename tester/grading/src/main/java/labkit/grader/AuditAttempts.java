@@ -3,11 +3,11 @@ package labkit.grader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import labkit.engine.InconclusiveException;
 import labkit.engine.Machine;
 import labkit.engine.MachineWatch;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.InvalidatesStoredRunsIfChanged;
+import labkit.sandbox.InconclusiveException;
 import org.apache.commons.io.function.IOFunction;
 
 /**

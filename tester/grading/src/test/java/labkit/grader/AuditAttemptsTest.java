@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import labkit.engine.InconclusiveException;
 import labkit.engine.Machine;
 import labkit.grader.grades.AuditFile.Finding;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.InheritedLimits;
 import org.junit.jupiter.api.Test;
 

@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
-import labkit.engine.InconclusiveException;
 import labkit.execution.Failure;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
+import labkit.sandbox.InconclusiveException;
 import org.junit.jupiter.api.Test;
 
 /** A lost worker counts against a submission only if the machine cannot be the cause. */

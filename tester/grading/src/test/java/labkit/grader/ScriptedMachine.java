@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class ScriptedMachine implements GradingMachine {
   private volatile Predicate<String> canStart = _ -> true;
   private volatile FailableSupplier<Sandbox, IOException> tools = Sandboxes::acceptingEverything;
   private volatile double shareOfCore = 1;
+  private final AtomicBoolean killsNextAudit = new AtomicBoolean();
   private volatile int cores = 2;
   private volatile long memoryMb = 16_384;
 
@@ -73,6 +75,10 @@ public final class ScriptedMachine implements GradingMachine {
   /** A worker is killed during its startup unless its submission's name passes this test. */
   public void startOnlyIf(Predicate<String> test) {
     canStart = test;
+  }
+
+  public void killNextAuditDuringStartup() {
+    killsNextAudit.set(true);
   }
 
   public void useTools(FailableSupplier<Sandbox, IOException> newTools) {
@@ -109,7 +115,11 @@ public final class ScriptedMachine implements GradingMachine {
 
   @Override
   public Process startAudit(Sandbox sandbox, Program tests, String classPath, Path commandFile) {
-    return start(classPath, /* isAudit= */ true);
+    Process process = start(classPath, /* isAudit= */ true);
+    if (killsNextAudit.getAndSet(false)) {
+      process.destroy();
+    }
+    return process;
   }
 
   private synchronized Process start(String classPath, boolean isAudit) {

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
-import labkit.engine.InconclusiveException;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.MachineException;
 import org.junit.jupiter.api.Test;
 

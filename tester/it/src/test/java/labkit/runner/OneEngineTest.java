@@ -29,6 +29,7 @@ import labkit.sandbox.Isolation;
 import labkit.sandbox.Sandbox;
 import labkit.workers.Jit;
 import mutants.Catalog;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +44,7 @@ class OneEngineTest {
     "submit-is-not-told, TestBasic4A",
     "local-get, TestOnePartition4B"
   })
-  @Sampled("submit-is-not-told")
+  @Sampled("vote-for-life")
   void everyCommandReportsTheSameFailure(String mutant, String test) throws Exception {
     String classPath = BuiltKit.overriddenBy(Catalog.mutant(mutant).compile());
     TestList tests = TestList.read(ProjectLayout.CURRENT);
@@ -56,7 +57,8 @@ class OneEngineTest {
     StoredRun ofStudent = grade(RunRules.forStudent(plan, Machine.LOCAL), classPath, lab, test);
 
     assertThat(ofClass.outcome()).isEqualTo(StoredRun.Outcome.FAILED);
-    assertThat(ofStudent.reason()).isEqualTo(ofClass.reason());
+    // A student gets the explanation after the semicolon only once the failure is shown.
+    assertThat(ofClass.reason()).startsWith(StringUtils.substringBefore(ofStudent.reason(), ";"));
     assertThat(ofStudent.hash()).isEqualTo(ofClass.hash());
     assertThat(sweep(classPath, lab, test).replaceAll("\\s+", " ")).contains(ofClass.reason());
   }

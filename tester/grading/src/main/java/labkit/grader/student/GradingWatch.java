@@ -22,11 +22,13 @@ final class GradingWatch extends WatchLoop {
   private static final String WAITING = "Waiting for the next save.";
 
   private final Request request;
+  private final GradingMachine machine;
   private final SpareWorker spare = new SpareWorker();
   private @Nullable SelfGrading latest;
 
-  GradingWatch(Request request, WatchScreen screen) {
+  GradingWatch(Request request, WatchScreen screen, GradingMachine machine) {
     super(screen);
+    this.machine = machine;
     this.request = request;
     // If closing fails, its JVM exits with this one, and make clean deletes its folder.
     Runtime.getRuntime()
@@ -41,7 +43,7 @@ final class GradingWatch extends WatchLoop {
   @Override
   protected Optional<Round> begin() throws IOException {
     try {
-      SelfGrading grading = new SelfGrading(request, spare, GradingMachine.LOCAL);
+      SelfGrading grading = new SelfGrading(request, spare, machine);
       latest = grading;
       return Optional.of(new Round(() -> grade(grading), grading::cancel));
     } catch (UsageException e) {

@@ -3,12 +3,12 @@ package labkit.grader.student;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.TestName;
-import labkit.engine.InconclusiveException;
 import labkit.engine.MemoryBudget;
 import labkit.engine.Pool.Job;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.PartProgress.TestProgress;
 import labkit.grader.grades.StoredRun;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.MachineException;
 
 /**

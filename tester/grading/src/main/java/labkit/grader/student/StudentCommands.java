@@ -8,18 +8,26 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.command.HandoutGrader;
-import labkit.engine.InconclusiveException;
 import labkit.grader.GradingMachine;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PublishedTests;
 import labkit.runner.WatchScreen;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.MachineException;
 
 /** The commands that the grader adds to a handout: {@code make grade} and {@code make lab4a}. */
 public final class StudentCommands implements HandoutGrader {
 
+  private final GradingMachine machine;
+
   /** For the {@link java.util.ServiceLoader}. */
-  public StudentCommands() {}
+  public StudentCommands() {
+    this(GradingMachine.LOCAL);
+  }
+
+  public StudentCommands(GradingMachine machine) {
+    this.machine = machine;
+  }
 
   @Override
   public List<String> gradedTests(Lab lab) throws IOException {
@@ -44,14 +52,14 @@ public final class StudentCommands implements HandoutGrader {
   public int grade(Request request) throws IOException, InterruptedException {
     requirePlan(request);
     try (SpareWorker spare = new SpareWorker()) {
-      return new SelfGrading(request, spare, GradingMachine.LOCAL).run();
+      return new SelfGrading(request, spare, machine).run();
     }
   }
 
   @Override
   public void watch(Request request, WatchScreen screen) throws IOException, InterruptedException {
     requirePlan(request);
-    new GradingWatch(request, screen).run();
+    new GradingWatch(request, screen, machine).run();
   }
 
   @Override

@@ -1,4 +1,4 @@
-package labkit.engine;
+package labkit.sandbox;
 
 /**
  * Thrown instead of a verdict that the machine may have caused. The submission stays incomplete
