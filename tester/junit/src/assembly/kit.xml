@@ -35,7 +35,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>labkit/**</include>
-        <include>META-INF/services/labkit.execution.Advice</include>
+        <include>META-INF/services/labkit.execution.Hints</include>
       </includes>
       <excludes>
         <exclude>labkit/explain/code/**</exclude>

@@ -7,11 +7,11 @@ import labkit.events.TraceLevel;
 import labkit.monitors.GuardedMonitors;
 import labkit.monitors.Pace;
 
-/** Creates what listens to one run: the invariant monitors, and the advice that explains them. */
+/** Creates what listens to one run: the invariant monitors, and the hints that explain them. */
 public final class RunMonitors {
 
-  private static final Advice ADVICE =
-      ServiceLoader.load(Advice.class, Advice.class.getClassLoader()).findFirst().orElseThrow();
+  private static final Hints HINTS =
+      ServiceLoader.load(Hints.class, Hints.class.getClassLoader()).findFirst().orElseThrow();
 
   private RunMonitors() {}
 
@@ -20,6 +20,6 @@ public final class RunMonitors {
 
   /** {@code noteSink} gets a line for the user whenever an internal error switches one off. */
   public static EventListener create(TraceLevel traces, Pace pace, Consumer<String> noteSink) {
-    return new GuardedMonitors(shards -> ADVICE.newExplainer(traces, pace, shards), noteSink);
+    return new GuardedMonitors(shards -> HINTS.newExplainer(traces, pace, shards), noteSink);
   }
 }

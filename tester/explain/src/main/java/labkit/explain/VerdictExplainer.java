@@ -148,7 +148,7 @@ final class VerdictExplainer implements Explanation {
 
   /**
    * Describes a failure, with its first invariant violation if known. A sweep over many seeds
-   * records too little for that, so the simulation is rerun with all monitors and advice.
+   * records too little for that, so the simulation is rerun with all monitors and hints.
    */
   private Failure describe(Execution outcome, Throwable thrown, Optional<DiagnosticReruns> reruns) {
     TraceLevel recorded = setup.tracesForVerdict(task);

@@ -78,7 +78,7 @@ final class ViolationLog {
       return isBroken || evaluate(evidence.isWithdrawn).orElse(true);
     }
 
-    /** Advice reports suspicions too, and its bugs must not switch off the monitors. */
+    /** Hints report suspicions too, and their bugs must not switch off the monitors. */
     private Optional<Boolean> evaluate(BooleanSupplier condition) {
       try {
         return Optional.of(condition.getAsBoolean());

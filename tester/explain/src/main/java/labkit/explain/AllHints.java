@@ -1,7 +1,7 @@
 package labkit.explain;
 
 import labkit.events.TraceLevel;
-import labkit.execution.Advice;
+import labkit.execution.Hints;
 import labkit.hints.BasicHints;
 import labkit.hints.RunHints;
 import labkit.monitors.Explainer;
@@ -10,7 +10,7 @@ import labkit.monitors.clients.ShardMonitors;
 import labkit.simulator.ThreadPositions;
 
 /** Gives every run the {@link BasicHints}, and a run that may be explained all the hints. */
-public final class RunAdvice implements Advice {
+public final class AllHints implements Hints {
 
   @Override
   public Explainer newExplainer(TraceLevel traces, Pace pace, ShardMonitors shards) {
