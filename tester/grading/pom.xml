@@ -59,6 +59,13 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
+      <artifactId>labkit-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
       <artifactId>labkit-explain</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
