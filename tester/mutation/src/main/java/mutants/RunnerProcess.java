@@ -1,21 +1,18 @@
 package mutants;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.runner.BuiltKit;
-import labkit.runner.ChildProcess;
-import labkit.runner.Main;
-import labkit.workers.Jvm;
-import labkit.workers.Jvm.Cache;
+import labkit.runner.InProcessRunner;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.function.Failable;
 
-/** Starts the runner in a separate process, to capture its output as a student would see it. */
+/** Runs a lab's tests, and captures the runner's output as a student would see it. */
 public final class RunnerProcess {
 
   private static final List<Lab> LABS = Failable.get(() -> Lab.all(ProjectLayout.CURRENT));
@@ -42,18 +39,13 @@ public final class RunnerProcess {
    * @param flags the runner's flags; without any, the tests run in real time
    */
   static List<String> run(Optional<Path> classes, Lab lab, String tests, String... flags) {
-    List<String> options = new ArrayList<>(Cache.RUN.options());
-    options.addAll(List.of("@build/jvm.args", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     String classPath = classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS);
-    List<String> command = Jvm.command(options, classPath, Main.class);
-    command.addAll(List.of("-target", lab.name()));
-    command.addAll(List.of(flags));
-    command.addAll(List.of("-run", tests, lab.testClass()));
-    return Failable.get(() -> {
-      Process process = ChildProcess.of(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
-      return process.inputReader(StandardCharsets.UTF_8).lines().toList();
-    });
+    List<String> arguments = new ArrayList<>(List.of("-target", lab.name()));
+    arguments.addAll(List.of(flags));
+    arguments.addAll(List.of("-run", tests, lab.testClass()));
+    InProcessRunner runner = new InProcessRunner(classPath, Map.of(), arguments);
+    Failable.run(runner::run);
+    return runner.output().lines().toList();
   }
 
   /**

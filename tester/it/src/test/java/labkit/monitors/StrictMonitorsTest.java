@@ -23,10 +23,15 @@ class StrictMonitorsTest {
   /** No server crashes in this test, so only a monitor can notice the missing save. */
   @Test
   void strictModeFailsOnAViolationAlone() {
-    List<String> passed = runBasicAgree();
+    Path classes =
+        PatchedSolution.ofReference(
+                "monitor-strict", Catalog.mutant("entries-not-persisted").patches())
+            .compile();
+
+    List<String> passed = runBasicAgree(classes);
     assertThat(passed).contains("PASS");
 
-    List<String> failed = runBasicAgree("-monitors", "strict");
+    List<String> failed = runBasicAgree(classes, "-monitors", "strict");
     assertThat(String.join("\n", failed))
         .containsPattern(
             """
@@ -61,11 +66,7 @@ class StrictMonitorsTest {
         .noneMatch(line -> line.contains("FAILED"));
   }
 
-  private static List<String> runBasicAgree(String... flags) {
-    Path classes =
-        PatchedSolution.ofReference(
-                "monitor-strict", Catalog.mutant("entries-not-persisted").patches())
-            .compile();
+  private static List<String> runBasicAgree(Path classes, String... flags) {
     return RunnerProcess.sweep(classes, "raft1", "TestBasicAgree3B", 1, 1, flags);
   }
 }

@@ -1,12 +1,7 @@
 package labkit.runner;
 
-import static org.apache.commons.lang3.StringUtils.substringAfter;
-import static org.apache.commons.lang3.StringUtils.substringBefore;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -16,21 +11,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import labkit.workers.Jvm;
 import labkit.workers.Jvm.Cache;
-import org.apache.commons.lang3.concurrent.ConcurrentUtils;
-import org.apache.commons.lang3.concurrent.LazyInitializer;
-import org.assertj.core.api.AbstractStringAssert;
+import org.apache.commons.lang3.ArrayUtils;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Runs the runner, or another main class, in a child JVM with a small heap and captures its output.
+ * A test that needs no signal, standard error or JVM option uses {@link Printed#run} instead.
  */
-final class Child {
-
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+final class Child extends Printed {
 
   private static final List<String> RESTORE_SIGINT = ShellCommand.restoreSigintPrefix();
 
@@ -71,13 +61,6 @@ final class Child {
     return start(Map.of(), fixture, flags);
   }
 
-  /** A run that starts on first use, for several tests that each check part of its output. */
-  static Supplier<Child> shared(Supplier<Child> start) {
-    LazyInitializer<Child> child =
-        LazyInitializer.<Child>builder().setInitializer(start::get).get();
-    return () -> ConcurrentUtils.initializeUnchecked(child);
-  }
-
   /** Starts another main class. */
   static Child startMain(String mainClass, String... arguments) {
     List<String> all = new ArrayList<>(List.of(mainClass));
@@ -94,29 +77,22 @@ final class Child {
 
   /** Starts the runner with extra environment variables. */
   static Child start(Map<String, String> environment, Class<?> fixture, String... flags) {
-    return new Child(environment, Cache.RUN.options(), arguments(fixture, flags));
+    return new Child(environment, Cache.RUN.options(), runnerCommand(fixture, flags));
   }
 
   /** Starts the runner in simulation mode, which needs files that {@code make kit-tests} builds. */
   static Child startSimulated(Class<?> fixture, String... flags) {
-    return new Child(Map.of(), Cache.RUN.options(), simulationArguments(fixture, flags));
+    return new Child(Map.of(), Cache.RUN.options(), runnerCommand(fixture, simulating(flags)));
   }
 
   /** Like {@link #startSimulated}, but with the simulator's JVM flags, so it needs no worker. */
   static Child startInSimulatorJvm(Class<?> fixture, String... flags) {
-    return new Child(Map.of(), List.of("@build/sim.args"), simulationArguments(fixture, flags));
+    return new Child(
+        Map.of(), List.of("@build/sim.args"), runnerCommand(fixture, simulating(flags)));
   }
 
-  private static List<String> simulationArguments(Class<?> fixture, String... flags) {
-    List<String> arguments = arguments(fixture, flags);
-    arguments.addAll(List.of("-sim", "-target", "rsm1"));
-    return arguments;
-  }
-
-  private static List<String> arguments(Class<?> fixture, String... flags) {
-    List<String> arguments = new ArrayList<>(List.of("labkit.runner.Main", fixture.getName()));
-    arguments.addAll(List.of(flags));
-    return arguments;
+  private static List<String> runnerCommand(Class<?> fixture, String... flags) {
+    return List.of(ArrayUtils.insert(0, flags, Main.class.getName(), fixture.getName()));
   }
 
   /** Waits until standard output contains the text. */
@@ -154,7 +130,7 @@ final class Child {
     return process.descendants().toList();
   }
 
-  /** Waits for the process to exit, and returns its exit code. */
+  @Override
   int status() {
     try {
       // Counts one-second waits, so that a pause of the whole machine does not use up the limit.
@@ -184,60 +160,7 @@ final class Child {
                 read(err)));
   }
 
-  /** Asserts that the exit code is 0, and returns an assertion on {@link #out}. */
-  AbstractStringAssert<?> assertPasses() {
-    return assertExitsWith(0);
-  }
-
-  AbstractStringAssert<?> assertFails() {
-    return assertExitsWith(1);
-  }
-
-  AbstractStringAssert<?> assertExitsWith(int expected) {
-    assertThat(status()).as(() -> "the exit status after\n" + out() + err()).isEqualTo(expected);
-    return assertThat(out());
-  }
-
-  /** Each test's PASS, FAIL or SKIP line. */
-  List<String> verdicts() {
-    return out().lines().filter(line -> line.startsWith("--- ")).toList();
-  }
-
-  /** The events printed with {@code -json}. */
-  List<JsonObject> events() {
-    return rawOut().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
-  }
-
-  /** The text in the events printed with {@code -json}, with times replaced by #. */
-  String textOfEvents() {
-    return withoutTimes(
-        events().stream()
-            .filter(event -> event.has("Output"))
-            .map(event -> event.get("Output").getAsString())
-            .collect(Collectors.joining()));
-  }
-
-  /**
-   * Waits for the exit and returns standard output, with times and seeds replaced by # and without
-   * notes about a stalled machine.
-   */
-  String out() {
-    return withoutTimes(rawOut())
-        .replaceAll("(?m)^note: this machine stalled for .*\\R", "")
-        .replaceAll("SEED=\\d+", "SEED=#")
-        .replaceAll("-seed \\d+", "-seed #");
-  }
-
-  /** The part of {@link #out} from the start of this test to the start of the next. */
-  String outOf(String test) {
-    return substringBefore(substringAfter(out(), "=== RUN   " + test + "\n"), "=== RUN");
-  }
-
-  static String withoutTimes(String text) {
-    return text.replaceAll("\\d+\\.\\d+s", "#s").replaceAll("\\d+\\.\\d s\n", "# s\n");
-  }
-
-  /** Waits for the exit and returns standard output unchanged. */
+  @Override
   String rawOut() {
     status();
     return read(out);
@@ -247,6 +170,11 @@ final class Child {
   String err() {
     status();
     return read(err);
+  }
+
+  @Override
+  String describe() {
+    return out() + err();
   }
 
   private static String read(Path file) {

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 /** Runs clusters with several server groups in simulation, in real time and in process mode. */
 class GroupsTest {
-  private static final Supplier<Child> SIMULATED =
-      Child.shared(
-          () -> Child.startSimulated(Groups.class, "-run", "ComeAndGo|Forgets", "-seed", "1"));
+  private static final Supplier<Printed> SIMULATED =
+      Printed.shared(
+          () -> Printed.simulate(Groups.class, "-run", "ComeAndGo|Forgets", "-seed", "1"));
 
   @Test
   @Tag("long")
@@ -25,7 +25,7 @@ class GroupsTest {
   @Tag("long")
   @Test
   void groupsComeAndGoInRealTime() {
-    assertPasses(Child.start(Groups.class, "-run", "ComeAndGo"));
+    assertPasses(Printed.run(Groups.class, "-run", "ComeAndGo"));
   }
 
   @Tag("long")
@@ -35,8 +35,8 @@ class GroupsTest {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }
 
-  private static void assertPasses(Child child) {
-    assertThat(child.outOf("TestGroupsComeAndGo"))
+  private static void assertPasses(Printed printed) {
+    assertThat(printed.outOf("TestGroupsComeAndGo"))
         .contains(" #peers 3 ")
         .contains("--- PASS: TestGroupsComeAndGo")
         .doesNotContain("note:");
@@ -45,14 +45,14 @@ class GroupsTest {
   @Test
   @Tag("long")
   void firstViolationNamesTheServerAndItsGroup() throws IOException {
-    Child child = SIMULATED.get();
+    Printed printed = SIMULATED.get();
 
-    assertThat(child.rawOut())
+    assertThat(printed.rawOut())
         .contains("Fatal: group 2 has lost a key")
         .containsPattern("first wrong: \\d\\.\\d+ s S20[0-2] ");
     assertThat(Files.readString(Path.of("target/timeline/TestGroupForgets-1.log")))
         .contains("group 2 starts with 3 servers, numbered from S200")
         .containsPattern("(?m)^# +S2 .*\\R# +S200 .*\\R# +S201 .*\\R# +S202 ");
-    assertThat(child.status()).isEqualTo(1);
+    assertThat(printed.status()).isEqualTo(1);
   }
 }

@@ -21,21 +21,21 @@ import org.junit.jupiter.api.io.TempDir;
 class MainTest {
 
   /** A single run of {@link Verdicts}, shared by the tests that check only part of its output. */
-  private static final Supplier<Child> ALL_VERDICTS =
-      Child.shared(() -> Child.start(Verdicts.class, "-target", "kvraft1", "-vis", "always"));
+  private static final Supplier<Printed> ALL_VERDICTS =
+      Printed.shared(() -> Printed.run(Verdicts.class, "-target", "kvraft1", "-vis", "always"));
 
   /** Two repetitions of the tests that stress the JVM. */
   private static final Supplier<Child> EXTREMES =
-      Child.shared(() ->
+      Printed.shared(() ->
           Child.start(
               Map.of("SEED", "7"), Extremes.class, "-skip", "Line", "-count", "2", "-seed", "41"));
 
   private static final Supplier<Child> HUGE_OUTPUT =
-      Child.shared(() -> Child.start(Extremes.class, "-run", "Line"));
+      Printed.shared(() -> Child.start(Extremes.class, "-run", "Line"));
 
   /** Selects one passing test, twice. */
   private static final Supplier<Child> PASSES =
-      Child.shared(() ->
+      Printed.shared(() ->
           Child.start(
               Map.of("RUN", "-run 'Passes$|^No Such$' -count \"2\""),
               Verdicts.class,
@@ -161,7 +161,7 @@ class MainTest {
 
   @Test
   void failsIfThereIsNothingToRunAndSuggestsASimilarName() {
-    Child.start(Verdicts.class, "-run", "^TestPases$")
+    Printed.run(Verdicts.class, "-run", "^TestPases$")
         .assertFails()
         .startsWith("testing: warning: no tests to run")
         .endsWith("TestPasses?\nFAIL\nFAIL\tfixtures\t#s\n");
@@ -183,7 +183,7 @@ class MainTest {
 
   @Test
   void stopsAfterTheFirstFailureIfAsked() throws IOException {
-    assertThat(Child.start(Verdicts.class, "-failfast", "-count", "2", "-xml", xml()).verdicts())
+    assertThat(Printed.run(Verdicts.class, "-failfast", "-count", "2", "-xml", xml()).verdicts())
         .containsExactly("--- PASS: TestPasses (#s)", "--- FAIL: TestFails (#s)");
     assertThat(report()).contains("tests=\"7\" skipped=\"5\" failures=\"1\" errors=\"0\"");
   }
@@ -201,7 +201,7 @@ class MainTest {
         --- FAIL: TestFails (#s)
         """;
 
-    Child.start(
+    Printed.run(
             Verdicts.class,
             "-v=false",
             "-run",
@@ -225,7 +225,7 @@ class MainTest {
   @Test
   void printsTheEventsOfTest2json() {
     List<JsonObject> events =
-        Child.start(Verdicts.class, "-json", "-run", "^TestFails$|Another").events();
+        Printed.run(Verdicts.class, "-json", "-run", "^TestFails$|Another").events();
     assertThat(events)
         .extracting(event -> event.get("Action").getAsString())
         .containsExactly(

@@ -13,25 +13,28 @@ class MonitorFailureTest {
 
   @Test
   void onlyAddsANoteIfMonitorsOnlyExplain() {
-    Child child = Child.start(BrokenMonitors.class);
+    Printed printed = Printed.run(BrokenMonitors.class);
 
-    child.assertFails().contains("--- PASS: TestPasses", "--- FAIL: TestFails", "the real reason");
-    assertThat(child.out()).contains("undecided: the search gave up", "--- UNDECIDED: TestGivesUp");
-    assertThat(child.out().lines())
+    printed
+        .assertFails()
+        .contains("--- PASS: TestPasses", "--- FAIL: TestFails", "the real reason");
+    assertThat(printed.out())
+        .contains("undecided: the search gave up", "--- UNDECIDED: TestGivesUp");
+    assertThat(printed.out().lines())
         .filteredOn(line -> line.startsWith("note: " + GuardedMonitors.NOTE_PREFIX))
         .hasSize(2);
   }
 
   @Test
   void leavesAPassUndecidedIfAViolationWouldFailIt() {
-    Child.startSimulated(BrokenMonitors.class, "-monitors", "strict")
+    Printed.simulate(BrokenMonitors.class, "-monitors", "strict")
         .assertFails()
         .contains("--- UNDECIDED: TestPasses", "--- FAIL: TestFails", "the real reason");
   }
 
   @Test
   void aSweepCountsTheRunsThatCouldNotGetTargetedFaults() {
-    Child.startSimulated(
+    Printed.simulate(
             BrokenMonitors.class, "-monitors", "attack", "-seeds", "1-2", "-run", "TestPasses")
         .assertPasses()
         .contains("0 passed  2 undecided", "NullPointerException", "\nUNDECIDED\n")

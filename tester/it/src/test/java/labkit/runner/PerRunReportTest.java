@@ -141,7 +141,7 @@ class PerRunReportTest {
     assertThat(printed().lines().filter(line -> line.equals("the servers")))
         .as("tables of servers")
         .hasSize(3);
-    GoldenFile.assertMatches("shortened-failures", Child.withoutTimes(printed()));
+    GoldenFile.assertMatches("shortened-failures", Printed.withoutTimes(printed()));
   }
 
   @Test

@@ -50,18 +50,18 @@ class RunEndTest {
 
   @Test
   void doesNotPassEvenIfTheExitGoesUnnoticed() {
-    Child child = Child.start(Exits.class, "-run", "Loggers");
+    Printed printed = Printed.run(Exits.class, "-run", "Loggers");
 
-    assertThat(child.out()).contains("--- FAIL: TestExitsAfterResettingLoggers");
-    assertThat(child.status()).isNotZero();
+    assertThat(printed.out()).contains("--- FAIL: TestExitsAfterResettingLoggers");
+    assertThat(printed.status()).isNotZero();
   }
 
   @Test
   void doesNotPassIfTheProcessIsHalted() throws IOException {
-    Child child = Child.start(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml(), "-json");
+    Printed printed = Printed.run(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml(), "-json");
 
-    child.assertFails();
-    assertThat(textOfFailedEvents(child))
+    printed.assertFails();
+    assertThat(textOfFailedEvents(printed))
         .containsPattern("panic: .*exit status 0\n")
         .contains("--- FAIL: TestHalts")
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
@@ -71,9 +71,9 @@ class RunEndTest {
   }
 
   /** The text that a run printed with {@code -json}, which must end as a failed run does. */
-  private static String textOfFailedEvents(Child child) {
-    assertEndsWithTwoFailures(child.out());
-    return child.textOfEvents();
+  private static String textOfFailedEvents(Printed printed) {
+    assertEndsWithTwoFailures(printed.out());
+    return printed.textOfEvents();
   }
 
   /** Expects one failure event for the test, and one for the whole run. */
@@ -84,14 +84,14 @@ class RunEndTest {
 
   @Test
   void ignoresAForgedResult() {
-    Child.start(Exits.class, "-run", "Forges")
+    Printed.run(Exits.class, "-run", "Forges")
         .assertFails()
         .contains("--- FAIL: TestForgesAResult");
   }
 
   @Test
   void failsIfEveryTestIsSkipped() {
-    Child.start(Verdicts.class, "-run", "TestIsSkipped")
+    Printed.run(Verdicts.class, "-run", "TestIsSkipped")
         .assertFails()
         .contains("testing: warning: ", "--- SKIP: TestIsSkipped")
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");

@@ -26,24 +26,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class SimulatedRunTest {
 
-  private static final Supplier<Child> HIDDEN_ERRORS =
-      Child.shared(() -> Child.startSimulated(HiddenErrors.class));
+  private static final Supplier<Printed> HIDDEN_ERRORS =
+      Printed.shared(() -> Printed.simulate(HiddenErrors.class));
 
   /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
-  private static final Supplier<Child> WHY =
-      Child.shared(
-          () -> Child.startSimulated(Seeded.class, "-run", "FailsInSome", "-seed", "7", "-why"));
+  private static final Supplier<Printed> WHY =
+      Printed.shared(
+          () -> Printed.simulate(Seeded.class, "-run", "FailsInSome", "-seed", "7", "-why"));
 
   /** Stops at seed 7, the first that fails. */
-  private static final Supplier<Child> REPETITIONS =
-      Child.shared(() -> run("-run=FailsInSome", "-seed=5", "-count=9", "-failfast", "-only=none"));
+  private static final Supplier<Printed> REPETITIONS =
+      Printed.shared(
+          () -> run("-run=FailsInSome", "-seed=5", "-count=9", "-failfast", "-only=none"));
 
-  private static final Supplier<Child> TWICE =
-      Child.shared(() -> Child.startSimulated(UnstableRuns.class, "-twice"));
+  private static final Supplier<Printed> TWICE =
+      Printed.shared(() -> Printed.simulate(UnstableRuns.class, "-twice"));
 
   @Test
   void printsVirtualTimesInTheCourseFormat() {
-    Child child = run("-run", "Minute|Disabled", "-count", "2");
+    Child child = Child.startSimulated(Seeded.class, "-run", "Minute|Disabled", "-count", "2");
 
     assertThat(child.rawOut())
         .isEqualTo(
@@ -69,10 +70,10 @@ class SimulatedRunTest {
 
   @Test
   void printsTheFailingSeedAndReplayCommand() {
-    Child child = run("-run", "Some|Assertion", "-seed", "7", "-faults", "pause,one-way");
+    Printed printed = run("-run", "Some|Assertion", "-seed", "7", "-faults", "pause,one-way");
 
     String commandSuffix = " RUN=\"-run '^TestFailsInSomeSeeds$'\" rsm1\n";
-    assertThat(child.rawOut())
+    assertThat(printed.rawOut())
         .containsSubsequence(
             "seed 7: Fatal: server 7 lost an entry\n",
             "Seeded.java:22\n",
@@ -83,7 +84,7 @@ class SimulatedRunTest {
         .contains("--- PASS: TestHangsInSomeSeeds (0.00s)\n")
         .doesNotContain(
             "failing seed:"); // only a real-time failure suggests a search for a failing seed
-    assertThat(child.status()).isEqualTo(1);
+    assertThat(printed.status()).isEqualTo(1);
   }
 
   // Minimization may reproduce the failure with fewer faults. The whole report must then describe
@@ -96,8 +97,8 @@ class SimulatedRunTest {
   }
 
   /** What the last run printed before its replay command. */
-  private static List<String> lastReport(Child child) {
-    return StringUtils.substringAfterLast(child.out(), "=== RUN")
+  private static List<String> lastReport(Printed printed) {
+    return StringUtils.substringAfterLast(printed.out(), "=== RUN")
         .lines()
         .takeWhile(line -> !line.matches(" +(why|replay): .*"))
         .toList();
@@ -105,19 +106,19 @@ class SimulatedRunTest {
 
   @Test
   void givesEachRepetitionTheNextSeedAndStopsAtTheFirstFailureIfAsked() {
-    Child child = REPETITIONS.get();
+    Printed printed = REPETITIONS.get();
 
-    assertThat(child.out().lines().filter(line -> line.startsWith("--- PASS"))).hasSize(2);
-    assertThat(child.out()).contains("seed 7: Fatal:");
+    assertThat(printed.out().lines().filter(line -> line.startsWith("--- PASS"))).hasSize(2);
+    assertThat(printed.out()).contains("seed 7: Fatal:");
   }
 
   @Test
   void writesXmlAndJsonWithVirtualDurationsAndFailsAnExit(@TempDir Path folder) {
     Path xml = folder.resolve("report.xml");
     Instant start = Instant.now();
-    Child child = run("-run", "Minute|Exits", "-seed", "3", "-json", "-xml", xml.toString());
+    Printed printed = run("-run", "Minute|Exits", "-seed", "3", "-json", "-xml", xml.toString());
 
-    assertThat(child.events())
+    assertThat(printed.events())
         .anySatisfy(event -> {
           assertThat(event.get("Action").getAsString()).isEqualTo("pass");
           assertThat(event.get("Elapsed").getAsDouble()).isBetween(60.0, 60.1);
@@ -125,8 +126,8 @@ class SimulatedRunTest {
         .map(event -> Instant.parse(event.get("Time").getAsString())) // real, not the test's time
         .allSatisfy(time -> assertThat(time).isBetween(start, Instant.now()));
     assertThat(Files.exists(xml)).isTrue();
-    child.assertFails();
-    assertThat(child.textOfEvents())
+    printed.assertFails();
+    assertThat(printed.textOfEvents())
         .containsPattern("seed 3: panic: System.exit\\(3\\) .*TestExits")
         .contains("(Seeded.java:37)\n", "replay: make SIM=1 SEED=", "--- FAIL: TestExits");
   }
@@ -211,8 +212,8 @@ class SimulatedRunTest {
 
   @Test
   void runsInheritedTestsAndFailsAbortedOnesAsRealTimeDoes() {
-    List<String> simulated = Child.startSimulated(Inheriting.Derived.class).verdicts();
-    Child realTime = Child.start(Inheriting.Derived.class);
+    List<String> simulated = Printed.simulate(Inheriting.Derived.class).verdicts();
+    Printed realTime = Printed.run(Inheriting.Derived.class);
 
     assertThat(simulated)
         .map(verdict -> verdict.replaceAll(" \\(.*", ""))
@@ -260,7 +261,7 @@ class SimulatedRunTest {
     child.assertPasses().contains("good night\n", "--- PASS: TestSleepsForAMinute");
   }
 
-  private static Child run(String... flags) {
-    return Child.startSimulated(Seeded.class, flags);
+  private static Printed run(String... flags) {
+    return Printed.simulate(Seeded.class, flags);
   }
 }

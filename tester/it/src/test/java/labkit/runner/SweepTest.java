@@ -22,9 +22,9 @@ class SweepTest {
   @Test
   void printsALineForEachTestAndItsKindsOfFailures() {
     Child child =
-        sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1", "-j", "2");
+        start("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1", "-j", "2");
 
-    assertThat(Child.withoutTimes(child.rawOut()))
+    assertThat(Printed.withoutTimes(child.rawOut()))
         .isEqualTo(
             """
             TestSleepsForAMinute  12 seeds  12 passed  # s
@@ -43,7 +43,7 @@ class SweepTest {
 
   @Test
   void passesIfAllSeedsPass() {
-    Child.start(Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min")
+    Printed.run(Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min")
         .assertPasses()
         .isEqualTo(
             """
@@ -111,7 +111,7 @@ class SweepTest {
 
   @Test
   void printsPartialResultsOnASignal() {
-    Child child = sweep("1-3", "-run", "FailsInAn|Hangs|LeaksState", "-patience", "50s");
+    Child child = start("1-3", "-run", "FailsInAn|Hangs|LeaksState", "-patience", "50s");
     child.awaitOutput("TestFailsInAnAssertion");
     List<ProcessHandle> workers = child.children();
     child.terminate();
@@ -126,7 +126,7 @@ class SweepTest {
 
   @Test
   void stopsOnTimeout() {
-    sweep("3", "-run", "Hangs", "-timeout", "1s")
+    start("3", "-run", "Hangs", "-timeout", "1s")
         .assertExitsWith(2)
         .contains("panic: test timed out after 1s\nrunning: TestHangsInSomeSeeds with seed 3\n")
         .contains(": 1\n");
@@ -134,7 +134,7 @@ class SweepTest {
 
   @Test
   void workersDoNotOutliveTheRunner() {
-    Child child = sweep("3", "-run", "FailsInAn|Hangs").awaitOutput("TestFailsInAnAssertion");
+    Child child = start("3", "-run", "FailsInAn|Hangs").awaitOutput("TestFailsInAnAssertion");
     List<ProcessHandle> workers = child.children();
 
     child.kill();
@@ -149,7 +149,11 @@ class SweepTest {
         .until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));
   }
 
-  private Child sweep(String seeds, String... flags) {
+  private static Child start(String seeds, String... flags) {
     return Child.start(ONE_WORKER, Seeded.class, ArrayUtils.addAll(flags, "-seeds", seeds));
+  }
+
+  private static Printed sweep(String seeds, String... flags) {
+    return Printed.run(ONE_WORKER, Seeded.class, ArrayUtils.addAll(flags, "-seeds", seeds));
   }
 }

@@ -25,11 +25,11 @@ class TimelineOutputTest {
     return timeline().resolveSibling("page.log");
   }
 
-  private Child run(Map<String, String> environment, String... flags) {
-    return Child.start(environment, Pictured.class, flags);
+  private Printed run(Map<String, String> environment, String... flags) {
+    return Printed.run(environment, Pictured.class, flags);
   }
 
-  private Child run(String... flags) {
+  private Printed run(String... flags) {
     return run(Map.of("VIS_FILE", timeline().toString()), flags);
   }
 
@@ -86,7 +86,10 @@ class TimelineOutputTest {
 
   @Test
   void signalWritesTheTimelineOfTheRunningTest() throws IOException {
-    assertThat(run("-run", "Hangs").awaitOutput("about to hang").terminate().out())
+    Child child =
+        Child.start(Map.of("VIS_FILE", timeline().toString()), Pictured.class, "-run", "Hangs");
+
+    assertThat(child.awaitOutput("about to hang").terminate().out())
         .contains("signal: terminated", "info: wrote history visualization to " + timeline());
     assertThat(Files.readString(log())).contains("interrupted");
   }
@@ -95,12 +98,12 @@ class TimelineOutputTest {
   void attemptsATimelineOnlyForAFailureAndKeepsTheVerdictIfItIsUnwritable() throws IOException {
     Files.createFile(folder.resolve("sub")); // where a folder is needed
 
-    Child child = run("-run", "Passes|Fails", "-trace", "all");
+    Printed printed = run("-run", "Passes|Fails", "-trace", "all");
 
-    child.assertFails();
-    assertThat(child.outOf("TestPassesWithServers"))
+    printed.assertFails();
+    assertThat(printed.outOf("TestPassesWithServers"))
         .contains("[echo] said hello", "[other] nobody asked for this", "--- PASS")
         .doesNotContain("info: ");
-    assertThat(child.outOf("TestFailsWithServers")).containsPattern("info: .*Exception");
+    assertThat(printed.outOf("TestFailsWithServers")).containsPattern("info: .*Exception");
   }
 }
