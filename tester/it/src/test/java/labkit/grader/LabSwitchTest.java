@@ -2,7 +2,6 @@ package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,7 +85,7 @@ class LabSwitchTest {
     Path classes = Files.createDirectories(folder.resolve("classes"));
     String[] arguments = {"-proc:none", "-d", classes.toString(), source.toString()};
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
-    classPath = classes + File.pathSeparator + BuiltKit.WITH_TESTS;
+    classPath = BuiltKit.overriddenBy(classes);
     freshBlueFirst = runInFreshJvm("BlueFirst");
   }
 

@@ -3,7 +3,6 @@ package labkit.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +122,7 @@ class RealWorkersTest {
     String[] arguments = {"-proc:none", "-d", classes.toString(), "" + outside, "" + test};
     int status = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments);
     assertThat(status).isZero();
-    classPath = classes + File.pathSeparator + BuiltKit.WITH_TESTS;
+    classPath = BuiltKit.overriddenBy(classes);
   }
 
   private static RunRules rules(long totalMb) {

@@ -2,7 +2,6 @@ package labkit.grader.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +88,7 @@ class AuditorTest {
           .audit(
               TestList.read(ProjectLayout.CURRENT).lab(test),
               test,
-              List.of(compiled() + File.pathSeparator + KIT_CLASS_PATH),
+              List.of(BuiltKit.overriddenBy(compiled())),
               /* attempt= */ 1);
     }
   }
