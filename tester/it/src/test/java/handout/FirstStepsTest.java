@@ -23,6 +23,9 @@ class FirstStepsTest {
 
   private static final Path README = Path.of("README.md");
 
+  /** A zone in which no machine that builds the shared handouts is likely to be. */
+  private static final String OTHER_TIME_ZONE = "TZ=Pacific/Chatham";
+
   @Test
   void theDemoPrintsWhatTheReadmeShows() throws IOException {
     Transcript demo = Transcript.readAll(README).getFirst();
@@ -40,11 +43,15 @@ class FirstStepsTest {
         firstCodeBlock(StringUtils.substringAfter(Files.readString(README), "## Do Lab 4"));
     KitCopy checkout = KitCopy.create(Files.createDirectory(parent.resolve("raft-labs")));
 
-    ShellCommand.Result first = checkout.run("export AOT=; " + String.join(" && ", commands));
+    ShellCommand.Result first =
+        checkout.run("export J=1 %s; %s".formatted(OTHER_TIME_ZONE, String.join(" && ", commands)));
     assertThat(commands).hasSize(3);
     assertThat(first.text())
         .containsSubsequence(commands.get(1), "Done(not executed)", "Next: TestBasic4A fails");
 
+    assertThat(Files.mismatch(parent.resolve("lab4/raft-labs.zip"), HandoutCopy.shared("4").zip()))
+        .as("the zip is reproducible, including its compiled Raft")
+        .isEqualTo(-1);
     // Running the tests does not count as a change.
     assertThat(checkout.run(commands.getFirst()).status()).isZero();
 

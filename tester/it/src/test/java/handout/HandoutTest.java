@@ -35,21 +35,9 @@ class HandoutTest {
   /** The number of path elements in src/main/java. */
   private static final int SOURCE_ROOT_DEPTH = 3;
 
-  /** A zone in which no machine that builds the shared handouts is likely to be. */
-  private static final String OTHER_TIME_ZONE = "TZ=Pacific/Chatham";
-
   private static final ReferenceLines REFERENCE = Failable.get(HandoutTest::referenceLines);
 
   // ---- Contents
-
-  /** Without Lab 3, a handout also has a compiled Raft. */
-  @Test
-  void zipIsReproducible() throws IOException {
-    Path first = HandoutCopy.shared("4").zip();
-    Path second = HandoutCopy.build("elsewhere", "PARTS=4", OTHER_TIME_ZONE).zip();
-
-    assertThat(Files.mismatch(first, second)).isEqualTo(-1);
-  }
 
   @Test
   void copiesContractsSkeletonsAndTestsUnchanged() throws IOException {
@@ -355,24 +343,20 @@ class HandoutTest {
     Files.copy(
         CURRENT.skeletons().resolve("raft/Raft.java"),
         handout.folder().resolve("src/main/java/raft/Raft.java"));
-    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1").out())
+    assertThat(handout.run("make SEEDS=1-1 RUN='-run TestInitialElection3A' raft1").out())
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
   @Test
-  void omitsLab4TargetsWithoutLab4() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared("3").copy("lab3");
+  void omitsLab4TargetsWithoutLab4AndShipsTheInstructorsOwnRaft() throws IOException {
+    HandoutCopy handout = HandoutCopy.build("lab3", "PARTS=3", "RAFT=src/skeleton/java");
     assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
     assertThat(handout.run("make rsm1").status()).isNotZero();
-    assertThat(handout.run("make SIM=1 RUN='-run TestInitialElection3A' raft1").out())
-        .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
-  }
-
-  @Test
-  void shipsTheInstructorsOwnRaft() throws IOException {
-    HandoutCopy handout = HandoutCopy.build("own", "RAFT=src/skeleton/java");
-    assertThat(handout.run("make SIM=1 RAFT=lib/raft.jar RUN='-run InitialElection' raft1").out())
-        .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
+    for (String raft : List.of("", "RAFT=lib/raft.jar")) {
+      assertThat(handout.run("make SEEDS=1-1 RUN='-run InitialElection' raft1 " + raft).out())
+          .as(raft)
+          .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
+    }
   }
 
   @ParameterizedTest

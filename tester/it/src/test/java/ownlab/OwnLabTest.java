@@ -91,7 +91,9 @@ class OwnLabTest {
 
   private void runCommand(PageStep.Run step) throws IOException, InterruptedException {
     Path errors = folder.resolve("errors");
-    String text = new KitCopy(folder).run("%s 2>'%s'".formatted(step.command(), errors)).text();
+    // A second worker would take longer to start than these sweeps take.
+    String command = "J=1 %s 2>'%s'".formatted(step.command(), errors);
+    String text = new KitCopy(folder).run(command).text();
     assertThat(PrintedLines.matches(step.expectedOutput(), text.lines().toList()))
         .as(
             "line %d of %s does not match the output of %s:\n%s%s",
