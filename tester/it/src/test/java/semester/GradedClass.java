@@ -95,6 +95,7 @@ record GradedClass(Path folder, ShellCommand.Result output) {
 
   /** Grades the submissions in a folder, or resumes. */
   static GradedClass grade(Path folder, JsonObject plan) throws Exception {
+    Instructor.recordJvmCaches();
     Files.writeString(folder.resolve("plan.json"), plan.toString());
     ShellCommand.Result output =
         Instructor.tryToRun(

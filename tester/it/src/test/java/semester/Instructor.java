@@ -49,6 +49,8 @@ final class Instructor {
   private static final Step<JsonObject> ADAPTED_PLAN = new Step<>(Instructor::writePlan);
   private static final Step<Path> HANDOUT = new Step<>(Instructor::buildHandout);
 
+  private static final Step<String> JVM_CACHES = new Step<>(() -> run("./lab record-caches"));
+
   private Instructor() {}
 
   private static ShellCommand.Result setUpKit() throws Exception {
@@ -159,6 +161,11 @@ final class Instructor {
         "PLAN=grading/plan.json OUT=../handout INTRO='../our course.md' NAME=" + NAME;
     assertThat(run("make handout PARTS=4 " + variables)).contains(NAME + ".zip");
     return SEMESTER.resolve("handout").resolve(NAME);
+  }
+
+  /** Call this before grading, which starts enough JVMs for the caches to pay off. */
+  static void recordJvmCaches() {
+    JVM_CACHES.get();
   }
 
   /** Their first {@code make handout}, before they have declared one of their messages private. */

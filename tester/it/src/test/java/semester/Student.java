@@ -30,7 +30,7 @@ final class Student {
     Path zip = Instructor.handout().resolveSibling(Instructor.NAME + ".zip");
     Path laptop = Instructor.newFolder("student");
     Zips.extract(zip, laptop);
-    return new HandoutCopy(laptop.resolve(Instructor.NAME)).withJvmCaches().withReference();
+    return new HandoutCopy(laptop.resolve(Instructor.NAME)).withReference();
   }
 
   private static Failure failAndReplay() throws IOException {

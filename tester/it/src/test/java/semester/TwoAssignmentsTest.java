@@ -69,6 +69,7 @@ class TwoAssignmentsTest {
   private record Course(KitCopy kit) {
     static Course create() throws Exception {
       Path kit = Files.createDirectory(Instructor.newFolder("two-assignments").resolve("kit"));
+      Instructor.recordJvmCaches();
       return new Course(KitCopy.copyOf(Instructor.KIT, kit));
     }
 
