@@ -19,7 +19,7 @@ public final class GradeSample {
   /** The held-out mutants that fail one of this lab's tests, in a fixed but arbitrary order. */
   public static List<PatchedSolution> of(String lab) {
     return failing()
-        .filter(it -> Citations.isHeldOut(it.title()) && it.detector().lab().part().equals(lab))
+        .filter(it -> isHeldOut(it.title()) && it.detector().lab().part().equals(lab))
         .sorted(Comparator.comparing(it -> ShortHash.of(it.title())))
         .toList();
   }
@@ -28,16 +28,21 @@ public final class GradeSample {
   public static Map<String, Integer> knownCatches() throws IOException {
     Map<String, Integer> catches = new HashMap<>();
     failing()
-        .filter(it -> !Citations.isHeldOut(it.title()) && it.detector().seed() == 1)
+        .filter(it -> !isHeldOut(it.title()) && it.detector().seed() == 1)
         .forEach(it -> catches.merge(it.detector().test(), 1, Integer::sum));
     KnownFailures.read()
         .byMutant()
         .forEach((name, run) -> {
-          if (!Citations.isHeldOut(name) && run.seed() == 1) {
+          if (!isHeldOut(name) && run.seed() == 1) {
             catches.merge(run.test(), 1, Integer::sum);
           }
         });
     return catches;
+  }
+
+  /** Half of the mutants are only for measuring. Nobody should tune the kit to one of them. */
+  static boolean isHeldOut(String mutant) {
+    return Character.digit(ShortHash.of(mutant).charAt(1), 16) % 2 == 1;
   }
 
   private static Stream<PatchedSolution> failing() {

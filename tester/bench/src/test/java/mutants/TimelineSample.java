@@ -12,7 +12,10 @@ import labkit.verdict.WantedFiles;
 import labkit.verdict.WorkerSetup.Minimization;
 
 /** The timeline of a mutant's failure, for {@code make code-clicks}. */
-public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods, boolean isCited) {
+public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods) {
+
+  private static final List<Patch> DESIGN_PATCHES =
+      Catalog.variants().stream().flatMap(it -> it.patches().stream()).toList();
 
   public record Lines(String file, long first, long last) {}
 
@@ -21,31 +24,42 @@ public record TimelineSample(String mutant, Path page, List<Lines> faultyMethods
     return Catalog.mutants().stream()
         .filter(it ->
             it.detector().failsWithoutRaceDetection()
-                && Citations.isHeldOut(it.title()) == isHeldOut)
+                && GradeSample.isHeldOut(it.title()) == isHeldOut)
         .filter(it -> List.of("3", "4").contains(it.detector().lab().part()))
         .sorted(Comparator.comparing(it -> ShortHash.of(it.title())))
-        .filter(it -> !Citations.faultyMethods(it).isEmpty());
+        .filter(it -> !faultyMethodsOf(it).isEmpty());
   }
 
   public static TimelineSample of(PatchedSolution mutant, Path folder) throws IOException {
     Path page = folder.resolve(mutant.title() + ".html");
     Files.deleteIfExists(page);
-    MutantSearch search =
+    MutantSearch _ =
         MutantSearch.run(
             mutant,
             MutantSearch.Plan.report(mutant, MutantSearch.LAST_SEED, Minimization.NONE),
             WantedFiles.pageOnly(page));
-    List<Lines> faulty = new ArrayList<>();
-    for (Citations.Method method : Citations.faultyMethods(mutant)) {
-      SourceMethod.allIn(mutant.source(method.file())).stream()
-          .filter(it -> it.name().equals(method.name()))
-          .forEach(
-              it -> faulty.add(new Lines(method.file().toString(), it.firstLine(), it.lastLine())));
+    return new TimelineSample(mutant.title(), page, faultyMethodsOf(mutant));
+  }
+
+  /** The methods that the bug changes or adds, as opposed to the design that it is planted in. */
+  private static List<Lines> faultyMethodsOf(PatchedSolution mutant) {
+    PatchedSolution design = PatchedSolution.of(mutant.base());
+    for (Patch patch : mutant.patches()) {
+      if (!DESIGN_PATCHES.contains(patch)) {
+        break;
+      }
+      design = design.with(patch);
     }
-    return new TimelineSample(
-        mutant.title(),
-        page,
-        faulty,
-        search.citations().filter(Citations::citesFaultyMethod).isPresent());
+    List<Lines> faulty = new ArrayList<>();
+    for (String file : mutant.patches().stream().map(Patch::file).distinct().toList()) {
+      List<String> unchanged =
+          SourceMethod.allIn(design.source(Path.of(file))).stream()
+              .map(SourceMethod::code)
+              .toList();
+      SourceMethod.allIn(mutant.source(Path.of(file))).stream()
+          .filter(it -> !unchanged.contains(it.code()))
+          .forEach(it -> faulty.add(new Lines(file, it.firstLine(), it.lastLine())));
+    }
+    return faulty;
   }
 }

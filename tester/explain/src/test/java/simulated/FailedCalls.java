@@ -1,6 +1,8 @@
 package simulated;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -80,6 +82,34 @@ public final class FailedCalls {
         waiters.clear(); // another: this comes too early
         waiters.values().forEach(CountDownLatch::countDown);
       });
+    }
+  }
+
+  public static final class Watcher {
+    private final List<Integer> open = new ArrayList<>(List.of(1, 2, 3));
+    private int applied;
+
+    public synchronized void submit() throws InterruptedException {
+      while (applied < 9) {
+        wait(100);
+      }
+    }
+
+    public synchronized void apply() {
+      applied++;
+      notifyAll();
+    }
+
+    public void watch() {
+      synchronized (open) {
+        for (Integer index : open) {
+          fail(index);
+        }
+      }
+    }
+
+    private void fail(Integer index) {
+      open.remove(index); // the bug
     }
   }
 

@@ -1,11 +1,6 @@
 package simulated;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -93,93 +88,6 @@ public final class HangSamples {
     }
   }
 
-  /** The second peer's flag keeps changing, and must not hide the first one's. */
-  public static final class StuckFlag implements Server {
-    private final boolean[] busy = new boolean[2];
-
-    @Override
-    public void work(Runnable done) throws InterruptedException {
-      while (true) {
-        for (int peer = 0; peer < busy.length; peer++) {
-          if (!busy[peer]) {
-            busy[peer] = true;
-            busy[peer] = false;
-          }
-        }
-        Thread.sleep(10);
-      }
-    }
-
-    @Override
-    public void offer() {
-      busy[0] = true;
-    }
-  }
-
-  public static final class FutileRetry implements Server {
-    private volatile boolean isRejected;
-    private int next = 3;
-
-    @Override
-    public void work(Runnable done) throws InterruptedException {
-      while (next > 1) {
-        backOff();
-        Thread.sleep(10);
-      }
-      done.run();
-    }
-
-    private void backOff() {
-      if (isRejected) {
-        next = Math.max(2, next - 1);
-      }
-    }
-
-    @Override
-    public void offer() {
-      isRejected = true;
-    }
-  }
-
-  public static final class EarlyReturn implements Server {
-    private volatile boolean hasWork;
-
-    @Override
-    public void work(Runnable done) throws InterruptedException {
-      while (true) {
-        if (hasWork) {
-          return;
-        }
-        Thread.sleep(10);
-      }
-    }
-
-    @Override
-    public void offer() {
-      hasWork = true;
-    }
-  }
-
-  public static final class ImmediateReturn implements Server {
-    private volatile boolean hasWork;
-
-    @Override
-    public void work(Runnable done) throws InterruptedException {
-      while (true) {
-        if (!hasWork) {
-          return;
-        }
-        done.run();
-        Thread.sleep(10);
-      }
-    }
-
-    @Override
-    public void offer() {
-      hasWork = true;
-    }
-  }
-
   public static final class LeakedLock implements Server {
     public int passes;
     private final ReentrantLock lock = new ReentrantLock();
@@ -248,27 +156,28 @@ public final class HangSamples {
     }
   }
 
-  public static final class SkippedNotify implements Server {
-    private int offered;
+  /** Tests its condition outside the monitor. */
+  public static final class EarlyNotify implements Server {
+    private volatile boolean hasWork;
 
     @Override
-    public synchronized void work(Runnable done) throws InterruptedException {
-      while (offered == 0) {
-        wait();
+    public void work(Runnable done) throws InterruptedException {
+      while (!hasWork) {
+        Thread.sleep(200);
+        await();
       }
       done.run();
     }
 
-    @Override
-    public synchronized void offer() {
-      offered++;
-      notifyIfFull();
+    @SuppressWarnings("WaitNotInLoop") // the bug
+    private synchronized void await() throws InterruptedException {
+      wait();
     }
 
-    private void notifyIfFull() {
-      if (offered > 10) {
-        notifyAll();
-      }
+    @Override
+    public synchronized void offer() {
+      hasWork = true;
+      notifyAll();
     }
   }
 
@@ -314,46 +223,6 @@ public final class HangSamples {
 
     private void block() {
       never.acquireUninterruptibly();
-    }
-  }
-
-  public static final class LeakedPermit implements Server {
-    private final Semaphore window = new Semaphore(1);
-    private volatile boolean isLost;
-
-    @Override
-    public void work(Runnable done) throws InterruptedException {
-      while (true) {
-        window.acquire();
-        send();
-        Thread.sleep(10);
-      }
-    }
-
-    private void send() {
-      if (!isLost) {
-        window.release();
-      }
-    }
-
-    @Override
-    public void offer() {
-      isLost = true;
-    }
-  }
-
-  public static final class CanceledTimer implements Server {
-    private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
-    private volatile Future<?> timer = CompletableFuture.completedFuture("");
-
-    @Override
-    public void work(Runnable done) {
-      timer = timers.schedule(done, 1, TimeUnit.SECONDS);
-    }
-
-    @Override
-    public void offer() {
-      timer.cancel(false);
     }
   }
 

@@ -8,4 +8,9 @@ final class Outsider {
   static int countEqual(Object first, Object second) {
     return first.equals(second) ? 1 : 0;
   }
+
+  static int failAfter(int peer, int millis) throws InterruptedException {
+    Thread.sleep(millis);
+    throw new IllegalStateException("cannot reach " + peer);
+  }
 }

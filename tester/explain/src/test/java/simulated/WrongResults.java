@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Servers that give a wrong answer. In each, the line with the bug is marked. */
@@ -15,10 +13,10 @@ public final class WrongResults {
   private WrongResults() {}
 
   public interface Server {
-    int answer(Wire wire) throws InterruptedException;
+    int answer() throws InterruptedException;
   }
 
-  /** Does some unrelated work, which a report should not prefer to the bug. */
+  /** Does some unrelated work, which a report should not mention. */
   static final class Chores {
 
     private int swept;
@@ -46,43 +44,6 @@ public final class WrongResults {
     }
   }
 
-  public static final class Overwritten implements Server {
-
-    private Map<String, Integer> data = new HashMap<>();
-
-    private void load() {
-      data = new HashMap<>(Map.of("k", 7));
-    }
-
-    private void reset() {
-      data = new HashMap<>(); // the bug
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      load();
-      reset();
-      new Chores().run();
-      return data.getOrDefault("k", 0);
-    }
-  }
-
-  public static final class OverwrittenTwice implements Server {
-
-    private Map<String, Integer> data = new HashMap<>();
-
-    private void install(Map<String, Integer> snapshot) {
-      data = new HashMap<>(snapshot); // the bug: the snapshot may be stale
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      install(Map.of("k", 7));
-      install(Map.of());
-      return data.getOrDefault("k", 0);
-    }
-  }
-
   public static final class Forgetful implements Server {
 
     private int vote;
@@ -96,118 +57,11 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       load();
       reset();
       new Chores().run();
       return vote;
-    }
-  }
-
-  public static final class Truncated implements Server {
-
-    private final List<Integer> entries = new ArrayList<>(List.of(1, 2, 3));
-
-    private void stepDown() {
-      entries.subList(1, entries.size()).clear(); // the bug
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      stepDown();
-      for (int i = 0; i < 100; i++) {
-        entries.add(i);
-      }
-      new Chores().run();
-      return entries.get(1);
-    }
-  }
-
-  public static final class Rewrapped implements Server {
-
-    record Reply(int value, boolean isFound) {}
-
-    private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
-
-    private void execute() {
-      replies.add(new Reply(0, false));
-    }
-
-    private Reply handle() throws InterruptedException {
-      Thread.startVirtualThread(this::execute);
-      Reply reply = replies.take();
-      return new Reply(reply.value(), true); // the bug
-    }
-
-    @Override
-    public int answer(Wire wire) throws InterruptedException {
-      Reply reply = handle();
-      new Chores().run();
-      return reply.isFound() ? reply.value() : -1;
-    }
-  }
-
-  public static final class Relayed implements Server {
-
-    private int total;
-
-    private void add(int amount) {
-      total -= amount; // the bug
-    }
-
-    private void relay(int amount) {
-      add(amount);
-    }
-
-    private void relayAll(List<Integer> amounts) {
-      for (int amount : amounts) {
-        relay(amount);
-      }
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      relayAll(List.of(1, 2));
-      return total;
-    }
-  }
-
-  public static final class Remote implements Server {
-
-    private int version;
-
-    private void bump() {
-      version += 2; // the bug
-    }
-
-    @Override
-    public int answer(Wire wire) throws InterruptedException {
-      bump();
-      int reply = wire.call(this::handle);
-      new Chores().run();
-      return reply;
-    }
-
-    private int handle() {
-      return 10 * version;
-    }
-  }
-
-  public static final class NeverUpdated implements Server {
-
-    private int term = 1;
-
-    private void observe(int newTerm) {
-      if (newTerm < term) { // the bug
-        term = newTerm;
-      }
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      observe(2);
-      new Chores().run();
-      return term;
     }
   }
 
@@ -221,7 +75,7 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       advance();
       new Chores().run();
       return slots[next];
@@ -247,22 +101,12 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       int before = total;
       add(5);
       limit = 2;
       check(total + before); // the bug
       return total;
-    }
-  }
-
-  public static final class Copied implements Server {
-    private Map<String, Integer> data = new HashMap<>(Map.of("k", 7));
-
-    @Override
-    public int answer(Wire wire) {
-      data = Map.copyOf(data); // the bug
-      return data.size();
     }
   }
 
@@ -278,7 +122,7 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       deliver();
       giveUp();
       return result.join();
@@ -289,30 +133,11 @@ public final class WrongResults {
     private int total;
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       for (int i = 0; i < 20_000; i++) {
         total += new ArrayList<>(List.of(i)).size(); // the bug
       }
       return total;
-    }
-  }
-
-  public static final class TwoKeys implements Server {
-    private final Map<String, Integer> versions = new HashMap<>();
-
-    private void putMine() {
-      versions.put("mine", versions.size() + 7); // the bug
-    }
-
-    private void putTheirs() {
-      versions.put("theirs", versions.size());
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      putMine();
-      putTheirs();
-      return versions.getOrDefault("mine", 0);
     }
   }
 
@@ -330,10 +155,32 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       Request request = build();
       append();
       return request.entries().size();
+    }
+  }
+
+  /** Two threads run one line, and the one that began it first throws. */
+  public static final class TwoSenders implements Server {
+    private int send(int peer) throws InterruptedException {
+      return Outsider.failAfter(peer, 100 * peer);
+    }
+
+    @Override
+    public int answer() throws InterruptedException {
+      Thread.startVirtualThread(() -> {
+        try {
+          Thread.sleep(50);
+          send(2);
+        } catch (InterruptedException _) {
+          // Nobody interrupts it.
+        }
+      });
+      synchronized (this) {
+        return send(1); // the bug
+      }
     }
   }
 
@@ -351,38 +198,8 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       return Outsider.countEqual(new Op(1), new Op(2)); // the bug
-    }
-  }
-
-  /** Only the store that is never called could have changed the total. */
-  public static final class TwoStores implements Server {
-    interface Store {
-      void put();
-    }
-
-    private final Store store = () -> {};
-    private int total;
-    public int limit;
-
-    final class Counting implements Store {
-      @Override
-      public void put() {
-        total++;
-      }
-    }
-
-    private void update() {
-      if (limit > 0) {
-        store.put();
-      }
-    }
-
-    @Override
-    public int answer(Wire wire) {
-      update();
-      return total; // the bug
     }
   }
 
@@ -402,7 +219,7 @@ public final class WrongResults {
     }
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       put(1);
       return put(1);
     }
@@ -412,7 +229,7 @@ public final class WrongResults {
     private int vote = -1;
 
     @Override
-    public int answer(Wire wire) {
+    public int answer() {
       boolean isGranted = vote == -1 || vote == 2; // the bug
       return Boolean.hashCode(isGranted);
     }

@@ -15,6 +15,7 @@ import labkit.ProjectLayout;
 import labkit.command.TargetFolder;
 import labkit.course.GradeCommand;
 import labkit.course.results.ClassResults;
+import labkit.events.Report;
 import labkit.files.FileTree;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
@@ -127,6 +128,8 @@ class SelfGradingTest {
 
     String suspects = "suspect lines in your code";
     assertThat(graded.text()).contains(suspects);
+    String replay = StringUtils.substringBetween(graded.text(), "replay: ", "\n");
+    assertThat(suspectsIn(handout.run(replay))).isNotEmpty().isEqualTo(suspectsIn(graded));
     edit(
         handout,
         "build/plan.json",
@@ -364,5 +367,12 @@ class SelfGradingTest {
     Path file = handout.folder().resolve(name);
     assertThat(file).content().contains(text);
     Files.writeString(file, Files.readString(file).replace(text, replacement));
+  }
+
+  private static List<String> suspectsIn(Output output) {
+    return output.rows().stream()
+        .dropWhile(it -> !it.equals(Report.SUSPECTS_HEADING))
+        .takeWhile(it -> !it.startsWith("replay:") && !it.startsWith("note:"))
+        .toList();
   }
 }

@@ -17,7 +17,6 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
-import mutants.Detector.Symptom;
 import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalSearch.Result;
 import mutants.Survivors.Category;
@@ -46,9 +45,6 @@ final class MechanicalTable {
 
   /** A survivor gets one seed of every test that triggers it, which can take a minute. */
   private static final int WEEKS_TO_RECHECK_SURVIVORS = 26;
-
-  /** Each report needs a compilation and a JVM of its own. */
-  private static final int WEEKS_TO_SCORE_REPORTS = 13;
 
   private final TableOptions options;
   private final Survivors survivors = Survivors.read();
@@ -84,7 +80,7 @@ final class MechanicalTable {
           postponed.size());
     }
     List<Result> results = byLab.stream().flatMap(List::stream).toList();
-    System.out.println(Citations.summarize(scoreReports(results)));
+
     offer(knownFailures.updatedBy(results, all));
     if (results.stream().map(this::status).noneMatch(Set.of(UNEXPLAINED, MISLABELED)::contains)) {
       return 0;
@@ -92,25 +88,6 @@ final class MechanicalTable {
     System.out.printf(
         "%nSome results disagree with %s. Improve a test, or update that file.%n", Survivors.FILE);
     return 1;
-  }
-
-  /** Replays the caught mutants whose turn it is, as a student would. */
-  private List<Citations> scoreReports(List<Result> results) throws Exception {
-    List<Result> caught = results.stream().filter(it -> it.caughtBy().isPresent()).toList();
-    List<MutantSearch> replays =
-        options.printRows(
-            isSpecific(options) ? caught : Week.current().shareOf(caught, WEEKS_TO_SCORE_REPORTS),
-            result -> replay(result.mutant(), result.caughtBy().orElseThrow()),
-            replay -> options.showOutput ? MutantTable.reportOf(replay) : "");
-    return replays.stream().flatMap(replay -> replay.citations().stream()).toList();
-  }
-
-  private MutantSearch replay(MechanicalMutant mutant, TestSeed run) throws IOException {
-    MutatedLab lab =
-        labs.stream().filter(it -> it.mutants().contains(mutant)).findFirst().orElseThrow();
-    Detector detector =
-        new Detector(Symptom.FAILURE, testList.lab(run.test()), run.test(), run.seed(), List.of());
-    return MutantSearch.runFromKnownSeed(lab.plantAlone(mutant, detector));
   }
 
   private static void printRow(MutatedLab lab, List<String> statuses) {

@@ -198,10 +198,6 @@ record MutantSearch(
     return detection.flatMap(Detection::report);
   }
 
-  Optional<Citations> citations() {
-    return report().map(report -> Citations.of(mutant, report.lines()));
-  }
-
   static String seconds(Duration duration) {
     return String.format(Locale.ROOT, "%.1f", duration.toMillis() / 1e3);
   }

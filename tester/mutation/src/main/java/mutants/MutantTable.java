@@ -25,8 +25,8 @@ import org.apache.commons.lang3.math.NumberUtils;
 final class MutantTable {
 
   static final String HEADER =
-      "| mutant | caught by | seed | failing seeds | skipped | first line | label | cites the bug | rows | CPU s |\n"
-          + "| --- | --- | ---: | ---: | --- | --- | --- | --- | ---: | ---: |";
+      "| mutant | caught by | seed | failing seeds | skipped | first line | label | rows | CPU s |\n"
+          + "| --- | --- | ---: | ---: | --- | --- | --- | ---: | ---: |";
 
   /** The share of reports that must fit on a screen, if there are enough of them to judge. */
   private static final int MIN_PERCENT_ON_SCREEN = 90;
@@ -173,8 +173,6 @@ final class MutantTable {
 
     caught %d of %d; by kind of test: %s; median CPU s to the first failure: %s
     first lines that name the cause: %s
-    %s
-    %s
     reports that fit on a screen: %s; median rows at 100 columns: %d
     skipped runs: %d\
     """
@@ -184,13 +182,6 @@ final class MutantTable {
             kinds(searches),
             MutantSearch.seconds(median),
             share(searches, it -> it.label().equals(Optional.of(Label.NAMES))),
-            Citations.summarize(searches.stream().flatMap(it -> it.citations().stream()).toList()),
-            Citations.summarizeBaseline(
-                searches.stream()
-                    .filter(it -> it.report().isPresent())
-                    .map(MutantSearch::mutant)
-                    .toList(),
-                Catalog.nonRaceMutants()),
             share(reports, StudentReport::fitsOnScreen),
             reports.stream()
                 .mapToInt(it -> it.rowsAt(100))
@@ -214,7 +205,7 @@ final class MutantTable {
     return search
         .detection()
         .map(found ->
-            "| `%s` | %s | %d | %s | %s | %s | %s | %s | %s | %s |"
+            "| `%s` | %s | %d | %s | %s | %s | %s | %s | %s |"
                 .formatted(
                     mutant,
                     caughtBy(mutant.detector().symptom(), found.test()),
@@ -226,12 +217,10 @@ final class MutantTable {
                         .label()
                         .map(it -> it.name().toLowerCase(Locale.ROOT))
                         .orElse("unlabeled"),
-                    search.citations().map(Citations::describe).orElse(""),
                     found.report().map(it -> String.valueOf(it.rows())).orElse(""),
                     MutantSearch.seconds(search.cpu())))
         .orElseGet(() ->
-            "| `%s` | not caught | | | %s | | | | | |"
-                .formatted(mutant, search.skips().describe()));
+            "| `%s` | not caught | | | %s | | | | |".formatted(mutant, search.skips().describe()));
   }
 
   private static String caughtBy(Symptom symptom, String test) {
@@ -254,7 +243,7 @@ final class MutantTable {
         .collect(Collectors.joining(", "));
   }
 
-  static String reportOf(MutantSearch search) {
+  private static String reportOf(MutantSearch search) {
     return search
         .detection()
         .map(found ->

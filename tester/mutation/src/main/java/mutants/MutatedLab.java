@@ -1,15 +1,12 @@
 package mutants;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import labkit.grader.grades.ShortHash;
 
 /**
  * A lab's reference solution, without assertions, and with all of its mechanical mutants planted.
@@ -73,24 +70,6 @@ record MutatedLab(
       }
     }
     return new MutatedLab(number, reference, mutants, sources);
-  }
-
-  /** The reference with only this mutant. A switch would show a report where the mutant is. */
-  PatchedSolution plantAlone(MechanicalMutant mutant, Detector detector) throws IOException {
-    List<MechanicalMutant> earlier = new ArrayList<>();
-    for (Path file : sources.keySet().stream().sorted().toList()) {
-      Optional<String> mutated = Mutator.plantAlone(reference.source(file), earlier, mutant.id());
-      if (mutated.isPresent()) {
-        String original = Files.readString(reference.base().root().resolve(file));
-        return new PatchedSolution(
-            "mechanical-" + ShortHash.of(mutant.name()),
-            mutant.name(),
-            reference.base(),
-            List.of(new Patch(file.toString(), original, mutated.get())),
-            detector);
-      }
-    }
-    throw new IllegalArgumentException("Lab " + number + " has no mutant " + mutant.name());
   }
 
   /** Like {@link PatchedSolution#compileIn}. */

@@ -21,6 +21,7 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,10 +29,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.lang.model.element.Modifier;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
 import labkit.mutation.MutantSwitch;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -66,14 +68,10 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
 
   private record Edit(int start, int end, String replacement) {}
 
-  private final String source;
   private final CompilationUnitTree unit;
   private final SourcePositions positions;
   private final List<MechanicalMutant> mutants;
   private final List<Edit> edits = new ArrayList<>();
-
-  /** By mutant, the edit that plants it alone, without a switch. */
-  private final Map<Integer, Edit> plainEdits = new HashMap<>();
 
   private final Map<String, Integer> occurrences = new HashMap<>();
 
@@ -81,12 +79,20 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
   private final Deque<Tree> ancestors = new ArrayDeque<>();
 
   private Mutator(String source, List<MechanicalMutant> mutants) throws IOException {
-    this.source = source;
+
     this.mutants = mutants;
-    JavacTask task = SourceMethod.parserOf(source);
+    JavacTask task = parserOf(source);
     unit = task.parse().iterator().next();
     positions = Trees.instance(task).getSourcePositions();
     ancestors.push(unit);
+  }
+
+  static JavacTask parserOf(String source) {
+    var files =
+        List.of(SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), source));
+    return (JavacTask)
+        ToolProvider.getSystemJavaCompiler()
+            .getTask(null, null, null, List.of("-proc:none"), null, files);
   }
 
   /** Returns the mutated source, and appends its mutants to the list. An ID is a list index. */
@@ -100,19 +106,6 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
       mutated.replace(edit.start, edit.end, edit.replacement);
     }
     return mutated.toString();
-  }
-
-  /**
-   * Like {@link #plant}, but returns the source with only this mutant, as a student might have
-   * written it. Empty if the mutant is in another file.
-   */
-  static Optional<String> plantAlone(String source, List<MechanicalMutant> mutants, int id)
-      throws IOException {
-    Mutator mutator = new Mutator(source, mutants);
-    mutator.scan(mutator.unit.getTypeDecls(), null);
-    return Optional.ofNullable(mutator.plainEdits.get(id))
-        .map(edit ->
-            source.substring(0, edit.start) + edit.replacement + source.substring(edit.end));
   }
 
   @Override
@@ -147,9 +140,7 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     if (!isRemovable) {
       return "";
     }
-    // javac drops such code, but still counts the exceptions that it declares.
-    String removed = "{ if (false) %s }".formatted(written(tree));
-    int id = add("remove " + StringUtils.stripEnd(text(tree), ";"), tree, removed);
+    int id = add("remove " + StringUtils.stripEnd(text(tree), ";"));
     insert(start(tree), "{ if (!%strigger(%d)) ".formatted(SWITCH, id));
     return " }";
   }
@@ -178,9 +169,7 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
       Kind leftToOperands = value ? Kind.CONDITIONAL_AND : Kind.CONDITIONAL_OR;
       Kind leftToParent = value ? Kind.CONDITIONAL_OR : Kind.CONDITIONAL_AND;
       if (tree.getKind() != leftToOperands && ancestors.element().getKind() != leftToParent) {
-        // Unlike a literal, this keeps the condition's side effects and the code that it guards.
-        String forced = "((%s) %s)".formatted(written(tree), value ? "| true" : "& false");
-        int id = add(text(tree) + " => " + value, tree, forced);
+        int id = add(text(tree) + " => " + value);
         insert(start(tree), "%schoose(%d, %b, ".formatted(SWITCH, id, value));
         closing.append(')');
       }
@@ -207,13 +196,7 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     if (boundary == null || !(tree instanceof BinaryTree comparison)) {
       return "";
     }
-    String moved =
-        String.join(
-            " ",
-            written(comparison.getLeftOperand()),
-            boundary.mutated,
-            written(comparison.getRightOperand()));
-    int id = add(text(tree) + " => " + boundary.mutated, tree, moved);
+    int id = add(text(tree) + " => " + boundary.mutated);
     insert(start(tree), "%scompare(%d, %d, ".formatted(SWITCH, id, boundary.tieBreak));
     edits.add(
         new Edit(
@@ -246,11 +229,11 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
   // ---- Names and positions.
 
   private int addReplacement(Tree tree, Tree part) {
-    return add(text(tree) + " => " + text(part), tree, "(" + written(part) + ")");
+    return add(text(tree) + " => " + text(part));
   }
 
-  /** Adds a mutant of the current method, which replaces a tree, and returns its ID. */
-  private int add(String change, Tree tree, String replacement) {
+  /** Adds a mutant of the current method, and returns its ID. */
+  private int add(String change) {
     StringBuilder method = new StringBuilder(String.valueOf(unit.getPackageName()));
     for (Tree ancestor : ancestors.reversed()) {
       if (ancestor instanceof ClassTree type) {
@@ -261,7 +244,7 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
     }
     int count = occurrences.merge(method + ": " + change, 1, Integer::sum);
     int id = mutants.size();
-    plainEdits.put(id, new Edit(start(tree), end(tree), replacement));
+
     mutants.add(
         new MechanicalMutant(id, method.toString(), count == 1 ? change : change + " #" + count));
     return id;
@@ -278,10 +261,6 @@ final class Mutator extends TreeScanner<@Nullable Void, @Nullable Void> {
   /** The tree as javac prints it, so that layout and comments do not matter. */
   private static String text(Tree tree) {
     return StringUtils.normalizeSpace(tree.toString());
-  }
-
-  private String written(Tree tree) {
-    return source.substring(start(tree), end(tree));
   }
 
   private int start(Tree tree) {

@@ -8,22 +8,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.MessageJson;
-import labkit.events.RecordedEvent;
+import labkit.events.Subject;
 import labkit.events.ViolationKind;
 import labkit.explain.code.Lead;
 import labkit.mutation.Claim;
 import labkit.mutation.Claim.Check;
 import labkit.mutation.Claim.Verdict;
-import labkit.mutation.ConnectionWitness;
 import labkit.mutation.FieldTrace.Write;
 import labkit.mutation.InnocentLayer;
 import labkit.mutation.LineTrace.Visit;
+import labkit.mutation.RoleWitness;
+import labkit.mutation.RoleWitness.Sighting;
 import labkit.mutation.SecondWitness;
 import labkit.mutation.ValueWitness;
 import labkit.simulator.fields.RunningThread;
@@ -33,6 +33,7 @@ import labkit.timeline.CodeTrace.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each check of {@code make report-checks} accepts the truth and rejects a lie. */
 class PlantedLiesTest {
@@ -51,8 +52,7 @@ class PlantedLiesTest {
                           "adopt",
                           line,
                           line,
-                          "Vote",
-                          Set.of("term"))))
+                          "Vote")))
           .toList();
 
   private static Write change(int second, String value) {
@@ -68,11 +68,8 @@ class PlantedLiesTest {
           1.000 s: called Vote() | 1.000 s: called Reply()
           1.000 s: called Vote() | 1.500 s: called Vote()
           3.000 s: set term to 5 | 3.500 s: set term to 5
-          2.000 s: set term to 4 again | 1.000 s: set term to 4 again
-          2.000 s: skipped a change to term on line 20 | 3.000 s: skipped a change to term on line 20
           2.000 s: term = 4 from line 20 at 1.000 s | 4.000 s: term = 4 from line 20 at 1.000 s
           4.000 s: term = 5 from line 20 at 3.000 s | 4.000 s: term = 5 from line 20 at 1.000 s
-          1.000 s: set term to 4; it still had that value at 2.500 s | 1.000 s: set term to 4; it still had that value at 3.500 s
           """)
   void secondWitnessRefutesARemark(String truth, String lie) {
     assertThat(witness(truth)).containsOnly(Verdict.UPHELD);
@@ -81,8 +78,7 @@ class PlantedLiesTest {
 
   @Test
   void secondWitnessDoesNotVouchForAFieldThatItHasNotSeen() {
-    assertThat(witness("1.000 s: skipped a change to log on line 20"))
-        .containsExactly(Verdict.UNCHECKED);
+    assertThat(witness("1.000 s: set log to null")).containsExactly(Verdict.UNCHECKED);
   }
 
   private static List<Verdict> witness(String remark) {
@@ -91,53 +87,73 @@ class PlantedLiesTest {
         .check(HISTORY, VISITS).stream().map(Claim::verdict).toList();
   }
 
+  /** One thread makes two calls, and a third call's thread dies. Each runs line 20. */
+  private static final List<Sighting> CALLS =
+      List.of(
+          sighting(500, 1, new Event.Called(0, 1, "", "put")),
+          sighting(1500, 1, new Event.Returned(1, Event.Answer.DONE, "OK")),
+          sighting(1600, 1, new Event.Called(0, 2, "", "put")),
+          sighting(1700, 2, new Event.Called(1, 3, "", "put")),
+          sighting(2500, 1, new Event.Returned(2, Event.Answer.DONE, "OK")),
+          sighting(3000, 2, new Event.PeriodicTaskFailed(0, "")));
+
+  private static Sighting sighting(int millis, int thread, Event event) {
+    return new Sighting(millis * 1_000_000L, thread, event);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RETURNED", "DECIDED", "WAITS", "REGISTERED"})
+  void roleWitnessRefutesALineFromAnotherCall(Lead.Role role) {
+    assertThat(roles(lead(role, 1, 2))).containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(role, 1, 1))).as("the previous call").containsExactly(Verdict.FALSE);
+    assertThat(roles(lead(role, 2, 2))).as("a concurrent call").containsExactly(Verdict.FALSE);
+    assertThat(roles(lead(role, 3, 2))).as("never ran").containsExactly(Verdict.FALSE);
+  }
+
   @Test
-  void connectionWitnessRefutesALinkOrAnEndThatNoMessageSupports() {
-    Lead.Hop early = hop(0, 1, 1);
-    List<RecordedEvent> rpc =
-        List.of(
-            new RecordedEvent(
-                0,
-                1_500_000_000L,
-                new Event.Sent(7, Caller.server(0), 1, "m", MessageJson.NONE),
-                null),
-            new RecordedEvent(1, 1_600_000_000L, new Event.Delivered(7, 1), null));
-    Lead.Hop remote = hop(1, 2, 2);
-
-    assertThat(connections(rpc, 1, early, remote)).containsOnly(Verdict.UPHELD);
-    assertThat(connections(rpc, 1, hop(0, 1, 2), remote))
-        .as("sent earlier")
-        .contains(Verdict.FALSE);
-    assertThat(connections(rpc, 2, early, remote)).as("another subject").contains(Verdict.FALSE);
-    assertThat(connections(rpc, 0, hop(0, 1, 9))).as("never ran").contains(Verdict.FALSE);
+  void roleWitnessRefutesAResultThatWasComputedBeforeTheCall() {
+    assertThat(roles(lead(Lead.Role.COMPUTED, 1, 2))).containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.COMPUTED, 1, 1))).containsExactly(Verdict.FALSE);
   }
 
-  private static Lead.Hop hop(int server, int thread, int second) {
-    return new Lead.Hop(
+  @Test
+  void roleWitnessRefutesAnExecutionThatDidNotThrow() {
+    assertThat(roles(lead(Lead.Role.TASK_DIED, 2, 3))).containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.TASK_DIED, 2, 2))).as("earlier").containsExactly(Verdict.FALSE);
+    assertThat(roles(lead(Lead.Role.TASK_DIED, 1, 3)))
+        .as("another thread")
+        .containsExactly(Verdict.FALSE);
+  }
+
+  @Test
+  void roleWitnessRefutesASignalThatDidNotComeBetweenTheTestAndTheWait() {
+    Lead test = lead(Lead.Role.TESTED, 1, 2);
+    Lead wait = lead(Lead.Role.WAITS, 1, 2);
+
+    assertThat(roles(test, lead(Lead.Role.SIGNALED, 2, 2), wait)).containsOnly(Verdict.UPHELD);
+    assertThat(roles(test, lead(Lead.Role.SIGNALED, 2, 1), wait)).contains(Verdict.FALSE);
+    assertThat(roles(test, lead(Lead.Role.SIGNALED, 2, 3), wait)).contains(Verdict.FALSE);
+  }
+
+  private static Lead lead(Lead.Role role, int thread, int second) {
+    return new Lead(
         new StackTraceElement("Raft", "adopt", "Raft.java", 20),
-        second,
-        server,
-        thread,
-        second * 1_000_000_000L,
-        /* isShared= */ false);
+        role,
+        "",
+        Optional.of(new Lead.Execution(0, thread, second * 1_000_000_000L)));
   }
 
-  private static List<Verdict> connections(
-      List<RecordedEvent> events, int subject, Lead.Hop... path) {
+  /** The failing call is the first thread's second one. */
+  private static List<Verdict> roles(Lead... leads) {
+    RunningThread other = new RunningThread(2, OptionalInt.of(0), null);
     List<Visit> visits = new ArrayList<>(VISITS);
-    visits.add(
-        new Visit(
-            2_000_000_000L,
-            new RunningThread(2, OptionalInt.of(1), null),
-            "Raft.java",
-            "adopt",
-            20,
-            20,
-            "",
-            Set.of()));
-    Lead lead = new Lead(path[0].place(), "", List.of(path));
-    return new ConnectionWitness(List.of(lead), Set.of(subject), events)
-        .check(visits).stream().map(Claim::verdict).toList();
+    VISITS.forEach(it ->
+        visits.add(
+            new Visit(
+                it.nanos(), other, it.file(), it.method(), it.firstLine(), it.lastLine(), "")));
+    Subject.Call failing = new Subject.Call(Caller.client(0), "put", 2, 1_600_000_000L);
+    return new RoleWitness(List.of(leads), Optional.of(failing), Optional.empty(), CALLS, visits)
+        .check().stream().map(Claim::verdict).toList();
   }
 
   @Test

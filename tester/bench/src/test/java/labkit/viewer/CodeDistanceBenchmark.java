@@ -91,8 +91,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
     List<Distance> withStarts = new ArrayList<>();
     List<Distance> withoutStarts = new ArrayList<>();
     System.out.println(
-        "| mutant | cited by the report | clicks | without the other places to start | methods as near | MB |");
-    System.out.println("| --- | --- | ---: | ---: | ---: | ---: |");
+        "| mutant | clicks | without the other places to start | methods as near | MB |");
+    System.out.println("| --- | ---: | ---: | ---: | ---: |");
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
       for (PatchedSolution mutant : TimelineSample.mutants(!isTraining).limit(count).toList()) {
         TimelineSample sample = TimelineSample.of(mutant, FOLDER);
@@ -100,9 +100,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
         withoutStarts.add(measure(browser, sample, /* usesStarts= */ false));
         System.out.printf(
             Locale.ROOT,
-            "| `%s` | %s | %d | %d | %d | %.1f |%n",
+            "| `%s` | %d | %d | %d | %.1f |%n",
             sample.mutant(),
-            sample.isCited() ? "yes" : "no",
             withStarts.getLast().clicks,
             withoutStarts.getLast().clicks,
             withStarts.getLast().methodsAsNear,

@@ -18,8 +18,7 @@ public record Report(List<Line> lines) {
   /** The indentation of whatever belongs to a message. */
   public static final int INDENT = 4;
 
-  public static final String SUSPECTS_HEADING =
-      "suspect lines in your code (a guess, likeliest first):";
+  public static final String SUSPECTS_HEADING = "suspect lines in your code:";
 
   /** The grader stores these names, so they must not change. */
   public enum Role {

@@ -3,7 +3,6 @@ package labkit.explain;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,7 +18,6 @@ import labkit.events.Report.Role;
 import labkit.events.Report.Visibility;
 import labkit.events.Screen;
 import labkit.events.Violation;
-import labkit.events.ViolationKind;
 import labkit.execution.Failure;
 import labkit.explain.code.Investigation;
 import labkit.explain.code.Investigation.Product;
@@ -31,14 +29,12 @@ import labkit.usercode.CodeOrigin;
 import labkit.usercode.SolutionSource;
 import labkit.usercode.UserCode;
 import labkit.verdict.Reruns;
-import labkit.verdict.Task;
 import labkit.verdict.WantedFiles;
 import labkit.verdict.WorkerSetup;
 import org.apache.commons.lang3.Range;
-import org.apache.commons.lang3.StringUtils;
 
 /** Adds to a failure's report the lines of the solution that an {@link Investigation} finds. */
-record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportDraft report) {
+record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report) {
 
   /** With removing the hooks afterward, an ordinary failure takes at most nine more seconds. */
   private static final Duration MIN_CPU_LIMIT = Duration.ofSeconds(8);
@@ -49,17 +45,13 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportD
   /** How many times as long as the original run its rerun may take. */
   private static final int MAX_SLOWDOWN = 6;
 
-  /** By a lab's package, those that have probably passed their own labs' tests already. */
-  private static final Map<String, Set<String>> EARLIER_LAYERS =
-      Map.of(
-          "rsm", Set.of("raft"),
-          "kvraft", Set.of("raft"),
-          "shardkv", Set.of("raft", "rsm", "kvraft", "kvsrv"));
-
   /** With their indentation and separator, a place and its source fit in 100 columns. */
   private static final int MAX_ROW_LENGTH = 91;
 
   private static final int MIN_SOURCE_LENGTH = 37;
+
+  private static final String NO_LINES =
+      "no line of your code has a known role in this failure, so start from the timeline's Code view";
 
   static boolean isPossible(WorkerSetup setup) {
     return setup.investigatesFailures() && !ClassList.SOLUTION.read().isEmpty();
@@ -100,7 +92,11 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportD
     log.details().attach(Lead[].class, () -> Optional.of(leads));
     Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
     if (wanted.contains(Product.CODE_TRACE)) {
-      answer.problem().ifPresent(it -> report.addNote("note: " + it));
+      boolean lacksLines = wanted.contains(Product.SUSPECT_LINES) && answer.leads().isEmpty();
+      answer
+          .problem()
+          .or(() -> Optional.of(NO_LINES).filter(_ -> lacksLines && report.failure().isPresent()))
+          .ifPresent(it -> report.addNote("note: " + it));
     }
     if (!answer.leads().isEmpty()) {
       lines = lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING);
@@ -135,10 +131,6 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportD
         find(log.entries(), entry -> entry.number() == violation.eventNumber()),
         Optional.empty(),
         /* hasThrown= */ false,
-        violation.harm(),
-        layerOf(Optional.of(violation)),
-        violation.text(),
-        task.test(),
         violation.nanos());
   }
 
@@ -160,23 +152,7 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, Task task, ReportD
             .or(() -> impossibleResult(entries)),
         diagnosis.openQuestion().filter(_ -> !hasThrown),
         hasThrown,
-        failure.harm(),
-        layerOf(violation),
-        failure.reason() + " " + violation.map(Violation::text).orElse(""),
-        task.test(),
         diagnosis.failureNanos());
-  }
-
-  private Predicate<String> layerOf(Optional<Violation> violation) {
-    boolean isInRaft =
-        violation.stream()
-            .anyMatch(it -> it.kind() != ViolationKind.CUSTOM && !it.kind().isAboveRaft());
-    String lab = isInRaft ? "raft" : StringUtils.substringBefore(setup.testClass(), ".");
-    Set<String> earlier = EARLIER_LAYERS.getOrDefault(lab, Set.of());
-    return name ->
-        isInRaft
-            ? name.startsWith("raft.")
-            : !earlier.contains(StringUtils.substringBefore(name, "."));
   }
 
   /** The result that has made the history illegal, if it is not linearizable. */

@@ -137,7 +137,7 @@ final class VerdictExplainer implements Explanation {
   }
 
   private FailureInvestigation investigationBy(DiagnosticReruns reruns) {
-    return new FailureInvestigation(reruns.reruns(), setup, task, report);
+    return new FailureInvestigation(reruns.reruns(), setup, report);
   }
 
   private void printTranscript(RunEvidence run) {

@@ -145,7 +145,7 @@ class CodeAnswersTest extends BrowserTest {
   void opensAtTheWaitAndOffersOnlyWhatTheFailureLeadsTo() {
     assertThat(currentLine()).isEqualTo("tickets.take();");
     assertThat(texts("#code-starts b").getFirst()).contains("is waiting here");
-    assertThat(texts("#code-starts b").stream().skip(1)).allMatch(it -> it.startsWith("Suspect"));
+    assertThat(texts("#code-starts b").stream().skip(1)).allMatch(it -> it.startsWith("A suspect"));
     assertThat(texts("#code-starts code")).doesNotHaveDuplicates();
   }
 

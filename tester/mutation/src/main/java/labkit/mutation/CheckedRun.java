@@ -5,14 +5,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import labkit.events.Event;
+import labkit.events.EventHooks;
 import labkit.events.EventLog;
-import labkit.events.Violation;
+import labkit.events.OpenQuestion;
+import labkit.events.RecordedEvent;
+import labkit.events.Report;
 import labkit.explain.ObservedRuns;
 import labkit.explain.code.Lead;
+import labkit.mutation.RoleWitness.Sighting;
+import labkit.simulator.Inspection;
 import labkit.timeline.CodeTrace;
 
 /** One run's report, and what the checks make of its statements. */
@@ -36,22 +43,8 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
     List<String> results = new ArrayList<>();
     for (int seed : job.seeds) {
       ObservedRuns.Run run = runs.run(job.test, seed);
-      SecondWitness witness =
-          new SecondWitness(run.failure().map(it -> it.report().suspectLines()).orElse(List.of()));
       List<Claim> claims = new ArrayList<>(job.innocent.check(run.report()));
-      if (run.failure().isPresent()) {
-        ConnectionWitness connections = connectionsIn(run.log());
-        NavigableSet<Long> times = connections.times();
-        times.addAll(witness.times());
-        long margin = SecondWitness.TOLERANCE_NANOS;
-        try (LineTrace trace =
-                new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty());
-            FieldTrace fields = new FieldTrace(witness.fields())) {
-          runs.repeat(run);
-          claims.addAll(witness.check(fields.writes, trace.visits));
-          claims.addAll(connections.check(trace.visits));
-        }
-      }
+      run.failure().ifPresent(it -> claims.addAll(checkSuspects(runs, run, it.report())));
       run.log()
           .details()
           .attachment(CodeTrace.class)
@@ -70,16 +63,66 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
     System.exit(0);
   }
 
-  private static ConnectionWitness connectionsIn(EventLog log) {
-    Set<Integer> servers = new HashSet<>(log.diagnosis().subjects().subject().servers());
-    for (Violation violation : log.diagnosis().explanation()) {
-      servers.addAll(violation.servers());
-      servers.addAll(violation.subjects().servers());
+  private static List<Claim> checkSuspects(ObservedRuns runs, ObservedRuns.Run run, Report report) {
+    EventLog log = run.log();
+    List<Lead> leads = log.details().attachment(Lead[].class).map(List::of).orElse(List.of());
+    // The experiment on a slow run changes its times.
+    if (leads.isEmpty()
+        || log.diagnosis().openQuestion().orElse(null) instanceof OpenQuestion.Slow) {
+      return List.of();
     }
-    return new ConnectionWitness(
-        log.details().attachment(Lead[].class).map(List::of).orElse(List.of()),
-        servers,
-        log.gaps().isEmpty() ? log.entries() : List.of());
+    SecondWitness remarks = new SecondWitness(report.suspectLines());
+    NavigableSet<Long> times = new TreeSet<>(remarks.times());
+    leads.forEach(lead -> lead.execution().ifPresent(it -> times.add(it.nanos())));
+    log.entries().stream()
+        .filter(it ->
+            it.event() instanceof Event.Threw || it.event() instanceof Event.PeriodicTaskFailed)
+        .forEach(it -> times.add(it.nanos()));
+    long margin = SecondWitness.TOLERANCE_NANOS;
+    List<Sighting> sightings = new ArrayList<>();
+    EventHooks.setObserver((_, entry) ->
+        Optional.ofNullable(Inspection.runningThreadOrNull())
+            .ifPresent(
+                it -> sightings.add(new Sighting(entry.nanos(), it.number(), entry.event()))));
+    try (LineTrace trace =
+            new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty());
+        FieldTrace fields = new FieldTrace(remarks.fields())) {
+      runs.repeat(run);
+      RoleWitness roles =
+          new RoleWitness(
+              leads,
+              log.diagnosis().subjects().subject().call(),
+              culpritIn(log),
+              sightings,
+              trace.visits);
+      return Stream.concat(
+              remarks.check(fields.writes, trace.visits).stream(), roles.check().stream())
+          .toList();
+    } finally {
+      EventHooks.setObserver(null);
+    }
+  }
+
+  /** The event of the first violation, or else the result that made the history illegal. */
+  private static Optional<Event> culpritIn(EventLog log) {
+    List<Event> events = log.entries().stream().map(RecordedEvent::event).toList();
+    Stream<Event> violating =
+        log.diagnosis().explanation().stream()
+            .limit(1)
+            .flatMap(
+                first -> log.entries().stream().filter(it -> it.number() == first.eventNumber()))
+            .map(RecordedEvent::event);
+    Stream<Event> impossible =
+        events.stream()
+            .flatMap(it ->
+                it instanceof Event.NotLinearizable verdict
+                    ? verdict.operations().reversed().stream().limit(1)
+                    : Stream.empty())
+            .flatMap(operation ->
+                events.stream()
+                    .filter(
+                        it -> it instanceof Event.Returned end && end.operation() == operation));
+    return Stream.concat(violating, impossible).findFirst();
   }
 
   public List<Claim> falseClaims() {

@@ -5,7 +5,7 @@ public record Claim(Check check, Verdict verdict, String text) {
   public enum Check {
     INNOCENT_LAYER,
     SECOND_WITNESS,
-    CONNECTION,
+    ROLE,
     /** The second witness, on the values in the Code view and its pane of fields. */
     CODE_VIEW,
     /** The same on the lines that those values are said to come from. */

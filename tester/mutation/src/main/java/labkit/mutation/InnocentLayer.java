@@ -8,7 +8,7 @@ import labkit.events.ViolationKind;
 
 /**
  * The part of a solution that is known to be correct, so that a report which states a fault in it
- * is false. Suspect lines are only a guess, and do not count.
+ * is false. A suspect line states a role rather than a fault, and does not count.
  */
 public enum InnocentLayer {
   RAFT,

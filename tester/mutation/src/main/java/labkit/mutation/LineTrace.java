@@ -6,7 +6,6 @@ import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
-import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
@@ -27,13 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.fields.RunningThread;
@@ -43,8 +38,8 @@ import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which lines a solution runs, with probes that share no code with the slicer. It needs no
- * lock, because only one simulated thread runs at a time.
+ * Records which lines a solution runs, with probes that share no code with the recorder. It needs
+ * no lock, because only one simulated thread runs at a time.
  */
 public final class LineTrace implements AutoCloseable {
 
@@ -54,7 +49,6 @@ public final class LineTrace implements AutoCloseable {
    * @param firstLine where the line's statement starts
    * @param lastLine where it ends. A jump may enter any line of a statement in its middle.
    * @param callee a method's name, or a constructor's class; empty at the start of a line
-   * @param fields the names of those that its method accesses
    */
   public record Visit(
       long nanos,
@@ -63,8 +57,7 @@ public final class LineTrace implements AutoCloseable {
       String method,
       int firstLine,
       int lastLine,
-      String callee,
-      Set<String> fields) {
+      String callee) {
 
     boolean isOn(int line) {
       return firstLine <= line && line <= lastLine;
@@ -72,8 +65,6 @@ public final class LineTrace implements AutoCloseable {
   }
 
   private static final String WORK = "<work>";
-  private static final Map<String, Set<String>> FIELDS_BY_METHOD = new ConcurrentHashMap<>();
-
   private static volatile @Nullable LineTrace current;
 
   final List<Visit> visits = new ArrayList<>();
@@ -109,8 +100,7 @@ public final class LineTrace implements AutoCloseable {
                   method,
                   firstLine,
                   lastLine,
-                  callee,
-                  FIELDS_BY_METHOD.getOrDefault(method, Set.of())));
+                  callee));
     }
   }
 
@@ -141,15 +131,6 @@ public final class LineTrace implements AutoCloseable {
         (builder, member) -> {
           if (member instanceof MethodModel method) {
             String name = type.thisClass().name() + "." + method.methodName() + method.methodType();
-            FIELDS_BY_METHOD.put(
-                name,
-                method.code().stream()
-                    .flatMap(CodeModel::elementStream)
-                    .flatMap(it ->
-                        it instanceof FieldInstruction field
-                            ? Stream.of(field.name().stringValue())
-                            : Stream.empty())
-                    .collect(Collectors.toSet()));
             builder.transformMethod(
                 method, MethodTransform.transformingCode(new Probes(file, name, source)));
           } else {

@@ -30,16 +30,10 @@ public final class SecondWitness {
 
   // In each of these, group 1 is a field's name, and group 2 an optional index.
   private static final String FIELD = "(\\w+)(?:\\[(\\d+)])?";
-  private static final Pattern SET =
-      Pattern.compile("^set " + FIELD + " to (?!an )([-\\w]+)( again)?");
-  private static final Pattern KEPT =
-      Pattern.compile(
-          "^set " + FIELD + " to (?!an )([-\\w]+).* it still had that value at ([\\d.]+) s");
-  private static final Pattern SKIPPED =
-      Pattern.compile("skipped a change to " + FIELD + " on line (\\d+)");
+  private static final Pattern SET = Pattern.compile("^set " + FIELD + " to (?!an )([-\\w]+)");
   private static final Pattern READ =
       Pattern.compile(FIELD + " = ([-\\w]+) from (?:[^=]*? at ([\\d.]+) s)?");
-  private static final List<Pattern> CLAIMS = List.of(SET, KEPT, SKIPPED, READ);
+  private static final List<Pattern> CLAIMS = List.of(SET, READ);
 
   private static final Pattern CALLED = Pattern.compile("^(?:called|took) (\\w+)\\(");
   private static final Pattern CALLER = Pattern.compile("called from line (\\d+)");
@@ -178,16 +172,9 @@ public final class SecondWitness {
     }
 
     boolean upholds(Pattern kind) {
-      if (kind.equals(SKIPPED)) {
-        String place = ":" + claim.group(3);
-        return around(remark.nanos).noneMatch(it -> it.place().endsWith(place));
-      } else if (kind.equals(READ)) {
+      if (kind.equals(READ)) {
         return hadValue(remark.nanos)
             && (claim.group(4) == null || hadValue(nanos(claim.group(4))));
-      } else if (kind.equals(KEPT)) {
-        return assignment().filter(this::wasReplaced).isEmpty();
-      } else if (claim.group(4) != null) {
-        return hadValue(remark.nanos) && assignment().isEmpty();
       }
       // Assigning a new field its default value leaves no trace.
       return assignment().isPresent()
@@ -202,13 +189,6 @@ public final class SecondWitness {
               IntStream.range(remark.line, remark.line + MAX_STATEMENT_LINES)
                   .anyMatch(line -> it.place().equals(remark.file + ":" + line)))
           .reduce((_, last) -> last);
-    }
-
-    private boolean wasReplaced(Write assignment) {
-      long until = nanos(claim.group(4)) - TOLERANCE_NANOS;
-      return changes.stream()
-          .filter(it -> it.object().equals(assignment.object()))
-          .anyMatch(it -> it.nanos() > assignment.nanos() && it.nanos() < until && !hasValue(it));
     }
 
     private boolean hadValue(long nanos) {

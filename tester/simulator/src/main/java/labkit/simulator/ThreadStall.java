@@ -89,8 +89,12 @@ public final class ThreadStall {
 
   /** Whether the current run is holding a thread. */
   public static boolean isInProgress() {
+    return heldThread().isPresent();
+  }
+
+  public static Optional<InspectedThread> heldThread() {
     ThreadStall stall = Simulation.scheduler().stall;
-    return stall != null && stall.held != null;
+    return Optional.ofNullable(stall == null ? null : stall.held);
   }
 
   /** How long the current run has held no thread; empty if it never has. */

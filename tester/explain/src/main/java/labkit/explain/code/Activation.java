@@ -83,13 +83,17 @@ final class Activation extends StateRecorder.Frame {
   @Override
   public void step(int number) {
     call = null;
+    Step innermost = thread.top == null ? null : thread.top.current;
     thread.top = this; // an exception may have ended the activations above it
     Site site = recorder.program.sites.get(number);
     Step previous = current;
     Step step = start(site);
-    site.firstNanos = site.count++ == 0 ? step.nanos : site.firstNanos;
+    site.count++;
     if (previous != null) {
       finish(previous, site);
+      if (previous.exit == null && innermost != null) {
+        thread.onCaught(innermost);
+      }
       if (site.continuesExpression || previous.exit == null) {
         link(Link.LOCAL, previous);
       }
@@ -124,7 +128,7 @@ final class Activation extends StateRecorder.Frame {
     } else if (!recorder.state.isOver) {
       step.follow(current);
     }
-    site.latest = step;
+
     current = step;
     thread.latest = step;
     return step;
@@ -171,7 +175,7 @@ final class Activation extends StateRecorder.Frame {
 
   private void read(Cell cell) {
     Cell.Write write = cell.latest;
-    cell.isRead = true;
+
     add(Link.STATE, write == null ? null : write.step(), cell, write);
   }
 
@@ -293,9 +297,9 @@ final class Activation extends StateRecorder.Frame {
     if (step == null) {
       return;
     }
-    Cell.Write write = shadow.contents.call(step, method, operand);
+    Cell.Write write = shadow.contents.change(step, method);
     step.write = cell.isEntry ? cell.change(step, method) : write;
-    step.size = Cell.sizeOf(operand).orElse(0);
+
     if (operand.getClass().isArray()) {
       shadow.changeAllElements(write);
     } else if (!cell.isEntry) {

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,61 +23,35 @@ final class Cell {
   /** Enough for the lines that write one field, and it bounds the cost of a write. */
   private static final int MAX_EARLIER_WRITES = 6;
 
-  private static final List<String> BULK_REMOVALS =
-      List.of("clear", "removeAll", "removeIf", "retainAll");
-
-  enum Effect {
-    /** It stored the value that the cell already had. */
-    NONE,
-    CHANGES,
-    /** It removed elements from a collection, or replaced it with a smaller one. */
-    DISCARDS
-  }
-
   /**
    * A write, and through {@code earlier} the last write by each other site.
    *
    * @param value a number, a boolean, an enum constant or a class; null if there is none to show
    * @param method the call that made the change, such as {@code clear}; empty for an assignment
-   * @param replaced the assignment before this one, if that one's data or effect has been lost
+   * @param isChange false if it stored the value that the cell already had
    */
   record Write(
       Step step,
       Cell cell,
       @Nullable Object value,
       String method,
-      Effect effect,
-      @Nullable Assignment replaced,
+      boolean isChange,
       @Nullable Write earlier) {
 
-    boolean isChange() {
-      return effect != Effect.NONE;
-    }
-
-    boolean isCancellation() {
-      return method.equals("cancel");
-    }
-
-    boolean isLoss() {
-      return effect == Effect.DISCARDS || replaced != null;
+    boolean isSignal() {
+      return method.startsWith("notify") || method.startsWith("signal");
     }
 
     /** A write that changes nothing replaces only another of its kind. */
-    private @Nullable Write without(Site site, Effect newEffect, int room) {
-      if (step.site.equals(site) && (newEffect != Effect.NONE || !isChange())) {
-        return earlier == null ? null : earlier.without(site, newEffect, room);
+    private @Nullable Write without(Site site, boolean isNewChange, int room) {
+      if (step.site.equals(site) && (isNewChange || !isChange)) {
+        return earlier == null ? null : earlier.without(site, isNewChange, room);
       }
-      Write rest = earlier == null || room == 1 ? null : earlier.without(site, newEffect, room - 1);
-      return new Write(step, cell, value, method, effect, replaced, rest);
+      Write rest =
+          earlier == null || room == 1 ? null : earlier.without(site, isNewChange, room - 1);
+      return new Write(step, cell, value, method, isChange, rest);
     }
   }
-
-  /**
-   * Refers to no step, so that it keeps none from being garbage collected.
-   *
-   * @param wasWasted whether another method replaced its value before anything had read it
-   */
-  record Assignment(Site site, long nanos, boolean wasWasted) {}
 
   /** The field, or the field in which the array or object was last stored. */
   @Nullable Variable variable;
@@ -92,9 +65,6 @@ final class Cell {
 
   /** The latest write that made a difference. */
   @Nullable Write latestChange;
-
-  /** Whether anything has read it since the latest write. */
-  boolean isRead;
 
   private @Nullable Object value;
 
@@ -128,7 +98,6 @@ final class Cell {
   Write assign(Step step, @Nullable Object newValue) {
     boolean isPlain = newValue instanceof Number || newValue instanceof String;
     boolean isChange = isPlain ? !Objects.equals(newValue, value) : newValue != value;
-    boolean discards = sizeOf(newValue).orElse(Integer.MAX_VALUE) < sizeOf(value).orElse(0);
     value = newValue;
     Object shown =
         switch (newValue) {
@@ -137,19 +106,11 @@ final class Cell {
           default -> newValue.getClass();
         };
     boolean isOldValueKnown = latest != null && latest.value != null; // not after Arrays.fill
-    Effect effect = isChange || !isOldValueKnown ? Effect.CHANGES : Effect.NONE;
-    return add(step, shown, "", discards ? Effect.DISCARDS : effect);
+    return add(step, shown, "", isChange || !isOldValueKnown);
   }
 
   Write change(Step step, String method) {
-    return add(step, null, method, Effect.CHANGES);
-  }
-
-  /** Removing one key from a map is routine, unlike shortening a list or removing in bulk. */
-  Write call(Step step, String method, Object receiver) {
-    boolean discards =
-        BULK_REMOVALS.contains(method) || (receiver instanceof List && method.startsWith("remove"));
-    return add(step, null, method, discards ? Effect.DISCARDS : Effect.CHANGES);
+    return add(step, null, method, /* isChange= */ true);
   }
 
   /**
@@ -169,24 +130,9 @@ final class Cell {
     };
   }
 
-  /** A constructor's values are mere defaults, so replacing them wastes nothing. */
-  private @Nullable Assignment replacedBy(Site site, Effect effect) {
-    if (latest == null || latest.value == null || effect == Effect.NONE) {
-      return null;
-    }
-    Method earlier = latest.step.site.method;
-    boolean wasWasted =
-        !isRead && !earlier.isConstructor() && !earlier.sourceName.equals(site.method.sourceName);
-    return wasWasted || effect == Effect.DISCARDS
-        ? new Assignment(latest.step.site, latest.step.nanos, wasWasted)
-        : null;
-  }
-
-  private Write add(Step step, @Nullable Object shown, String method, Effect effect) {
-    Write earlier = latest == null ? null : latest.without(step.site, effect, MAX_EARLIER_WRITES);
-    Assignment replaced = shown == null ? null : replacedBy(step.site, effect);
-    Write write = new Write(step, this, shown, method, effect, replaced, earlier);
-    isRead = false;
+  private Write add(Step step, @Nullable Object shown, String method, boolean isChange) {
+    Write earlier = latest == null ? null : latest.without(step.site, isChange, MAX_EARLIER_WRITES);
+    Write write = new Write(step, this, shown, method, isChange, earlier);
     latest = write;
     latestChange = write.isChange() ? write : latestChange;
     return write;

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import labkit.events.OneLine;
 import labkit.explain.code.StartingPlaces.Start;
 import labkit.timeline.CodeTrace;
@@ -46,8 +45,7 @@ public final class CodeTraces {
     if (recording.steps.isEmpty()) {
       return Optional.empty();
     }
-    List<Step> waiting =
-        Stream.concat(symptom.stuckThreads.stream(), symptom.otherThreads.stream()).toList();
+    List<Step> waiting = symptom.waitingThreads().toList();
     return of(recording, StartingPlaces.of(recording, symptom, suspects), waiting, isSameRun);
   }
 

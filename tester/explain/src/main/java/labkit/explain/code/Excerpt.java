@@ -52,11 +52,7 @@ final class Excerpt {
     starts.forEach(step -> offer(step, 0));
     Set<Step> blocked = new HashSet<>(waiting);
     for (Step step : recording.steps) {
-      // An exception or a crash has ended the call there, unless the thread is still at it.
-      boolean isCutShort =
-          step.next == null
-              ? !step.call.hasReturned && !blocked.contains(step)
-              : step.exit == null && !step.next.site.equals(step.site);
+      boolean isCutShort = step.isUnfinished() && !blocked.contains(step);
       lastRuns
           .computeIfAbsent(step.site, _ -> new TreeMap<>())
           .put(2 * step.home().server + (isCutShort ? 1 : 0), step);

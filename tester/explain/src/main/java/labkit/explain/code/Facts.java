@@ -2,8 +2,6 @@ package labkit.explain.code;
 
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
-import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,192 +9,56 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.OneLine;
-import labkit.explain.code.Slice.Visit;
-import labkit.usercode.UserCode;
 
-/** Says what a suspected line did. Which lines are suspected is a guess, but these are facts. */
-record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
+/** Puts into words when and where a line ran, what its role was, and which values it had. */
+record Facts(boolean showsTimes) {
 
   private static final int MAX_VALUES = 2;
   private static final int MAX_CONDITIONS = 6;
   private static final int MAX_VALUE_LENGTH = 60;
 
-  /** Details are left out if that makes a remark fit on one row of 100 columns. */
-  private static final int MAX_LENGTH = 92;
-
-  /** Whether the line has a value to show, without which it would tell nothing. */
-  private static boolean hasValue(Visit visit) {
-    Site site = visit.step().site;
-    if (site.isEmpty() || site.method.isGenerated()) {
-      return false;
-    }
-    // What a constructor sets up, such as a lock or an empty list, is plain from its text.
-    boolean isWiring =
-        site.method.isConstructor()
-            && writeOf(visit).filter(it -> it.value() instanceof Class).isPresent();
-    return writeOf(visit)
-            .filter(it -> isScalar(it) || it.isLoss() || it.isCancellation())
-            .isPresent()
-        || (!isWiring && !values(visit.step()).isEmpty());
-  }
-
-  /** Whether it has a value that made a difference, rather than one that it only passed on. */
-  static boolean hasDecidingValue(Visit visit) {
-    return hasValue(visit)
-        && (visit.write() != null
-            || (visit.skip() != null && visit.step().site.isTest())
-            || values(visit.step()).stream().anyMatch(Facts::isDeciding));
-  }
-
-  /** A method's true or false only repeats which way the line went, and does not say why. */
-  private static boolean isDeciding(Value value) {
-    Expression expression = value.expression;
-    Site site = value.step.site;
-    boolean isUsed = site.computes() || (site.isTest() && expression.hasResult());
-    return switch (expression.kind) {
-      case RETURN -> !value.type.equals(ConstantDescs.CD_boolean);
-      case CALL -> value.isOperand || (isUsed && !value.type.equals(ConstantDescs.CD_boolean));
-      case NEW -> true;
-      default -> isUsed;
-    };
-  }
-
-  /** Empty if there is neither a remark, which says why the line matters, nor a value. */
-  Optional<Lead> describe(Visit visit, String remark) {
-    Step step = visit.step();
-    if (remark.isEmpty() && !hasValue(visit) && !isMissed(step)) {
-      return Optional.empty();
-    }
+  Lead of(Step step, Lead.Role role, String remark) {
     String where = ((step.server < 0 ? "" : "on S" + step.server) + when(step.nanos)).strip();
-    String action = remark.isEmpty() ? action(visit) : remark;
-    boolean isComplete =
-        remark.isEmpty()
-            && writeOf(visit).filter(it -> isScalar(it) || it.replaced() != null).isPresent();
-    List<Value> values = isComplete ? List.of() : values(step);
-    String start =
-        (where.isEmpty() ? "" : where + ": ")
-            + action
-            + (action.isEmpty() || values.isEmpty() ? "" : "; ");
-    List<String> wordings =
-        List.of(
-            start
-                + values.stream()
-                    .map(it -> format(it) + origin(it, this::when))
-                    .collect(Collectors.joining(", ")),
-            start
-                + values.stream()
-                    .map(it -> format(it) + origin(it, _ -> ""))
-                    .collect(Collectors.joining(", ")),
-            start + values.stream().map(Facts::format).collect(Collectors.joining(", ")));
-    String fact =
-        wordings.stream()
-            .filter(it -> it.length() <= MAX_LENGTH)
-            .findFirst()
-            .orElse(wordings.getLast());
-    return Optional.of(new Lead(step.site.place(), fact, visit.path()));
+    return Lead.at(step, role, where.isEmpty() ? remark : where + ": " + remark);
+  }
+
+  Lead withValues(Step step, Lead.Role role, String remark) {
+    String values =
+        values(step).stream().map(it -> format(it) + origin(it)).collect(Collectors.joining(", "));
+    return of(step, role, values.isEmpty() ? remark : remark + "; " + values);
+  }
+
+  /** Says what the line changed, and continues that sentence with the ending. */
+  Lead ofChange(Cell.Write write, Lead.Role role, String ending) {
+    return of(write.step(), role, describe(write) + ending);
   }
 
   private String when(long nanos) {
     return showsTimes ? String.format(Locale.ROOT, " at %.3f s", nanos / 1e9) : "";
   }
 
-  // ---- What the line did
-
-  private static Optional<Cell.Write> writeOf(Visit visit) {
-    return Optional.ofNullable(visit.write());
-  }
-
-  private String action(Visit visit) {
-    Skips.Skip skip = visit.skip();
-    if (skip != null
-        && recording.around(visit.step()).noneMatch(it -> it.site.equals(skip.effect()))) {
-      return describe(skip, visit.step());
-    }
-    return writeOf(visit).map(this::describe).orElse("");
-  }
-
-  private static String describe(Skips.Skip skip, Step step) {
-    Variable variable = skip.variable();
-    String skipped =
-        switch (variable.kind()) {
-          case FIELD, FINAL_FIELD ->
-              isKnownToChange(skip.effect(), variable)
-                  ? "a change to " + variable.name()
-                  : "a change";
-          case SYNCHRONIZER -> "a signal";
-          case INTERFACE -> "a call to the " + variable.name();
-        };
-    return "skipped %s on %s".formatted(skipped, skip.effect().describeFrom(step.site));
-  }
-
-  /** Which collection a statement changes is only a guess until it has run. */
-  private static boolean isKnownToChange(Site site, Variable variable) {
-    return (site.latest != null
-            && site.latest.write != null
-            && variable.equals(site.latest.write.cell().variable))
-        || site.code.stream()
-            .anyMatch(it ->
-                it instanceof FieldInstruction field
-                    && SiteReader.isWrite(field)
-                    && field.name().equalsString(variable.name()));
-  }
-
-  private String describe(Cell.Write write) {
+  private static String describe(Cell.Write write) {
     Cell cell = write.cell();
-    String change =
-        isScalar(write)
-            ? "set %s to %s".formatted(cell.name(), valueOf(write))
-            : "changed " + cell.name();
+    Variable variable = cell.variable;
     if (!write.method().isEmpty()) {
-      change =
-          "called %s()".formatted(write.method())
-              + (cell.variable == null ? "" : " on " + cell.name());
-    } else if (write.replaced() instanceof Cell.Assignment(Site site, long nanos, _)) {
-      String origin = UserCode.methodName(site.place()) + " had set" + when(nanos);
-      change =
-          write.effect() == Cell.Effect.DISCARDS
-              ? "replaced %s, which %s, and so dropped elements".formatted(cell.name(), origin)
-              : change + ", replacing what " + origin;
-    } else if (!write.isChange()) {
-      change += " again";
+      boolean isInField = variable != null && variable.isField() && !write.isSignal();
+      return "called %s()".formatted(write.method()) + (isInField ? " on " + cell.name() : "");
     }
-    if (isMissed(write.step())) {
-      return change + ", but the waiting thread was not woken";
-    }
-    boolean hasLasted =
-        symptom.stuckSinceNanos.isPresent()
-            && showsTimes
-            && isScalar(write)
-            && !recording.isBeforeRestart(write.step())
-            && cell.latestChange != null
-            && cell.latestChange.step().equals(write.step())
-            && recording.endNanos - write.step().nanos > 1_000_000_000L;
-    // The rerun may have stopped long before the failure.
-    return hasLasted ? change + "; it still had that value" + when(recording.endNanos) : change;
-  }
-
-  private boolean isMissed(Step step) {
-    return symptom.missedChange != null && symptom.missedChange.write().step().equals(step);
-  }
-
-  private static boolean isScalar(Cell.Write write) {
-    return write.value() != null
-        && (!(write.value() instanceof Class<?>) || write.value().equals(Void.class));
-  }
-
-  private static String valueOf(Cell.Write write) {
-    Variable variable = write.cell().variable;
-    return switch (write.value()) {
-      case Integer number when variable != null && variable.isBoolean() ->
-          String.valueOf(number != 0);
-      case Enum<?> constant -> constant.name();
-      case Class<?> _ -> "null";
-      case null, default -> String.valueOf(write.value());
-    };
+    String value =
+        switch (write.value()) {
+          case Integer number when variable != null && variable.isBoolean() ->
+              String.valueOf(number != 0);
+          case Enum<?> constant -> constant.name();
+          case Class<?> type -> type.equals(Void.class) ? "null" : "";
+          case null -> "";
+          default -> write.value().toString();
+        };
+    return value.isEmpty()
+        ? "changed " + cell.name()
+        : "set %s to %s".formatted(cell.name(), value);
   }
 
   // ---- The values behind it
@@ -289,14 +151,14 @@ record Facts(Recording recording, Symptom symptom, boolean showsTimes) {
   }
 
   /** For a value that was read from a field or a collection, the line that had stored it there. */
-  private static String origin(Value value, LongFunction<String> when) {
+  private String origin(Value value) {
     Value stored = value.from;
     return stored != null
             && stored.isStored
             && stored.step.server == value.step.server
             && value.variable != null
             && !value.expression.isAssignment()
-        ? " from " + stored.step.site.describeFrom(value.step.site) + when.apply(stored.step.nanos)
+        ? " from " + stored.step.site.describeFrom(value.step.site) + when(stored.step.nanos)
         : "";
   }
 }

@@ -1,11 +1,10 @@
 package labkit.explain.code;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -13,16 +12,17 @@ import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventLog;
-import labkit.events.Harm;
 import labkit.events.OpenQuestion;
 import labkit.events.RecordedEvent;
 import labkit.events.Subject;
 import labkit.events.ThreadPosition;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.simulator.InspectedThread;
 import labkit.simulator.Inspection;
 import labkit.simulator.SimulatedHost;
 import labkit.simulator.Simulation;
+import labkit.simulator.ThreadStall;
 import labkit.simulator.fields.SolutionOutline;
 import labkit.timeline.CodeTrace;
 import labkit.usercode.UserCode;
@@ -43,9 +43,6 @@ public final class Investigation {
    * @param blamed the event that was wrong first
    * @param holdup what kept it from making progress, if anything did
    * @param hasThrown whether it ended with an exception, whose line the rerun must reach
-   * @param harm the kind of damage that its failure shows, if that is known
-   * @param message with the first violation; its words are only compared with identifiers
-   * @param layer accepts the names of the classes in the layer that is probably at fault
    */
   public record Question(
       Subject subject,
@@ -53,22 +50,13 @@ public final class Investigation {
       Optional<RecordedEvent> blamed,
       Optional<OpenQuestion> holdup,
       boolean hasThrown,
-      @Nullable Harm harm,
-      Predicate<String> layer,
-      String message,
-      String test,
-      long failureNanos) {
-
-    boolean isInLayer(Site site) {
-      return layer.test(site.place().getClassName());
-    }
-  }
+      long failureNanos) {}
 
   /**
    * What the rerun has found.
    *
    * @param proof what an experiment has shown, if anything
-   * @param leads the likeliest first
+   * @param leads the lines that have a role in the failure
    * @param trace takes a while, so the lines can be printed first; call it at most once
    * @param problem why something that was wanted is missing
    */
@@ -95,6 +83,9 @@ public final class Investigation {
   private static final String NOT_REACHED =
       "there is no Code view, because the rerun that records your code did not reach the failure, probably for lack of time; try a shorter test, or FIELD=";
 
+  private static final String CUT_OFF =
+      "the rerun that records your code ran out of time, so it may have missed some suspect lines";
+
   /** Causes can form a cycle. */
   private static final int MAX_CAUSES = 8;
 
@@ -103,7 +94,6 @@ public final class Investigation {
   private final LockOrigins locks = new LockOrigins();
   private final Symptom symptom;
   private final Optional<CallFinder> callFinder;
-  private final List<Lead> heldLocks = new ArrayList<>();
 
   private @Nullable Recording recording;
   private Optional<LostWakeup> lostWakeup = Optional.empty();
@@ -144,9 +134,6 @@ public final class Investigation {
             .distinct()
             .toList();
     symptom.servers = servers.isEmpty() ? question.subject.servers() : servers;
-    if (question.holdup.isPresent()) {
-      account.ifPresent(it -> symptom.stuckSinceNanos = OptionalLong.of(it.sinceNanos()));
-    }
   }
 
   /**
@@ -192,6 +179,7 @@ public final class Investigation {
       symptom.thrown = failure.flatMap(Investigation::innermostInSolution).orElse(null);
       // A test may stop recording before it fails, and a hang may outlast the CPU limit.
       if (recording == null && (failure.isPresent() || hasFoundBlamed || isHangUnderWay())) {
+        symptom.isCutOff = failure.isEmpty();
         recording = recorder.snapshot(lastEventNanos);
       }
     } finally {
@@ -228,10 +216,10 @@ public final class Investigation {
             .orElse(null);
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
-    List<Lead> leads = List.of();
-    if (wanted.contains(Product.SUSPECT_LINES)) {
-      leads = heldLocks.isEmpty() ? Suspects.leads(recording, symptom, showsTimes) : heldLocks;
-    }
+    List<Lead> leads =
+        wanted.contains(Product.SUSPECT_LINES)
+            ? Suspects.leads(recording, symptom, showsTimes)
+            : List.of();
     return new Answer(
         lostWakeup.map(LostWakeup::proof),
         leads,
@@ -240,7 +228,8 @@ public final class Investigation {
             : Optional::empty,
         recorder
             .valueError()
-            .map(it -> "an internal error left the timeline without its Code view: " + it));
+            .map(it -> "an internal error left the timeline without its Code view: " + it)
+            .or(() -> Optional.of(CUT_OFF).filter(_ -> symptom.isCutOff)));
   }
 
   private Supplier<Optional<CodeTrace>> traceOf(
@@ -249,6 +238,7 @@ public final class Investigation {
   }
 
   private void beforeFailure(EventLog log) {
+    noteFailingThread();
     if (question.holdup.orElse(null) instanceof OpenQuestion.Stuck stuck
         && Simulation.isRunning()
         && !hasBegun
@@ -258,12 +248,18 @@ public final class Investigation {
     }
   }
 
+  private void noteFailingThread() {
+    Optional.ofNullable(ThreadSteps.running())
+        .flatMap(ThreadSteps::thrower)
+        .ifPresent(symptom.failedSteps::add);
+  }
+
   private Experiment examine(OpenQuestion.Stuck stuck, EventLog log) {
     HangAnalysis analysis = new HangAnalysis(stuck, log, locks);
     hang = analysis;
     return () -> {
       takeSnapshot();
-      heldLocks.addAll(analysis.overdueLocks(Objects.requireNonNull(recording)));
+      symptom.heldLocks = analysis.overdueLocks(Objects.requireNonNull(recording));
       return analysis.proveLostWakeup();
     };
   }
@@ -289,6 +285,19 @@ public final class Investigation {
       hasFoundBlamed = true;
       symptom.blamed = cause.orElse(null);
     }
+    if (entry.event() instanceof Event.PeriodicTaskFailed death && isBlamed(death, entry.nanos())) {
+      symptom.deadTask = cause.orElse(null);
+      if (death.exception().startsWith(ConcurrentModificationException.class.getSimpleName())) {
+        symptom.deadTasksView = cause.flatMap(StaleView::behind);
+      }
+    }
+    if (entry.event() instanceof Event.Threw || entry.event() instanceof Event.Failed) {
+      noteFailingThread();
+    }
+    if (symptom.stalled == null) {
+      symptom.stalled =
+          ThreadStall.heldThread().flatMap(it -> ThreadSteps.of(it).position()).orElse(null);
+    }
     if (hasSeenEnough(entry.nanos())) {
       takeSnapshot();
       Inspection.abandonRun();
@@ -297,6 +306,12 @@ public final class Investigation {
     } else if (!hasBegun) {
       question.holdup.ifPresent(holdup -> beginIfDue(holdup, log, entry));
     }
+  }
+
+  private boolean isBlamed(Event.PeriodicTaskFailed death, long nanos) {
+    return question.violation.stream()
+        .filter(it -> it.kind() == ViolationKind.PERIODIC_TASK_DIED)
+        .anyMatch(it -> it.nanos() == nanos && it.servers().contains(death.server()));
   }
 
   /** What follows the first violation is a consequence, unless it is a hang or an exception. */

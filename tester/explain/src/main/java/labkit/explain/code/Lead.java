@@ -1,30 +1,61 @@
 package labkit.explain.code;
 
-import java.util.List;
+import java.util.Optional;
 
 /**
- * A line that may hold the bug.
+ * A line that has a known role in a failure.
  *
- * @param fact what the line did in the run, such as {@code set votedFor to 4 on S0 at 8.163 s}
- * @param path the dependencies that connect it to the failure's subject, starting with the line
- *     itself; empty if it comes from a thread's stack
+ * @param fact that role in words, such as {@code on S0 at 8.163 s: the failing call waits here}
+ * @param execution the one that had the role; empty if only a stack trace shows the line
  */
-public record Lead(StackTraceElement place, String fact, List<Hop> path) {
+public record Lead(StackTraceElement place, Role role, String fact, Optional<Execution> execution) {
 
-  /**
-   * One execution of a line.
-   *
-   * @param step its position in the run
-   * @param isShared whether the next hop depends on it through memory that threads share
-   */
-  public record Hop(
-      StackTraceElement place, int step, int server, int thread, long nanos, boolean isShared) {}
-
-  public Lead {
-    path = List.copyOf(path);
+  public enum Role {
+    /** Threw the exception that failed the test, or made the call in which a check failed. */
+    THREW,
+    /** Threw the exception that stopped a periodic task. */
+    TASK_DIED,
+    /** Took the view or iterator behind a ConcurrentModificationException. */
+    TOOK_VIEW,
+    /** Changed the collection while that view was in use. */
+    INVALIDATED_VIEW,
+    /** Sent, saved or applied what the first violation is about. */
+    VIOLATED,
+    /** Produced the failing call's result, on any thread. */
+    COMPUTED,
+    /** Returned that result, from the call itself or from the handler of its RPC. */
+    RETURNED,
+    /** A test by which the failing call decided what to do. */
+    DECIDED,
+    /** Where the failing call is blocked. */
+    WAITS,
+    /** Where a thread is blocked that a rerun has shown to lack a signal. */
+    UNWOKEN,
+    /** Tested the waiting thread's condition for the last time. */
+    TESTED,
+    /** Stored the entry by which the waiting call was to be found. */
+    REGISTERED,
+    /** Changed that condition or entry, on behalf of something else. */
+    CHANGED,
+    /** Signaled after the last test, but before the wait. */
+    SIGNALED,
+    /** Took a lock that other threads want, and kept it. */
+    LOCKED,
+    /** Where that lock's holder is now, or where it left the solution. */
+    HOLDS_LOCK,
+    /** Where an exploration held up a thread. */
+    STALLED
   }
 
-  public Lead(StackTraceElement place, String fact) {
-    this(place, fact, List.of());
+  /** {@code step} is its position in the run. */
+  public record Execution(int step, int thread, long nanos) {}
+
+  static Lead at(Step step, Role role, String fact) {
+    return at(step.site.place(), Optional.of(step), role, fact);
+  }
+
+  static Lead at(StackTraceElement place, Optional<Step> step, Role role, String fact) {
+    return new Lead(
+        place, role, fact, step.map(it -> new Execution(it.number, it.thread, it.nanos)));
   }
 }

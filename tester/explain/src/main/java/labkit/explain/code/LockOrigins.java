@@ -25,14 +25,21 @@ final class LockOrigins implements Inspection.LockListener {
 
   private static final int MAX_FRAMES_OF_HOLDER = 3;
 
-  private record Origin(Object lock, InspectedThread thread, long nanos, Throwable stack) {}
+  private record Origin(
+      Object lock, InspectedThread thread, long nanos, Throwable stack, Optional<Step> position) {}
 
   private final List<Origin> held = new ArrayList<>();
 
   @Override
   public void onAcquired(Object lock, InspectedThread thread) {
     if (HeldLocks.isUserLock(lock)) {
-      held.add(new Origin(lock, thread, thread.nanosSinceRunStart(), new Throwable()));
+      held.add(
+          new Origin(
+              lock,
+              thread,
+              thread.nanosSinceRunStart(),
+              new Throwable(),
+              ThreadSteps.of(thread).position()));
     }
   }
 
@@ -74,22 +81,21 @@ final class LockOrigins implements Inspection.LockListener {
     if (taken.isEmpty()) {
       return Stream.empty();
     }
+    // A synchronized method takes its lock before its first step.
+    Optional<Step> first = origin.position.filter(it -> Starts.isAt(it.site, taken.getFirst()));
     List<Lead> leads = new ArrayList<>();
     // The rerun may have stopped long before the failure, so it cannot say for how long.
     leads.add(
-        new Lead(
+        Lead.at(
             taken.getFirst(),
+            first,
+            Lead.Role.LOCKED,
             String.format(
                 Locale.ROOT,
                 "%s at %.3f s, and %s has not released it",
                 isAfterWait(origin) ? "took a lock back" : "took a lock",
                 origin.nanos / 1e9,
                 origin.thread)));
-    Optional<Step> first =
-        recording.last(it ->
-            it.thread == origin.thread.number()
-                && it.nanos <= origin.nanos
-                && Starts.isAt(it.site, taken.getFirst()));
     Optional<Step> exit =
         first.map(Step::outermostCall).filter(it -> it.hasReturned).map(it -> it.last);
     first
@@ -97,8 +103,9 @@ final class LockOrigins implements Inspection.LockListener {
         .filter(it -> exit.stream().allMatch(end -> it.number < end.number))
         .ifPresent(it ->
             leads.add(
-                new Lead(
-                    it.site.place(),
+                Lead.at(
+                    it,
+                    Lead.Role.LOCKED,
                     String.format(
                         Locale.ROOT,
                         "took the same lock again at %.3f s, so that thread has taken it twice",
@@ -106,18 +113,17 @@ final class LockOrigins implements Inspection.LockListener {
     if (exit.isPresent()) { // wherever the thread is now, that is another call
       Site site = exit.get().site;
       if (!site.isEmpty() || !site.equals(site.method.sites.getLast())) {
-        leads.add(new Lead(site.place(), "returned here without releasing it"));
+        leads.add(Lead.at(exit.get(), Lead.Role.HOLDS_LOCK, "returned here without releasing it"));
       }
       return leads.stream();
     }
     List<StackTraceElement> now = editableFrames(origin.thread.stackTrace());
-    now.stream()
-        .limit(maxFrames)
-        .forEach(it ->
-            leads.add(
-                new Lead(
-                    it,
-                    it.equals(now.getFirst()) ? "is where that thread is now" : "called that")));
+    for (StackTraceElement frame : now.stream().limit(maxFrames).toList()) {
+      Optional<Step> step =
+          recording.last(it -> it.thread == origin.thread.number() && Starts.isAt(it.site, frame));
+      String role = frame.equals(now.getFirst()) ? "that thread is now here" : "called that";
+      leads.add(Lead.at(frame, step, Lead.Role.HOLDS_LOCK, role));
+    }
     return leads.stream();
   }
 

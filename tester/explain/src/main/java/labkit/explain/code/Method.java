@@ -107,11 +107,6 @@ final class Method {
     return owner.substring(0, owner.lastIndexOf('/') + 1);
   }
 
-  boolean hasLoop() {
-    return sites.stream()
-        .anyMatch(site -> site.exits.stream().anyMatch(it -> it.to.index <= site.index));
-  }
-
   boolean isObjectMethod() {
     return name.equals("equals") || name.equals("hashCode") || name.equals("toString");
   }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.explain.code.Recording.Message;
 import labkit.simulator.Inspection;
 import labkit.simulator.Simulation;
 import labkit.simulator.hooks.StepHooks;
@@ -52,16 +51,9 @@ final class Recorder implements StepHooks.Listener {
 
   private final Map<Long, Rpc> inFlight = new HashMap<>();
 
-  /** By site, sender and receiver. */
-  private final Map<List<Integer>, Message> lastMessages = new HashMap<>();
-
   /** By server, its last step that handed something to the service. */
   private final Map<Integer, Step> lastHandOvers = new HashMap<>();
 
-  /** By server, the number of the first step after its last crash that a restart has followed. */
-  private final Map<Integer, Integer> restarts = new HashMap<>();
-
-  private final Map<Integer, Integer> crashes = new HashMap<>();
   private final Map<Integer, Integer> incarnations = new HashMap<>();
 
   /** The snapshot will be taken no earlier than this. */
@@ -148,7 +140,6 @@ final class Recorder implements StepHooks.Listener {
       case Event.Sent sent when step != null -> {
         inFlight.put(sent.rpc(), new Rpc(thread, step));
         step.sentRpc = thread.top == null ? step.sentRpc : sent.rpc();
-        onMessage(step, sent.to());
       }
       case Event.Delivered delivered -> {
         Rpc rpc = inFlight.get(delivered.rpc());
@@ -159,7 +150,6 @@ final class Recorder implements StepHooks.Listener {
         Rpc rpc = inFlight.get(answered.rpc());
         if (rpc != null) { // else it is the test's own request, or a duplicate
           rpc.reply = step;
-          onMessage(step, rpc.request.server);
         }
       }
       case Event.Arrived arrived -> {
@@ -168,11 +158,7 @@ final class Recorder implements StepHooks.Listener {
           rpc.caller.reply = rpc.reply;
         }
       }
-      case Event.Crashed(int server) -> crashes.put(server, stepCount);
-      case Event.Started(int server) -> {
-        restarts.put(server, crashes.getOrDefault(server, 0));
-        incarnations.merge(server, 0, (count, _) -> count + 1);
-      }
+      case Event.Started(int server) -> incarnations.merge(server, 0, (count, _) -> count + 1);
       case Event.Lost lost -> inFlight.remove(lost.rpc());
       default -> {}
     }
@@ -180,13 +166,10 @@ final class Recorder implements StepHooks.Listener {
         switch (event) {
           case Event.Delivered _ -> thread.request;
           case Event.Applied _, Event.SnapshotApplied _ -> lastHandOvers.get(event.bufferId());
+          case Event.Threw _, Event.PeriodicTaskFailed _ -> thread.thrower().orElse(null);
           default -> step;
         };
     return Optional.ofNullable(cause);
-  }
-
-  private void onMessage(Step step, int to) {
-    lastMessages.put(List.of(step.site.number, step.server, to), new Message(step, to));
   }
 
   /** The steps up to a moment, as far as they are still kept. */
@@ -195,10 +178,6 @@ final class Recorder implements StepHooks.Listener {
     List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);
     return new Recording(
-        program,
-        kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(),
-        lastMessages.values().stream().filter(it -> it.step().nanos <= endNanos).toList(),
-        Map.copyOf(restarts),
-        endNanos);
+        program, kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(), endNanos);
   }
 }

@@ -2,14 +2,11 @@ package labkit.explain.code;
 
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
-import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
-import java.lang.classfile.instruction.OperatorInstruction;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.timeline.CodeTrace;
 import labkit.usercode.UserCode;
-import org.jspecify.annotations.Nullable;
 
 /** A straight run of instructions from one line. Each execution of it is a {@link Step}. */
 final class Site {
@@ -51,12 +48,8 @@ final class Site {
   /** The ways out of branches that decide whether it runs. */
   final List<Edge> guards = new ArrayList<>();
 
-  /** How often the recorded run has executed it, and when it first did. */
+  /** How often the recorded run has executed it. */
   int count;
-
-  long firstNanos;
-
-  @Nullable Step latest;
 
   /** One way to continue after a site. */
   static final class Edge {
@@ -85,24 +78,10 @@ final class Site {
     return exits.size() > 1;
   }
 
-  /** Whether it branches on something other than the end of an iterator. */
-  boolean isTest() {
-    return isBranch()
-        && code.stream()
-            .noneMatch(
-                it -> it instanceof InvokeInstruction call && call.name().equalsString("hasNext"));
-  }
-
-  boolean comparesOrder() {
-    return code.stream().anyMatch(it -> it.opcode().name().matches("IF.*[LG][TE]"));
-  }
-
-  boolean computes() {
-    return code.stream()
-        .anyMatch(it ->
-            it instanceof InvokeInstruction call
-                ? call.owner().name().equalsString("java/lang/Math")
-                : it instanceof OperatorInstruction && it.opcode() != Opcode.ARRAYLENGTH);
+  /** Whether it passes on an exception, as the end of a finally block does. */
+  boolean rethrows() {
+    return code.getLast().opcode() == Opcode.ATHROW
+        && (code.size() == 1 || code.get(code.size() - 2) instanceof LoadInstruction);
   }
 
   /** Whether it only leaves a block, as the code of a closing brace does. */
@@ -125,6 +104,13 @@ final class Site {
       }
     }
     return CodeTrace.ABSENT;
+  }
+
+  boolean isInLoopWith(Site other) {
+    return method.sites.stream()
+        .anyMatch(it ->
+            it.number <= Math.min(number, other.number)
+                && Math.max(number, other.number) <= it.loopEnd());
   }
 
   boolean isOnLineOf(Site other) {

@@ -1,6 +1,5 @@
 package labkit.explain.code;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Chooses where the Code view of a failure opens, and the few other places that it offers. */
 final class StartingPlaces {
   private static final int MAX_WAITING_THREADS = 2;
-
-  /** A thread that has moved more recently may only be polling, or waiting for a reply. */
-  private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
   /** {@code wrong} is the value that the failure is about, if the step has it. */
   record Start(Reason reason, Step step, String remark, @Nullable Value wrong) {
@@ -49,14 +45,7 @@ final class StartingPlaces {
     Optional.ofNullable(symptom.unwoken).ifPresent(it -> places.add(Reason.UNWOKEN, it));
     blamed.ifPresent(it ->
         places.add(question.blamed().isPresent() ? Reason.NAMED_EVENT : Reason.LAST_CALL, it));
-    for (Lead lead : suspects) {
-      recording
-          .last(it ->
-              lead.path().isEmpty()
-                  ? Starts.isAt(it.site, lead.place()) && symptom.involves(it)
-                  : it.number == lead.path().getFirst().step())
-          .ifPresent(it -> places.add(new Start(Reason.SUSPECT, it, lead.fact())));
-    }
+    suspects.forEach(places::addSuspect);
     if (places.starts.isEmpty()) {
       places.addLongWaits(symptom);
     }
@@ -66,9 +55,24 @@ final class StartingPlaces {
     return places.starts;
   }
 
+  /** The report's link to a line finds its execution by the remark. */
+  private void addSuspect(Lead lead) {
+    lead.execution()
+        .flatMap(it -> recording.between(it.step(), it.step() + 1).stream().findFirst())
+        .ifPresent(step -> {
+          starts.replaceAll(it ->
+              it.step.equals(step) && it.remark.isEmpty()
+                  ? new Start(it.reason, step, lead.fact(), it.wrong)
+                  : it);
+          if (starts.stream().noneMatch(it -> it.remark.equals(lead.fact()))) {
+            starts.add(new Start(Reason.SUSPECT, step, lead.fact()));
+          }
+        });
+  }
+
   /** A call that is still moving is held up by its last decision, rather than by a wait. */
   private void addPendingCall(Step position, Starts origins) {
-    if (!hasWaitedLong(position)) {
+    if (!recording.isLongAgo(position)) {
       origins
           .retryOfFailedCall()
           .or(() -> lastTestOfLoop(position))
@@ -86,13 +90,9 @@ final class StartingPlaces {
         .findFirst();
   }
 
-  private boolean hasWaitedLong(Step step) {
-    return recording.endNanos - step.nanos > LONG_WAIT.toNanos();
-  }
-
   private void addLongWaits(Symptom symptom) {
     symptom.stuckThreads.stream()
-        .filter(it -> symptom.involves(it) && hasWaitedLong(it))
+        .filter(it -> symptom.involves(it) && recording.isLongAgo(it))
         .sorted(Comparator.comparingInt(it -> -it.thread)) // an old thread may only be idle
         .limit(MAX_WAITING_THREADS)
         .forEach(it -> add(Reason.LONG_WAIT, it));

@@ -96,9 +96,6 @@ final class Step {
   /** The last change that it made. */
   Cell.@Nullable Write write;
 
-  /** A lower bound on the size of the collection that it changed, before it did. */
-  int size;
-
   // Its place in its call, and its values. Only the Code view needs these.
   Call call;
   int position;
@@ -142,6 +139,17 @@ final class Step {
   /** Whether its call has just jumped backward. */
   boolean startsIteration() {
     return previous != null && previous.exit != null && site.index <= previous.site.index;
+  }
+
+  /** Whether an exception or a crash has ended it, or its thread is still at it. */
+  boolean isUnfinished() {
+    return next == null
+        ? !call.hasReturned && equals(call.last)
+        : exit == null && !next.site.equals(site);
+  }
+
+  boolean isOnSameLineAndCall(Step other) {
+    return call.equals(other.call) && site.isOnLineOf(other.site);
   }
 
   /** Oldest first. */

@@ -2,266 +2,365 @@ package labkit.explain.code;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ConcurrentModificationException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.explain.code.Slice.Visit;
+import labkit.events.Event;
+import labkit.events.OpenQuestion;
+import labkit.events.RecordedEvent;
+import labkit.events.Violation;
+import labkit.explain.code.Lead.Role;
+import labkit.timeline.CodeTrace.Origin;
 import labkit.usercode.UserCode;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Weighs the {@link Clue}s to each method, and shows a line of the likeliest few. That line must be
- * connected to the subject, and have a value that made a difference.
+ * Lists the lines that have a known role in a failure. Each method recognizes one kind of failure,
+ * and returns nothing for any other. No line is listed because it is merely likely to be wrong.
  */
 final class Suspects {
 
-  private static final int MAX_LINES = 3;
-
-  /** A method with a smaller share of the odds is hardly ever the faulty one. */
-  private static final double MIN_SHARE = 0.02;
-
-  /** A thread's main loop is one call. */
-  private static final int MAX_STEPS_OF_CALL = 500;
-
-  /** One statement, with the strongest of each clue to any of its sites. */
-  private static final class Line {
-
-    final Site site;
-    final Map<Clue, Double> clues = new EnumMap<>(Clue.class);
-
-    /** The execution to describe. */
-    @Nullable Visit visit;
-
-    private double visitMerit;
-
-    Line(Site site) {
-      this.site = site;
-    }
-
-    void add(Clue clue, double strength) {
-      clues.merge(clue, strength, Math::max);
-    }
-
-    void offer(Visit candidate, double merit) {
-      if (visit == null || merit > visitMerit) {
-        visit = candidate;
-        visitMerit = merit;
-      }
-    }
-
-    double odds() {
-      return Math.exp(
-          clues.entrySet().stream().mapToDouble(it -> it.getKey().weight * it.getValue()).sum());
-    }
-
-    String method() {
-      return site.method.sourceName;
-    }
-  }
+  /** How many tests a wait's condition may consist of. */
+  private static final int MAX_TESTS_OF_WAIT = 4;
 
   private final Recording recording;
   private final Symptom symptom;
-  private final History history;
+  private final Investigation.Question question;
   private final Starts starts;
-  private final Map<String, Line> lines = new LinkedHashMap<>();
-  private final Map<Method, Step.Call> closestCalls = new HashMap<>();
-  private final Map<Method, Step.Call> closestCallsAstray = new HashMap<>();
-  private final List<Starts.Origin> origins;
-
   private final Facts facts;
 
   private Suspects(Recording recording, Symptom symptom, boolean showsTimes) {
     this.recording = recording;
     this.symptom = symptom;
-    facts = new Facts(recording, symptom, showsTimes);
-    history = new History(recording, symptom);
+    question = symptom.question;
     starts = new Starts(recording, symptom);
-    origins = new ArrayList<>(starts.origins());
-    addSlices();
-
-    WordClues words = new WordClues(recording.program, symptom.question);
-    TimingClues timing = new TimingClues(recording, symptom, history);
-    for (Site site : recording.sitesRun()) {
-      Line line = lineOf(site);
-      line.add(Clue.IN_SUSPECTED_LAYER, symptom.question.isInLayer(site) ? 1 : 0);
-      line.add(Clue.TESTS, site.isTest() ? 1 : 0);
-      line.add(Clue.COMPARES_ORDER, site.comparesOrder() ? 1 : 0);
-      line.add(Clue.COMPUTES, site.computes() ? 1 : 0);
-      words.of(site).forEach(line::add);
-      timing.of(site).forEach(line::add);
-    }
+    facts = new Facts(showsTimes);
   }
 
-  /** The likeliest first. */
   static List<Lead> leads(Recording recording, Symptom symptom, boolean showsTimes) {
-    return new Suspects(recording, symptom, showsTimes).choose();
+    Suspects all = new Suspects(recording, symptom, showsTimes);
+    // The first account that applies is the most specific, and the others show its consequences.
+    List<Lead> account =
+        Stream.of(
+                all.exception(),
+                all.deadTask(),
+                symptom.heldLocks,
+                all.lostWakeup(),
+                all.ignoredKill(),
+                all.result(),
+                all.violation(),
+                all.ignoredReply(),
+                all.waitingCall())
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    return Stream.concat(account.stream(), all.stall().stream()).toList();
   }
 
-  private Line lineOf(Site site) {
-    return lines.computeIfAbsent(site.method.sourceName + ":" + site.line, _ -> new Line(site));
+  /** A service's thread that stalls on its way into Raft is shown at the service's line. */
+  private Optional<Lead> stall() {
+    return Optional.ofNullable(symptom.stalled)
+        .map(step ->
+            step.chain(it -> it.caller)
+                .takeWhile(it -> it.thread == step.thread)
+                .filter(it -> !UserCode.isRaftFrame(it.site.place()))
+                .findFirst()
+                .orElse(step))
+        .map(it -> facts.of(it, Role.STALLED, "a thread was stalled here" + callerOf(it)));
   }
 
-  private void addSlices() {
-    boolean isHang = symptom.stuckSinceNanos.isPresent();
-    Slice exact = new Slice(recording.skips(), history, isHang);
-    starts.addExact(exact);
-    List<Visit> visits = exact.search();
-    origins.addAll(starts.staleView(visits));
-    for (Visit visit : visits) {
-      Line line = offer(visit, 2);
+  private static String callerOf(Step step) {
+    return step.directCaller()
+        .map(it -> ", called from " + it.site.describeFrom(step.site))
+        .orElse("");
+  }
 
-      line.add(Clue.IN_SLICE, 1);
-      line.add(Clue.RARE_IN_SLICE, visit.closeness() / (1 + Math.log(visit.step().site.count)));
-      if (visit.write() != null) {
-        line.add(Clue.WROTE_INTO_SLICE, visit.closeness());
-        addLosses(line, visit.write(), Math.sqrt(visit.closeness())); // they matter even far back
+  // ---- Exceptions
+
+  private List<Lead> exception() {
+    Throwable thrown = symptom.thrown;
+    if (thrown == null) {
+      return List.of();
+    }
+    String role =
+        question.hasThrown() ? "the exception was thrown here" : "the check failed in this call";
+    Step step = starts.thrower().orElse(null);
+    if (step == null) {
+      return starts.throwingFrame().stream()
+          .map(it -> Lead.at(it, Optional.empty(), Role.THREW, role))
+          .toList();
+    }
+    return withView(
+        facts.withValues(step, Role.THREW, role + callerOf(step)),
+        thrown instanceof ConcurrentModificationException
+            ? StaleView.behind(step)
+            : Optional.empty());
+  }
+
+  private List<Lead> deadTask() {
+    Step step = symptom.deadTask;
+    return step != null
+        ? withView(
+            facts.withValues(step, Role.TASK_DIED, "the periodic task died here" + callerOf(step)),
+            symptom.deadTasksView)
+        : List.of();
+  }
+
+  private List<Lead> withView(Lead thrower, Optional<StaleView> staleView) {
+    List<Lead> leads = new ArrayList<>(List.of(thrower));
+    staleView.ifPresent(view -> {
+      boolean isLoop = view.taken().site.line == thrower.place().getLineNumber();
+      String name = view.change().cell().name();
+      if (!isLoop) {
+        String role = "took %s() of %s, a view that was still in use when %2$s changed";
+        leads.add(facts.of(view.taken(), Role.TOOK_VIEW, role.formatted(view.method(), name)));
+      }
+      leads.add(
+          facts.ofChange(
+              view.change(),
+              Role.INVALIDATED_VIEW,
+              isLoop ? " while that line was iterating over it" : ", which invalidated that view"));
+    });
+    return leads;
+  }
+
+  // ---- Wrong results and violations
+
+  private Optional<Event> blamedEvent() {
+    return question.blamed().map(RecordedEvent::event);
+  }
+
+  /** The step behind the first event that was certainly wrong. */
+  private Optional<Step> culprit() {
+    return Optional.ofNullable(symptom.blamed)
+        .filter(_ -> question.blamed().isPresent() && question.holdup().isEmpty())
+        .filter(_ -> question.violation().stream().allMatch(Violation::isSure));
+  }
+
+  private List<Lead> violation() {
+    String action =
+        switch (blamedEvent().orElse(null)) {
+          case Event.Sent _, Event.Delivered _ -> "sent the request";
+          case Event.Applied _ -> "delivered the entry";
+          case Event.SnapshotApplied _ -> "delivered the snapshot";
+          case Event.Saved _ -> "saved the state";
+          case null, default -> "";
+        };
+    return culprit().stream()
+        .filter(it -> !action.isEmpty() && symptom.involves(it))
+        .map(it -> facts.withValues(it, Role.VIOLATED, action + " that revealed the violation"))
+        .toList();
+  }
+
+  /** Where a wrong reply or result was computed, and where the server or the clerk returned it. */
+  private List<Lead> result() {
+    boolean isReply = blamedEvent().orElse(null) instanceof Event.Answered;
+    boolean isResult = blamedEvent().orElse(null) instanceof Event.Returned;
+    Step end =
+        culprit()
+            .filter(it -> isResult || (isReply && symptom.involves(it)))
+            .filter(it -> it.outermostCall().hasReturned)
+            .or(() -> starts.decisionOfFailedCall().filter(_ -> stuckStage().isEmpty()))
+            .orElse(null);
+    if (end == null) {
+      return List.of();
+    }
+    if (!end.site.returnsValue) {
+      return end.site.isBranch()
+          ? List.of(facts.withValues(end, Role.DECIDED, "the failing call made its last test here"))
+          : List.of();
+    }
+    String returned =
+        isReply ? "the handler returned the wrong reply here" : "the failing call returned here";
+    List<Value> path = symptom.isClerksFault() ? List.of() : pathOfResult(end);
+    if (path.isEmpty() || path.getLast().step.isOnSameLineAndCall(end)) {
+      return List.of(facts.withValues(end, Role.RETURNED, returned));
+    }
+    Step source = path.getLast().step;
+    String what = isReply ? "the wrong reply" : "the failing call's result";
+    String how = path.getLast().origin == Origin.COMPUTED ? "computed" : "obtained";
+    List<Lead> leads = new ArrayList<>();
+    leads.add(facts.withValues(source, Role.COMPUTED, "%s was %s here".formatted(what, how)));
+    // A clerk that only passes on a server's reply has no part in it.
+    Step exit =
+        path.stream()
+            .map(it -> it.step)
+            .filter(it -> it.call.handledRpc != Step.NO_RPC)
+            .findFirst()
+            .orElse(end);
+    if (!exit.call.equals(source.call)) {
+      leads.add(
+          facts.of(
+              exit, Role.RETURNED, exit.equals(end) ? returned : "the handler returned it here"));
+    }
+    return leads;
+  }
+
+  /** The returned value, and then each that it was copied from since the call began. */
+  private static List<Value> pathOfResult(Step end) {
+    int begin = end.outermostCall().first.number;
+    List<Value> path = new ArrayList<>();
+    Value value = end.lastValue;
+    while (value != null && value.step.number >= begin && path.size() < Value.MAX_CHAIN_LENGTH) {
+      path.add(value);
+      value = value.origin == Origin.COPY ? value.from : null;
+    }
+    return path;
+  }
+
+  /** A call that began after kill(), and whose result depends on nothing that kill() changed. */
+  private List<Lead> ignoredKill() {
+    Step end = symptom.callEnd;
+    Optional<Integer> server = starts.calledServer();
+    if (end == null || server.isEmpty()) {
+      return List.of();
+    }
+    List<Cell.Write> changes =
+        recording.between(0, end.outermostCall().first.number).stream()
+            .filter(it -> it.server == server.get())
+            .filter(it -> it.call.incarnation == question.subject().incarnation())
+            .flatMap(it -> Stream.ofNullable(it.write))
+            .filter(it -> it.isChange() && it.method().isEmpty())
+            .filter(it -> it.step().outermostCall().first.site.method.name.equals("kill"))
+            .toList();
+    List<Step> tests =
+        Stream.concat(Stream.of(end), end.sources())
+            .flatMap(it -> it.chain(test -> test.guard).skip(1))
+            .toList();
+    boolean isRead =
+        tests.stream()
+            .flatMap(it -> Stream.concat(Stream.of(it), it.sources()))
+            .flatMap(Step::cellsRead)
+            .anyMatch(cell -> changes.stream().anyMatch(it -> it.cell().equals(cell)));
+    if (changes.isEmpty() || isRead || tests.isEmpty()) {
+      return List.of();
+    }
+    Cell.Write change = changes.getFirst();
+    String role =
+        "let the failing call through without reading %s, which %s had set"
+            .formatted(change.cell().name(), change.step().site.describeFrom(end.site));
+    return List.of(facts.withValues(tests.getFirst(), Role.DECIDED, role));
+  }
+
+  // ---- Hangs
+
+  private Optional<Violation> stuckStage() {
+    return question.holdup().flatMap(OpenQuestion::account);
+  }
+
+  private List<Lead> ignoredReply() {
+    String role = "the failing call tested the reply here, and sent the request again";
+    return starts.retryOfFailedCall().stream()
+        .filter(_ -> symptom.isClerksFault() && !symptom.isCutOff)
+        .map(it -> facts.withValues(it, Role.DECIDED, role))
+        .toList();
+  }
+
+  /** In the order in which they ran. */
+  private List<Lead> lostWakeup() {
+    Step wait = symptom.unwoken;
+    if (wait == null) {
+      return List.of();
+    }
+    Lead waits =
+        starts.waitOfFailedCall().filter(it -> it.thread == wait.thread).isPresent()
+            ? waitOfCall(wait)
+            : facts.of(
+                wait, Role.UNWOKEN, "the thread that was not woken waits here" + callerOf(wait));
+    ThreadSteps.MissedChange missed = symptom.missedChange;
+    if (missed == null) {
+      return List.of(waits);
+    }
+    Cell.Write change = missed.write();
+    if (change.step().number > wait.number) {
+      return List.of(
+          waits, facts.ofChange(change, Role.CHANGED, ", but the waiting thread was not woken"));
+    }
+    List<Lead> leads = new ArrayList<>();
+    leads.add(facts.withValues(missed.test(), Role.TESTED, "the condition was last tested here"));
+    leads.add(facts.ofChange(change, Role.CHANGED, " after that test"));
+    wait.allInputs().stream()
+        .flatMap(it -> Stream.ofNullable(it.write()))
+        .filter(it -> it.isSignal() && it.step().number > missed.test().number)
+        .findFirst()
+        .map(it -> facts.ofChange(it, Role.SIGNALED, " between that test and the wait"))
+        .ifPresent(leads::add);
+    leads.add(waits);
+    return leads;
+  }
+
+  private Lead waitOfCall(Step wait) {
+    return facts.of(wait, Role.WAITS, "the failing call waits here" + callerOf(wait));
+  }
+
+  private List<Lead> waitingCall() {
+    Step wait = starts.waitOfFailedCall().filter(this::holdsUpCall).orElse(null);
+    if (wait == null) {
+      return List.of();
+    }
+    List<Lead> leads = new ArrayList<>(takenRegistration(wait));
+    if (leads.isEmpty()) {
+      lastChangeToCondition(wait)
+          .map(it ->
+              facts.ofChange(it, Role.CHANGED, ", the last change to what that call waits for"))
+          .ifPresent(leads::add);
+    }
+    leads.addFirst(waitOfCall(wait));
+    return leads;
+  }
+
+  /**
+   * A clerk that keeps retrying only happens to be where it is. A call that waits for a stuck Raft
+   * is right to wait.
+   */
+  private boolean holdsUpCall(Step wait) {
+    boolean isInServer = wait.server >= 0 || starts.calledServer().isPresent();
+    boolean waitsForRaft =
+        stuckStage().filter(it -> !it.kind().isAboveRaft()).isPresent()
+            && !UserCode.isRaftFrame(wait.site.place());
+    boolean isBlocked =
+        recording.isLongAgo(wait)
+            || (isInServer
+                && recording.isLongAgo(wait.outermostCall().first)
+                && symptom.waitingThreads().anyMatch(wait::equals));
+    return isBlocked && !waitsForRaft && !symptom.isCutOff;
+  }
+
+  /** Another thread has removed or replaced what the waiting call had stored so as to be found. */
+  private List<Lead> takenRegistration(Step wait) {
+    Step.Call call = wait.outermostCall();
+    for (Step own : recording.between(call.first.number, Integer.MAX_VALUE).reversed()) {
+      Cell.Write stored = own.write;
+      if (stored != null
+          && stored.cell().isEntry
+          && !stored.method().startsWith("remove")
+          && own.site.method.packageName().equals(wait.site.method.packageName())
+          && own.worksFor(call::equals)) {
+        Optional<Cell.Write> taken =
+            stored.cell().firstChangeAfter(own).filter(it -> !it.step().worksFor(call::equals));
+        if (taken.isPresent()) {
+          return List.of(
+              facts.of(
+                  own, Role.REGISTERED, "that call stored its entry in " + stored.cell().name()),
+              facts.ofChange(taken.get(), Role.CHANGED, ", which took that entry away"));
+        }
       }
     }
-    Slice stalled = new Slice(recording.skips(), history, isHang);
-    starts.addStalled(stalled);
-    stalled.search().forEach(it -> offer(it, 1).add(Clue.IN_SLICE_OF_HANG, it.closeness()));
+    return List.of();
   }
 
-  private static void addLosses(Line line, Cell.Write write, double strength) {
-    if (write.effect() == Cell.Effect.DISCARDS) {
-      line.add(Clue.DISCARDED_DATA, strength);
-    }
-    Variable variable = write.cell().variable;
-    // A flag is routinely set and cleared while nobody looks.
-    boolean isFlag = write.value() instanceof Boolean || (variable != null && variable.isBoolean());
-    if (write.replaced() != null && write.replaced().wasWasted() && !isFlag) {
-      line.add(Clue.OVERWROTE_UNREAD_VALUE, strength);
-    }
-  }
-
-  /**
-   * Of a line's executions, the one that is closest and has written or skipped something is told.
-   */
-  private Line offer(Visit visit, double merit) {
-    Line line = lineOf(visit.step().site);
-    Step step = visit.step();
-    // A wrong value can come from anywhere, but what is stuck is stuck here and now.
-    boolean isAstray = symptom.stuckSinceNanos.isPresent() && !isInFocus(step);
-    if (!isOfAnotherCall(visit, isAstray ? closestCallsAstray : closestCalls)
-        && !isOfAnotherClerk(step)
-        && !isBystander(visit)
-        && (step.home().server < 0 || !symptom.isClerksFault())
-        && (!starts.isDirectCall() || symptom.involves(step))
-        && Facts.hasDecidingValue(visit)) {
-      double strength =
-          merit * visit.closeness() * (visit.write() != null || visit.skip() != null ? 2 : 1);
-      line.offer(visit, isAstray ? -1 / (1 + strength) : strength);
-    }
-    return line;
-  }
-
-  /**
-   * If a closer call of the method has run the same line, that is the one which the subject stands
-   * for. Another is of interest only if it has lost data. Call this for the closest visits first.
-   */
-  private boolean isOfAnotherCall(Visit visit, Map<Method, Step.Call> calls) {
-    Step step = visit.step();
-    Step.Call closest = calls.computeIfAbsent(step.site.method, _ -> step.call);
-    return symptom.question.subject().call().isPresent()
-        && !closest.equals(step.call)
-        && (visit.write() == null || !visit.write().isLoss())
-        && Stream.iterate(closest.last, Objects::nonNull, it -> it.previous)
-            .limit(MAX_STEPS_OF_CALL)
-            .anyMatch(it -> it.site.isOnLineOf(step.site));
-  }
-
-  /** Whether it belongs to another client's call, or to an earlier call of the same clerk. */
-  private boolean isOfAnotherClerk(Step step) {
-    Step own = symptom.blamed == null ? symptom.callEnd : symptom.blamed;
-    return own != null
-        && own.server < 0
-        && step.server < 0
-        && step.site.method.owner.equals(own.site.method.owner)
-        && !step.site.method.isConstructor()
-        && step.chain(it -> it.caller).noneMatch(it -> it.call.equals(own.outermostCall()));
-  }
-
-  /** Whether it works for a call beside the one that hangs, without affecting anything shared. */
-  private boolean isBystander(Visit visit) {
-    if (symptom.callEnd == null || visit.write() != null || visit.skip() != null) {
-      return false;
-    }
-    Step.Call own = symptom.callEnd.outermostCall();
-    Method entry = own.first.site.method;
-    return !own.hasReturned
-        && visit.step().worksFor(it -> it.first.site.method.equals(entry))
-        && !visit.step().worksFor(own::equals);
-  }
-
-  /** On a server that the failure names, and since its last restart. */
-  private boolean isInFocus(Step step) {
-    return symptom.involves(step) && !recording.isBeforeRestart(step);
-  }
-
-  /** The origins, and then the guesses. */
-  private List<Lead> choose() {
-    List<Starts.Origin> conclusive = starts.conclusive();
-    if (!conclusive.isEmpty()) {
-      return describe(conclusive);
-    }
-    List<Lead> leads = new ArrayList<>(describe(origins));
-    Optional<Visit> writer =
-        leads.size() == 1 ? Starts.lastWriter(origins.getFirst().visit()) : Optional.empty();
-    // If a server's own state has caused an exception, other servers' lines are far-fetched.
-    Optional<Step> cause = writer.filter(_ -> symptom.thrown != null).map(Visit::step);
-    guesses()
-        .filter(it -> cause.stream().allMatch(own -> own.server == it.step().server))
-        .limit(Math.max(0, MAX_LINES - leads.size()))
-        .forEach(it -> facts.describe(it, "").ifPresent(leads::add));
-    writer.ifPresent(it -> preferWriter(it, leads));
-    return leads.stream().limit(MAX_LINES).toList();
-  }
-
-  private List<Lead> describe(List<Starts.Origin> shown) {
-    return shown.stream().flatMap(it -> facts.describe(it.visit(), it.remark()).stream()).toList();
-  }
-
-  /** The best line of each likely method that no origin is in, likeliest first. */
-  private Stream<Visit> guesses() {
-    List<Line> all =
-        lines.values().stream()
-            .filter(it -> !it.site.isEmpty() && !it.site.method.isGenerated())
-            .sorted(Comparator.comparingDouble(Line::odds).reversed())
-            .toList();
-    double total = all.stream().mapToDouble(Line::odds).sum();
-    Map<String, Double> shares =
-        all.stream().collect(Collectors.toMap(Line::method, it -> it.odds() / total, Double::sum));
-    Set<String> listed = new HashSet<>();
-    origins.forEach(it -> listed.add(it.visit().step().site.method.sourceName));
-    return all.stream()
-        .filter(it -> shares.getOrDefault(it.method(), 0.0) >= MIN_SHARE)
-        .filter(it -> it.visit != null && listed.add(it.method()))
-        .sorted(Comparator.comparingDouble(it -> -shares.getOrDefault(it.method(), 0.0)))
-        .flatMap(it -> Stream.ofNullable(it.visit));
-  }
-
-  /**
-   * In a method that is listed, the line that matters is the one which fed the first line. For an
-   * exception, that line matters wherever it is.
-   */
-  private void preferWriter(Visit writer, List<Lead> leads) {
-    String method = UserCode.methodName(writer.step().site.place());
-    Predicate<Lead> isSameMethod = it -> UserCode.methodName(it.place()).equals(method);
-    facts
-        .describe(writer, "")
-        .filter(_ -> symptom.thrown != null || leads.stream().anyMatch(isSameMethod))
-        .ifPresent(lead -> {
-          leads.subList(1, leads.size()).removeIf(isSameMethod);
-          leads.add(1, lead);
-        });
+  /** What something else has changed during the call, of the cells that keep the wait going. */
+  private static Optional<Cell.Write> lastChangeToCondition(Step wait) {
+    Step.Call call = wait.outermostCall();
+    Stream<Step> tests =
+        wait.chain(it -> it.guard)
+            .limit(MAX_TESTS_OF_WAIT + 1)
+            .filter(it -> it.equals(wait) || it.site.isInLoopWith(wait.site));
+    return tests
+        .flatMap(Step::cellsRead)
+        .flatMap(cell -> Stream.ofNullable(cell.latestChange))
+        .filter(it -> !it.isSignal() && it.step().number > call.first.number)
+        .max(Comparator.comparingInt(it -> it.step().number))
+        .filter(it -> !it.step().isAfterRun && !it.step().worksFor(call::equals));
   }
 }

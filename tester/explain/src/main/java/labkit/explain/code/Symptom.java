@@ -2,7 +2,8 @@ package labkit.explain.code;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where the rerun has found a failure's subject among its steps. Any part may be absent. */
@@ -20,7 +21,22 @@ final class Symptom {
   @Nullable Throwable thrown;
 
   List<Integer> servers = List.of();
-  OptionalLong stuckSinceNanos = OptionalLong.empty();
+
+  /** Where each thread was that threw an uncaught exception or failed the test. */
+  final List<Step> failedSteps = new ArrayList<>();
+
+  // Where the periodic task threw that the report blames, and why if it used a stale view.
+  @Nullable Step deadTask;
+  Optional<StaleView> deadTasksView = Optional.empty();
+
+  /** Where an exploration held up a thread. */
+  @Nullable Step stalled;
+
+  /** The lines behind the locks that other threads have wanted for a long time. */
+  List<Lead> heldLocks = List.of();
+
+  /** Whether the CPU limit ended the rerun, so that the threads are wherever they had got to. */
+  boolean isCutOff;
 
   // Where the waiting threads are: those that could end the hang, and the rest.
   final List<Step> stuckThreads = new ArrayList<>();
@@ -32,6 +48,10 @@ final class Symptom {
 
   Symptom(Investigation.Question question) {
     this.question = question;
+  }
+
+  Stream<Step> waitingThreads() {
+    return Stream.concat(stuckThreads.stream(), otherThreads.stream());
   }
 
   boolean isClerksFault() {

@@ -45,6 +45,7 @@ final class ThreadSteps {
 
   private final @Nullable Step[] branches = new Step[MAX_BRANCHES];
   private int branchCount;
+  private @Nullable Step lastThrower;
   private @Nullable Step watched;
   private boolean hasWatchedTestFlipped;
 
@@ -74,6 +75,18 @@ final class ThreadSteps {
   /** The step at which the thread is waiting, or was preempted. */
   Optional<Step> position() {
     return Optional.ofNullable(top).map(Activation::current);
+  }
+
+  /** A catch or finally block has begun, because of an exception at this step. */
+  void onCaught(Step step) {
+    if (!step.site.rethrows()) {
+      lastThrower = step;
+    }
+  }
+
+  /** If the thread is failing, the step at which that began. */
+  Optional<Step> thrower() {
+    return position().map(it -> it.site.rethrows() && lastThrower != null ? lastThrower : it);
   }
 
   /** Its last step, if it has only just returned from the solution. */

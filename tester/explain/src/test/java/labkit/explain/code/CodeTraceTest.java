@@ -29,10 +29,6 @@ class CodeTraceTest {
           Optional.empty(),
           Optional.empty(),
           false,
-          null,
-          _ -> true,
-          "",
-          "",
           Long.MAX_VALUE);
 
   static {
@@ -145,14 +141,6 @@ class CodeTraceTest {
 
     assertThat(trace.starts()).map(CodeTrace.Start::remark).containsSubsequence("map", "queue");
     assertThat(trace.starts()).allMatch(it -> it.reason() == CodeTrace.Reason.STAGE);
-  }
-
-  @Test
-  void hasSuspectLinesOnlyIfTheyAreWanted() {
-    assertThat(record("field", Set.of(Product.values())).starts())
-        .anyMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
-    assertThat(record("field", Set.of(Product.CODE_TRACE)).starts())
-        .noneMatch(it -> it.reason() == CodeTrace.Reason.SUSPECT);
   }
 
   @Test

@@ -3,6 +3,7 @@ package labkit.explain.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,9 +12,13 @@ import java.util.function.IntSupplier;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.MessageJson;
+import labkit.events.RuleId;
 import labkit.events.Subject;
 import labkit.events.TraceLevel;
+import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.simulator.SimulatedHost;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
@@ -32,6 +37,8 @@ class FailedCallLinesTest {
     Simulation.prepare("simulated.FailedCalls");
   }
 
+  private long deathNanos;
+
   private interface Scenario {
     void play(EventLog log) throws InterruptedException;
   }
@@ -41,18 +48,14 @@ class FailedCallLinesTest {
   }
 
   private static List<String> leads(Subject subject, Scenario scenario) {
+    return leads(subject, Optional.empty(), scenario);
+  }
+
+  private static List<String> leads(
+      Subject subject, Optional<Violation> violation, Scenario scenario) {
     Investigation.Question question =
         new Investigation.Question(
-            subject,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            /* hasThrown= */ false,
-            null,
-            _ -> true,
-            "",
-            "",
-            0);
+            subject, violation, Optional.empty(), Optional.empty(), /* hasThrown= */ false, 0);
     return InvestigationTest.describe(
         Investigation.answer(
             question,
@@ -107,7 +110,7 @@ class FailedCallLinesTest {
         .singleElement()
         .asString()
         .startsWith(
-            "Undead.start: let the call through without reading isDead, which line N in kill had set");
+            "Undead.start: let the failing call through without reading isDead, which line N in kill had set");
   }
 
   @Test
@@ -126,23 +129,84 @@ class FailedCallLinesTest {
               runOn(0, () -> rsm.apply(3));
             });
 
-    assertThat(leads).hasSize(2);
-    assertThat(leads.getFirst())
-        .startsWith("Waiters.giveUp: called remove() on waiters")
-        .endsWith("index = 3");
-    assertThat(leads.getLast()).startsWith("Waiters.submit: the waiting call stored that entry");
+    assertThat(leads)
+        .containsExactly(
+            "Waiters.submit: the failing call waits here",
+            "Waiters.submit: that call stored its entry in waiters",
+            "Waiters.giveUp: called remove() on waiters, which took that entry away");
+  }
+
+  @Test
+  void namesTheLastChangeToWhatACallWaitsFor() {
+    List<String> leads =
+        leads(
+            directCall("submit"),
+            _ -> {
+              FailedCalls.Watcher rsm = new FailedCalls.Watcher();
+              runOn(0, rsm::submit);
+              runOn(0, rsm::apply);
+              runOn(0, rsm::apply);
+              Thread.sleep(1050);
+            });
+
+    assertThat(leads)
+        .containsExactly(
+            "Watcher.submit: the failing call waits here",
+            "Watcher.apply: set applied to 2, the last change to what that call waits for");
+  }
+
+  @Test
+  void namesWhereAPeriodicTaskDiedRatherThanTheCallThatThenHangs() {
+    Scenario scenario =
+        log -> {
+          FailedCalls.Watcher rsm = new FailedCalls.Watcher();
+          runOn(0, rsm::submit);
+          runOn(
+              0,
+              () -> {
+                try {
+                  rsm.watch();
+                } catch (ConcurrentModificationException e) {
+                  log.add(new Event.PeriodicTaskFailed(0, e.getClass().getSimpleName()));
+                  deathNanos = log.entries().getLast().nanos();
+                }
+              });
+          Thread.sleep(1050);
+        };
+    assertThat(leads(directCall("submit"), scenario)).noneMatch(it -> it.contains("died"));
+    Violation death =
+        new Violation(
+            deathNanos,
+            deathNanos,
+            Violation.Certainty.SUSPECTED,
+            new RuleId(""),
+            ViolationKind.PERIODIC_TASK_DIED,
+            "",
+            "",
+            List.of(0),
+            Subject.NONE,
+            Violation.NO_SHARD,
+            Harm.PROGRESS,
+            Violation.ONGOING,
+            Violation.NO_EVENT);
+
+    assertThat(leads(directCall("submit"), Optional.of(death), scenario))
+        .satisfiesExactly(
+            it -> assertThat(it).startsWith("Watcher.watch: the periodic task died here"),
+            it ->
+                assertThat(it)
+                    .isEqualTo(
+                        "Watcher.fail: called remove() on open while that line was iterating over it"));
   }
 
   @Test
   void findsAnEntryThatAnotherThreadStoredForTheWaitingCall() {
     assertThat(leadsOnEventLoop(rsm -> runOn(0, () -> rsm.submit(13))))
-        .satisfiesExactly(
-            it -> assertThat(it).contains("submit: called put() on waiters", "index = 13"),
-            it -> assertThat(it).contains("submit: the waiting call stored that", "index = 3"));
+        .endsWith(
+            "EventLoop.submit: that call stored its entry in waiters",
+            "EventLoop.submit: called put() on waiters, which took that entry away");
     assertThat(leadsOnEventLoop(rsm -> runOn(0, rsm::stop)))
-        .satisfiesExactly(
-            it -> assertThat(it).contains("stop: called clear() on waiters"),
-            it -> assertThat(it).contains("submit: the waiting call stored that entry"));
+        .endsWith("EventLoop.stop: called clear() on waiters, which took that entry away");
   }
 
   private static List<String> leadsOnEventLoop(
@@ -154,6 +218,7 @@ class FailedCallLinesTest {
           runOn(0, rsm::run);
           runOn(0, () -> rsm.submit(3));
           afterSubmit.accept(rsm);
+          Thread.sleep(1000);
         });
   }
 
@@ -170,11 +235,12 @@ class FailedCallLinesTest {
             });
 
     assertThat(leads)
-        .containsExactly("Stubborn.get: tested the reply, and sent the request again; code = 404");
+        .containsExactly(
+            "Stubborn.get: the failing call tested the reply here, and sent the request again; code = 404");
   }
 
   @Test
-  void showsNoServersLineIfTheClerkIsAtFault() {
+  void followsAResultBackOnlyIfTheClerkIsNotAtFault() {
     Caller client = Caller.client(0);
     Subject put = SERVER.with(new Subject.Call(client, "put", 7, 0));
     Scenario scenario =
@@ -183,11 +249,14 @@ class FailedCallLinesTest {
           new FailedCalls.Forgetful().put(handler -> call(log, 1, handler));
         };
 
-    assertThat(leads(put, scenario)).anyMatch(it -> it.startsWith("Forgetful.store"));
+    assertThat(leads(put, scenario))
+        .singleElement()
+        .asString()
+        .contains("result was obtained here");
     assertThat(leads(put.blaming(client), scenario))
         .singleElement()
         .asString()
-        .startsWith("Forgetful.put: returned 409");
+        .startsWith("Forgetful.put: the failing call returned here; returned 409");
   }
 
   /** Fails the test at the fifth request, which follows a reply from the other server. */

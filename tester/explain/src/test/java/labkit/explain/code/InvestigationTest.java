@@ -108,10 +108,6 @@ class InvestigationTest {
                   Optional.empty(),
                   Optional.of(question),
                   /* hasThrown= */ false,
-                  null,
-                  _ -> true,
-                  "",
-                  "",
                   failureNanos),
               classesIn(HangSamples.class),
               EnumSet.allOf(Investigation.Product.class),
@@ -164,10 +160,10 @@ class InvestigationTest {
   @Test
   void provesAMissingNotify() {
     assertThat(answer(STUCK, HangSamples.NoNotify::new))
-        .startsWith(
+        .containsExactly(
             "lost wakeup: a rerun woke a waiting thread, and that got things moving again",
-            "NoNotify.offer: set offered to 1, but the waiting thread was not woken")
-        .contains("NoNotify.work: a thread began to wait here");
+            "NoNotify.work: the thread that was not woken waits here, called from line N in startWorker",
+            "NoNotify.offer: set offered to 1, but the waiting thread was not woken");
   }
 
   @Test
@@ -189,9 +185,14 @@ class InvestigationTest {
   }
 
   @Test
-  void namesTheBranchThatSkippedASignal() {
-    assertThat(answer(STUCK, HangSamples.SkippedNotify::new))
-        .anyMatch(it -> it.startsWith("SkippedNotify.notifyIfFull: skipped a signal on line N"));
+  void saysThatTheSignalCameBetweenTheTestAndTheWait() {
+    assertThat(answer(STUCK, HangSamples.EarlyNotify::new))
+        .containsExactly(
+            "lost wakeup: a rerun woke a waiting thread, and that got things moving again",
+            "EarlyNotify.work: the condition was last tested here; hasWork = false",
+            "EarlyNotify.offer: set hasWork to true after that test",
+            "EarlyNotify.offer: called notifyAll() between that test and the wait",
+            "EarlyNotify.await: the thread that was not woken waits here, called from line N in work");
   }
 
   @Test
@@ -205,25 +206,13 @@ class InvestigationTest {
     List<String> lines = answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.BlockedInMonitor::new);
 
     assertThat(lines.getFirst()).startsWith("BlockedInMonitor.offer: took a lock at T");
-    assertThat(lines.get(1)).startsWith("BlockedInMonitor.block: is where that thread is now");
-  }
-
-  @Test
-  void namesTheBranchThatSkippedTheReleaseOfAPermit() {
-    assertThat(answer(STUCK, HangSamples.LeakedPermit::new))
-        .anyMatch(it -> it.matches("LeakedPermit.send: skipped .*isLost = true.*"));
-  }
-
-  @Test
-  void namesTheCodeThatCanceledATimer() {
-    assertThat(answer(STUCK, HangSamples.CanceledTimer::new))
-        .contains("CanceledTimer.offer: called cancel() on timer");
+    assertThat(lines.get(1)).startsWith("BlockedInMonitor.block: that thread is now here");
   }
 
   @Test
   void provesAMissingSignalEvenIfNoStageIsKnown() {
     assertThat(answer(OpenQuestion.Stuck.ANYWHERE, HangSamples.NoSignal::new))
-        .startsWith(
+        .containsSubsequence(
             "lost wakeup: a rerun woke a waiting thread, and it stopped waiting",
             "NoSignal.offer: set hasWork to true, but the waiting thread was not woken");
   }
@@ -231,38 +220,15 @@ class InvestigationTest {
   @Test
   void provesThatASlowStageLacksASignal() {
     assertThat(answer(SLOW, HangSamples.NoSignal::new))
-        .startsWith(
+        .containsSubsequence(
             "lost wakeup: a rerun woke a waiting thread after each change, and it stopped waiting 10 times out of 10",
             "NoSignal.offer: set hasWork to true, but the waiting thread was not woken");
   }
 
   @Test
-  void claimsNoLostWakeupIfWakingTheThreadDoesNotHelp() {
-    assertThat(answer(STUCK, HangSamples.WrongCondition::new))
-        .noneMatch(it -> it.contains("wake") || it.contains("woken"))
-        .anyMatch(it -> it.matches("WrongCondition.work: .*offered = 1 from line N in offer at T"));
-    assertThat(answer(SLOW, HangSamples.WrongCondition::new)).noneMatch(it -> it.contains("wake"));
-  }
-
-  @Test
-  void findsTheArrayElementThatWasNeverCleared() {
-    assertThat(answer(STUCK, HangSamples.StuckFlag::new))
-        .anyMatch(
-            it -> it.matches("StuckFlag.offer: set busy.0. to true,.* still had that value at T"));
-  }
-
-  @Test
-  void findsTheAssignmentThatARetryNeverGetsPast() {
-    assertThat(answer(STUCK, HangSamples.FutileRetry::new))
-        .startsWith("FutileRetry.backOff: set next to 2; it still had that value at T");
-  }
-
-  @Test
-  void namesTheConditionThatEndedAThread() {
-    assertThat(answer(STUCK, HangSamples.EarlyReturn::new))
-        .anyMatch(it -> it.matches("EarlyReturn.work: .*hasWork = true from line N in offer at T"));
-    assertThat(answer(STUCK, HangSamples.ImmediateReturn::new))
-        .anyMatch(it -> it.startsWith("ImmediateReturn.work: hasWork = false"));
+  void listsNoLineIfWakingTheThreadDoesNotHelp() {
+    assertThat(answer(STUCK, HangSamples.WrongCondition::new)).isEmpty();
+    assertThat(answer(SLOW, HangSamples.WrongCondition::new)).isEmpty();
   }
 
   @Test

@@ -9,7 +9,7 @@
 </#if>
 <pre>${bug.message}</pre>
 <#if bug.suspects?has_content>
-<p class="label">Suspect lines in your code (a guess, likeliest first):</p>
+<p class="label">Suspect lines in your code:</p>
 <pre>${bug.suspects}</pre>
 </#if>
 <#if bug.notes?has_content>

@@ -7,7 +7,6 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.KvOperation;
-import labkit.events.RecordedEvent;
 import labkit.events.Request;
 import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
@@ -22,13 +21,14 @@ import labkit.monitors.facts.Monitor;
  */
 final class ShardAnswers extends Monitor {
 
-  private record Execution(ClientExchange request, RecordedEvent reply) {}
-
   private final Map<Integer, Event.Called> callByOperation = new HashMap<>();
-  private final Map<Request, Execution> executionByPut = new HashMap<>();
+  private final Map<Request, ClientExchange> executionByPut = new HashMap<>();
 
   /** The Puts that were called twice or duplicated by the network. */
   private final Set<Request> ambiguousPuts = new HashSet<>();
+
+  /** By client, the group that last replied to a Get or a Put. */
+  private final Map<Integer, Integer> lastGroupByClient = new HashMap<>();
 
   /** The clients that have received ErrNoKey during their current call. */
   private final Set<Integer> clientsToldNoKey = new HashSet<>();
@@ -57,13 +57,16 @@ final class ShardAnswers extends Monitor {
   public void onClientReplySent(ClientExchange request) {
     KvOperation operation = request.operation;
     if (request.group() > 0 && operation != null && operation.isPut() && request.isOk()) {
-      executionByPut.put(operation, new Execution(request, facts.event()));
+      executionByPut.put(operation, request);
     }
   }
 
   /** Any reply to an unrecognized request counts as ErrNoKey, because it might mean that. */
   @Override
   public void onClientReplyReceived(ClientExchange request) {
+    if (request.group() > 0 && request.operation != null) {
+      lastGroupByClient.put(request.client, request.group());
+    }
     if (request.group() > 0
         && (request.operation == null || request.replyCode().equals(Code.ERR_NO_KEY.name()))) {
       clientsToldNoKey.add(request.client);
@@ -71,19 +74,22 @@ final class ShardAnswers extends Monitor {
   }
 
   private void checkReturn(Event.Called call, Event.Returned returned) {
-    Execution execution = executionByPut.get(call.request());
+    ClientExchange execution = executionByPut.get(call.request());
     boolean claimsNotExecuted = returned.answer() == Event.Answer.REFUSED;
     if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.request())) {
-      int group = execution.request.group();
+      int group = execution.group();
+      int lastGroup = lastGroupByClient.getOrDefault(call.client(), group);
+      String retry = lastGroup == group ? "" : ", and the retry went to group " + lastGroup;
       reportViolation(ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text())
           .because(
-              execution.request.loss().isPresent()
-                  ? "the reply to %s from group %d was lost, so the clerk must return ErrMaybe when its retry is rejected"
-                  : "the reply to %s from group %d was OK",
+              execution.loss().isPresent()
+                  ? "the reply to %s from group %d was lost%s, so the clerk must return ErrMaybe when its retry is rejected"
+                  : "the reply to %s from group %d was OK%s",
               call.request(),
-              group)
-          .involving(execution.request.server)
-          .blaming(execution.reply);
+              group,
+              retry)
+          .involving(execution.server)
+          .blamingClerkOf(call.client());
     } else if (returned.response().equals(Code.ERR_NO_KEY)
         && !clientsToldNoKey.contains(call.client())) {
       reportSuspicion(ViolationKind.ERR_NO_KEY_INVENTED)

@@ -38,7 +38,7 @@ const REASONS = {
   NAMED_EVENT: 'The step that the report describes',
   LAST_CALL: 'The test failed right after this call',
   UNWOKEN: 'Nothing woke this thread',
-  SUSPECT: 'Suspect line (a guess)',
+  SUSPECT: 'A suspect line in the report',
   LONG_WAIT: 'This thread has waited for over a second',
   LAST_STEP: 'The last recorded step',
 };
