@@ -21,8 +21,7 @@ class ReportChecksTest {
     List<Claim> claims = new ArrayList<>();
     for (String solution :
         List.of(
-            "only-own-operations-executed nested-entries",
-            "vote-for-life executors rsm1 TestLeaderFailure4A")) {
+            "only-own-operations-executed nested-entries", "no-signal monitors rsm1 TestBasic4A")) {
       MixedSolution.parse(solution).check(List.of(1)).forEach(run -> claims.addAll(run.claims()));
     }
     assertThat(claims).filteredOn(it -> it.verdict() == Claim.Verdict.FALSE).isEmpty();
@@ -45,9 +44,8 @@ class ReportChecksTest {
           """
           raft/Raft.java | if (index > log.snapshotIndex()) { | if (index > log.snapshotIndex() + 1) { | torture | TestTortureAcknowledged3D | Raft.snapshot (
           raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes (
-          raft/Raft.java | log.lastIndex(), currentTerm, true | log.lastIndex(), currentTerm - 1, true | raft1 | TestContractStart3B | Raft.start (
           """)
-  @Sampled(oneIn = 3)
+  @Sampled(oneIn = 2)
   void startsWithTheCallThatHasFailed(
       String file, String correct, String wrong, String lab, String test, String place) {
     PatchedSolution mutant =

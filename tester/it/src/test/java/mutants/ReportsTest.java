@@ -235,7 +235,7 @@ class ReportsTest {
 
     assertThat(report(classes, mutant.detector()))
         .asString()
-        .containsPattern("Rsm\\.apply \\(\\S+\\), +on .{0,20}: the check failed in this call");
+        .containsPattern("Rsm\\.apply \\(\\S+\\), +on .{0,20}: the exception was thrown here");
   }
 
   private static PatchedSolution mutant(BaseSolution base, Patch bug, String lab, String test) {

@@ -259,7 +259,7 @@ class CodeViewTest extends BrowserTest {
             "index-stored-as-text",
             INDEX_STORED_AS_TEXT,
             "RUN='-run TestContractSnapshotIndex4C' rsm1");
-    assertThat(report).containsPattern("if \\(index <= lastApplied\\).*\n.*lastApplied = \\d{8}");
+    assertThat(report).containsPattern("return result.get.*\n.*the failing call waits here");
     assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ").contains(" on S");
     browser()
         .evaluate(
