@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.Subject;
 import labkit.explain.code.Lead;
@@ -78,15 +79,28 @@ public final class RoleWitness {
   }
 
   private void findSpans() {
-    Map<Integer, Span> byOperation = new HashMap<>();
+
     Map<Integer, Span> byThread = new HashMap<>();
     Map<Long, Span> byRpc = new HashMap<>(); // the sender's, and then the handler's
+    List<Event.Called> unsubmitted = new ArrayList<>();
     for (Sighting it : sightings) {
       switch (it.event) {
         case Event.Called called -> {
           spans.add(new Span(it, called.operation(), NO_RPC));
-          byOperation.put(called.operation(), spans.getLast());
+          unsubmitted.add(called);
           byThread.put(it.thread, spans.getLast());
+        }
+        case ContractEvent.SubmitCalled submit -> {
+          // The test may leave the call to another thread. With several waiting, it could be any.
+          List<Event.Called> waiting =
+              unsubmitted.stream()
+                  .filter(called -> called.target().equals(Optional.of(submit.server())))
+                  .toList();
+          unsubmitted.removeAll(waiting);
+          Span own = byThread.get(it.thread);
+          if (waiting.size() == 1 && (own == null || !own.covers(it.nanos))) {
+            spans.add(new Span(it, waiting.getFirst().operation(), NO_RPC));
+          }
         }
         case Event.Sent sent ->
             Optional.ofNullable(byThread.get(it.thread))
@@ -101,9 +115,12 @@ public final class RoleWitness {
         case Event.Answered _ ->
             Optional.ofNullable(byThread.remove(it.thread))
                 .ifPresent(span -> span.endNanos = it.nanos);
-        case Event.Returned returned ->
-            Optional.ofNullable(byOperation.remove(returned.operation()))
-                .ifPresent(span -> span.endNanos = it.nanos);
+        case Event.Returned returned -> {
+          unsubmitted.removeIf(called -> called.operation() == returned.operation());
+          spans.stream()
+              .filter(span -> span.operation == returned.operation() && span.rpc == NO_RPC)
+              .forEach(span -> span.endNanos = it.nanos);
+        }
         default -> {}
       }
     }

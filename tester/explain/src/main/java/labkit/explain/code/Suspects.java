@@ -181,14 +181,16 @@ final class Suspects {
     String how = path.getLast().origin == Origin.COMPUTED ? "computed" : "obtained";
     List<Lead> leads = new ArrayList<>();
     leads.add(facts.withValues(source, Role.COMPUTED, "%s was %s here".formatted(what, how)));
-    // A clerk that only passes on a server's reply has no part in it.
+
     Step exit =
         path.stream()
             .map(it -> it.step)
             .filter(it -> it.call.handledRpc != Step.NO_RPC)
             .findFirst()
             .orElse(end);
-    if (!exit.call.equals(source.call)) {
+    // A clerk that only passes on a server's reply has no part in it.
+    boolean isClerk = exit.server < 0 && source.server >= 0 && starts.calledServer().isEmpty();
+    if (!isClerk && !exit.call.equals(source.call)) {
       leads.add(
           facts.of(
               exit, Role.RETURNED, exit.equals(end) ? returned : "the handler returned it here"));
