@@ -372,7 +372,7 @@ class SelfGradingTest {
   private static List<String> suspectsIn(Output output) {
     return output.rows().stream()
         .dropWhile(it -> !it.equals(Report.SUSPECTS_HEADING))
-        .takeWhile(it -> !it.startsWith("replay:") && !it.startsWith("note:"))
+        .takeWhile(it -> !it.matches("(replay|note|timeline): .*"))
         .toList();
   }
 }
