@@ -235,13 +235,13 @@ class ReportsTest {
 
     assertThat(report(classes, mutant.detector()))
         .asString()
-        .containsPattern("Rsm\\.apply \\(\\S+\\), +on .{0,20}: the exception came from here");
+        .containsPattern("Rsm\\.apply \\(\\S+\\), +on .{0,20}: the exception was thrown here");
   }
 
   private static PatchedSolution mutant(BaseSolution base, Patch bug, String lab, String test) {
     return PatchedSolution.of(base)
         .with(bug)
-        .with(new Detector(Detector.Symptom.FAILURE, RunnerProcess.lab(lab), test, 1, List.of()));
+        .with(new Detector(Detector.Symptom.FAILURE, LabRunner.lab(lab), test, 1, List.of()));
   }
 
   /** The log of the failing run, which starts with the full report. */
@@ -267,7 +267,7 @@ class ReportsTest {
 
   private static List<String> report(Path classes, Detector detector) {
     List<String> lines =
-        RunnerProcess.run(
+        LabRunner.run(
             Optional.of(classes),
             detector.lab(),
             "^" + detector.test() + "$",

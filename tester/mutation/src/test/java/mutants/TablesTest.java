@@ -43,7 +43,7 @@ class TablesTest {
   void hashesRunLab6OnItsOwnSolution() throws Exception {
     assertThat(
             RunHashes.run(
-                RunnerProcess.lab("production"), Pattern.compile("^TestChangesInTwoTerms6C$"), 1))
+                LabRunner.lab("production"), Pattern.compile("^TestChangesInTwoTerms6C$"), 1))
         .extracting(Run::kind)
         .containsExactly(PASSED);
   }

@@ -23,8 +23,7 @@ public record Report(List<Line> lines) {
 
   private static final int MAX_INDENT = 120;
 
-  public static final String SUSPECTS_HEADING =
-      "suspect lines in your code (a guess, likeliest first):";
+  public static final String SUSPECTS_HEADING = "suspect lines in your code:";
 
   /** The grader stores these names, so they must not change. */
   public enum Role {

@@ -8,8 +8,8 @@ import labkit.MoreOf;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
+import mutants.LabRunner;
 import mutants.PatchedSolution;
-import mutants.RunnerProcess;
 import mutants.Week;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,13 +60,13 @@ class StrictMonitorsTest {
             .compile();
     List<Integer> seeds = Week.current().shareOf(List.of(1, 2, 3, 4, 5, 6, 7, 8), 4);
     assertThat(
-            RunnerProcess.sweep(
+            LabRunner.sweep(
                 classes, target, tests, seeds.getFirst(), seeds.getLast(), "-monitors", "strict"))
         .contains("PASS")
         .noneMatch(line -> line.contains("FAILED"));
   }
 
   private static List<String> runBasicAgree(Path classes, String... flags) {
-    return RunnerProcess.sweep(classes, "raft1", "TestBasicAgree3B", 1, 1, flags);
+    return LabRunner.sweep(classes, "raft1", "TestBasicAgree3B", 1, 1, flags);
   }
 }

@@ -8,9 +8,9 @@ import labkit.MoreOf;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import mutants.Catalog;
+import mutants.LabRunner;
 import mutants.Patch;
 import mutants.PatchedSolution;
-import mutants.RunnerProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -110,6 +110,6 @@ class AttackTest {
   }
 
   private static List<String> sweep(Path classes, String test, int seed, String... flags) {
-    return RunnerProcess.sweep(classes, "torture", test, seed, seed, flags);
+    return LabRunner.sweep(classes, "torture", test, seed, seed, flags);
   }
 }

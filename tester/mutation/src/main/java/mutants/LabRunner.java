@@ -13,11 +13,11 @@ import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.function.Failable;
 
 /** Runs a lab's tests, and captures the runner's output as a student would see it. */
-public final class RunnerProcess {
+public final class LabRunner {
 
   private static final List<Lab> LABS = Failable.get(() -> Lab.all(ProjectLayout.CURRENT));
 
-  private RunnerProcess() {}
+  private LabRunner() {}
 
   /**
    * The lab with this make target.
