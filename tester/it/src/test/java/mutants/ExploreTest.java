@@ -95,7 +95,8 @@ class ExploreTest {
         ShellCommand.run(StringUtils.substringBetween(stalled, "replay: ", "\n")).text();
     assertThat(replayed)
         .contains(
-            StringUtils.substringBetween(stalled, "Fatal: ", ";"),
+            StringUtils.substringBefore(
+                StringUtils.substringBetween(stalled, "Fatal: ", "\n"), ";"),
             "is held at Rsm.java:" + line,
             ".html");
   }
