@@ -112,8 +112,10 @@ final class Suspects {
       boolean isLoop = view.taken().site.line == thrower.place().getLineNumber();
       String name = view.change().cell().name();
       if (!isLoop) {
-        String role = "took %s() of %s, a view that was still in use when %2$s changed";
-        leads.add(facts.of(view.taken(), Role.TOOK_VIEW, role.formatted(view.method(), name)));
+        String role =
+            "took %s() of %s, a view that was still in use when %2$s changed"
+                .formatted(view.method(), name);
+        leads.add(facts.of(view.taken(), Role.TOOK_VIEW, role));
       }
       leads.add(
           facts.ofChange(
