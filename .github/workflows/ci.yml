@@ -9,6 +9,8 @@ on:
     - cron: '20 4 * * 1'
 permissions:
   contents: read
+env:
+  MVN: sh mvnw # the runners have an older Maven
 jobs:
   ci:
     strategy:
@@ -24,6 +26,9 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '26'
       - name: Find Chrome, which is not on the PATH
         if: runner.os == 'macOS'
         run: echo 'CHROMIUM=/Applications/Google Chrome.app/Contents/MacOS/Google Chrome' >>"$GITHUB_ENV"

@@ -28,22 +28,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <!-- The simulator needs none of this. Maven 3.8's default plugins predate JUnit 5 and Java 25. -->
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>3.5.0</version>
-      </plugin>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -223,7 +223,7 @@ export const keptChanges = (value) =>
 export function pathOfValue(value) {
   const path = [];
   let producer = ABSENT;
-  for (let next = value; next >= 0; ) {
+  for (let next = value; next >= 0;) {
     path.push(next);
     const link = trace.values[next];
     producer = link.producer >= 0 || producer === next ? link.producer : producer;

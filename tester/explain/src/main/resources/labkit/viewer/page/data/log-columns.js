@@ -9,7 +9,7 @@ const runPosition = (log, index) => firstAtLeast(log.length, (i) => log[i].last,
 
 /** The first index at which two logs are known to have different terms; Infinity if there is none. */
 function firstDifference(a, b) {
-  for (let i = 0, j = 0; i < a.length && j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length && j < b.length;) {
     const first = Math.max(a[i].first, b[j].first);
     const differ = a[i].term > 0 && b[j].term > 0 && a[i].term !== b[j].term;
     if (differ && first <= Math.min(a[i].last, b[j].last)) return first;

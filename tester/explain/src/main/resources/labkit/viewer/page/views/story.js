@@ -86,7 +86,7 @@ function findingBox({ sentences, restore }) {
 /** A long search for the leader folds into one row, so that it cannot push the rest out of view. */
 function attemptRows(attempts, micros) {
   const rows = [];
-  for (let first = 0; first < attempts.length; ) {
+  for (let first = 0; first < attempts.length;) {
     let end = first;
     while (end < attempts.length - 1 && isUneventful(attempts[end])) end++;
     const stretch = attempts.slice(first, Math.max(end, first + 1));
