@@ -37,6 +37,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <!-- Only a solution that uses it brings it. -->
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -14,7 +14,13 @@ public enum KitModule {
   CORE(Decides.RUNS),
   CHECKER(Decides.RUNS, "labkit/checker"),
   SIMULATOR(Decides.RUNS, "labkit/simulator"),
-  HARNESS(Decides.RUNS, "labkit/messages", "labkit/monitors", "labkit/cluster", "labkit/processes"),
+  HARNESS(
+      Decides.RUNS,
+      "labkit/logging",
+      "labkit/messages",
+      "labkit/monitors",
+      "labkit/cluster",
+      "labkit/processes"),
   ENGINE(
       Decides.RUNS,
       "labkit/solution",

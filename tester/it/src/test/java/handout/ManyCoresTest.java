@@ -34,7 +34,8 @@ class ManyCoresTest {
                     "make",
                     /* variables= */ "",
                     /* isTerminal= */ false,
-                    /* isWatching= */ false));
+                    /* isWatching= */ false,
+                    HandoutGrader.Tools.NONE));
 
     assertThat(status).isZero();
     assertThat(laptop.runs()).anyMatch(ScriptedMachine.Run::isAudit);

@@ -27,6 +27,9 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
   private static final Set<Variable> USED =
       Set.of(Variable.SOLUTION, Variable.RUN, Variable.J, Variable.AOT, Variable.JAVA_HOME);
 
+  private static final Set<Variable> USED_TO_GRADE =
+      Set.of(Variable.WATCH, Variable.COVER, Variable.JAVA_OPTS);
+
   /** The targets that this class handles; only {@code grade} unless a word might be another. */
   static List<String> targets(ProjectLayout project, List<String> words) throws IOException {
     if (!KitJar.isInHandout()) {
@@ -42,10 +45,14 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
   int run(String target, List<String> flags) throws IOException, InterruptedException {
     Variable[] ignored =
         Stream.of(Variable.values())
-            .filter(it -> !USED.contains(it) && !(it == Variable.WATCH && target.equals(NAME)))
+            .filter(
+                it -> !USED.contains(it) && !(USED_TO_GRADE.contains(it) && target.equals(NAME)))
             .toArray(Variable[]::new);
     List<String> notes = new ArrayList<>(variables.notes());
     notes.addAll(variables.ignoredNotes("on " + target, ignored));
+    if (variables.isOn("WATCH")) {
+      notes.addAll(variables.ignoredNotes("with WATCH", Variable.COVER));
+    }
     notes.forEach(System.err::println);
     String solution = variables.get("SOLUTION").orElse(ProjectLayout.DEFAULT_SOLUTION);
     boolean isDefault = solution.equals(ProjectLayout.DEFAULT_SOLUTION);
@@ -58,7 +65,10 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
             shell.program(),
             isDefault ? "" : "SOLUTION=" + ShellWord.quote(solution) + " ",
             shell.isTerminal(),
-            variables.isOn("WATCH"));
+            variables.isOn("WATCH"),
+            new HandoutGrader.Tools(
+                variables.isOn("COVER") && !variables.isOn("WATCH"),
+                FlagParser.jvmOptions(variables.values())));
     if (!target.equals(NAME)) {
       return HandoutGrader.load().handIn(target, request);
     }

@@ -34,7 +34,13 @@ public interface HandoutGrader {
       String program,
       String variables,
       boolean isTerminal,
-      boolean isWatching) {}
+      boolean isWatching,
+      Tools tools) {}
+
+  /** What COVER and JAVA_OPTS ask for. */
+  record Tools(boolean isCovered, List<String> jvmOptions) {
+    public static final Tools NONE = new Tools(false, List.of());
+  }
 
   static HandoutGrader load() {
     return ServiceLoader.load(HandoutGrader.class).findFirst().orElseThrow();

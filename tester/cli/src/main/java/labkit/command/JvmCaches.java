@@ -300,7 +300,8 @@ record JvmCaches(ProjectLayout project) {
             "make",
             /* variables= */ "",
             /* isTerminal= */ false,
-            /* isWatching= */ false);
+            /* isWatching= */ false,
+            HandoutGrader.Tools.NONE);
     try {
       HandoutGrader.load().train(request, recordingFolder().resolve("grade"));
     } catch (IOException | UncheckedIOException | UsageException _) {

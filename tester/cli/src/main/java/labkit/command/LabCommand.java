@@ -247,7 +247,8 @@ public final class LabCommand {
     notes.addAll(variables.ignoredNotes("on one lab; use SEEDS", SOME_SEEDS));
     if (variables.isOn("WATCH")) {
       String reason = "in watch mode, which simulates the seeds in SEEDS";
-      notes.addAll(variables.ignoredNotes(reason, SEED, PROCESS, DEBUG, FIELD, STOP));
+      notes.addAll(
+          variables.ignoredNotes(reason, SEED, PROCESS, DEBUG, FIELD, STOP, Variable.COVER));
     }
     notes.forEach(System.err::println);
     LabRun run =

@@ -1,6 +1,7 @@
 package labkit.command;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import labkit.Lab;
 import labkit.UsageException;
 import labkit.engine.Machine;
 import labkit.processes.NodeCommand;
+import labkit.runner.CoverageReport;
 import labkit.runner.Flags;
 import labkit.runner.Launch;
 import labkit.runner.Main;
@@ -102,9 +104,22 @@ record LabRun(
 
           @Override
           public void beforeExit() {
+            if (parsed.isCovered()) {
+              reportCoverage(build, parsed.isJson() ? System.err : System.out);
+            }
             JvmCaches.recordInBackground(variables, shell);
           }
         });
+  }
+
+  private void reportCoverage(SolutionBuild build, PrintStream out) {
+    try {
+      new CoverageReport(lab.project(), lab.name())
+          .write(build.classPath().getFirst())
+          .forEach(out::println);
+    } catch (IOException e) {
+      System.err.println("Cannot write the coverage report: " + e);
+    }
   }
 
   private Flags parseFlags(Map<String, String> values, Launch launch) {
@@ -125,7 +140,7 @@ record LabRun(
       throw realTimeOnlyError();
     }
     Map<String, String> values = new HashMap<>(variables.values());
-    values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS", "FIELD", "STOP"));
+    values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS", "FIELD", "STOP", "COVER"));
     values.put("SIM", "1");
     Flags parsed =
         parseFlags(

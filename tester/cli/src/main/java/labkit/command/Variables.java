@@ -92,7 +92,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
   /** Any value but a form of "off" has always turned a switch on, even in {@code RACE=none}. */
   private static List<String> notesOnSwitches(Map<String, String> typed) {
     List<String> notes = new ArrayList<>();
-    for (String name : List.of("SIM", "RACE", "WATCH")) {
+    for (String name : List.of("SIM", "RACE", "COVER", "WATCH")) {
       String value = typed.getOrDefault(name, "").strip();
       if (!value.isEmpty() && !Variable.isOn(value) && !Variable.isOff(value)) {
         notes.add(

@@ -114,10 +114,26 @@ public final class FlagParser {
     return options.containsKey(nameOf(argument)) ? argument.replaceFirst("^--", "-") : argument;
   }
 
-  /** RUN holds extra flags, as in RUN="-run 3A". Splits at spaces, except inside quotes. */
+  /** RUN holds extra flags, as in RUN="-run 3A". */
   public static String[] flagsFromRunVariable(Map<String, String> variables) {
+    return wordsOf(Variable.RUN, variables);
+  }
+
+  /** The options in JAVA_OPTS. Throws a {@link UsageException} for any other word. */
+  public static List<String> jvmOptions(Map<String, String> variables) {
+    List<String> words = List.of(wordsOf(Variable.JAVA_OPTS, variables));
+    for (String word : words) {
+      FlagRules.rejectIf(
+          !word.startsWith("-") && !word.startsWith("@"),
+          "JAVA_OPTS: %s is not a JVM option; join an option and its value with =".formatted(word));
+    }
+    return words;
+  }
+
+  /** Splits at spaces, except inside quotes. */
+  private static String[] wordsOf(Variable variable, Map<String, String> variables) {
     return new StringTokenizer(
-            variables.getOrDefault(Variable.RUN.name(), ""),
+            variables.getOrDefault(variable.name(), ""),
             StringMatcherFactory.INSTANCE.spaceMatcher())
         .setQuoteMatcher(StringMatcherFactory.INSTANCE.quoteMatcher())
         .getTokenArray();

@@ -46,6 +46,12 @@ record FlagRules(Flags flags) {
     rejectIf(
         flags.sim && flags.processes != Which.NONE,
         "-process cannot be used in simulation, which runs all servers in one process");
+    rejectIf(
+        flags.cover && flags.simulation.race,
+        "COVER cannot be used with RACE, because recording the coverage would itself race");
+    rejectIf(
+        flags.cover && flags.launch.equals(Launch.DIRECT),
+        "-cover needs make or ./lab; in an editor, use its own coverage");
     flags.simulation.check(/* isRealTime= */ !flags.sim);
     rejectIf(
         flags.simulation.stop != null && !flags.launch.isWorkerDebugged(),

@@ -95,6 +95,10 @@ public final class Flags {
   @Option(names = "-parallel", paramLabel = "N")
   @Nullable Integer parallel;
 
+  /** Whether to report which of the solution's code no run reaches. It turns on simulation. */
+  @Option(names = "-cover", arity = "0..1", fallbackValue = "true")
+  boolean cover;
+
   @Mixin final SimulationFlags simulation = new SimulationFlags();
 
   /** Whether to run the explorations of a script test class, instead of its other tests. */
@@ -182,7 +186,7 @@ public final class Flags {
     if (flags.scriptFile != null) {
       flags.readScripts(flags.scriptFile, isSeedGiven);
     }
-    flags.sim |= flags.isSweep();
+    flags.sim |= flags.isSweep() || flags.cover;
     flags.jobs = flags.parallel == null ? flags.jobs : flags.parallel;
     new FlagRules(flags).check(isSeedGiven);
     flags.verbose |= flags.json;
@@ -233,6 +237,14 @@ public final class Flags {
 
   public boolean isSimulated() {
     return sim;
+  }
+
+  public boolean isCovered() {
+    return cover;
+  }
+
+  public boolean isJson() {
+    return json;
   }
 
   boolean isSweep() {

@@ -55,14 +55,7 @@ final class OrderedRuns extends CommandRuns {
     synchronized (this) {
       runs = all;
     }
-    boolean mustExitCleanly = !flags.isSweep() && !flags.launch.workerOptions().isEmpty();
-    pool.add(
-        this,
-        runner -> {
-          if (mustExitCleanly) {
-            runner.awaitExit();
-          }
-        });
+    pool.add(this, _ -> {});
     // Idle threads help with an exploration.
     long usefulThreads = flags.explore ? Long.MAX_VALUE : all.size();
     pool.run(List.of(), Math.clamp(usefulThreads, 1, flags.workers().maxCount()));

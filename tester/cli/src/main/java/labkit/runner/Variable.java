@@ -21,6 +21,8 @@ public enum Variable {
   SCRIPT("-script", Trait.PATHS, Trait.IN_REPLAY_COMMAND, Trait.COMMAND_LINE_ONLY),
   /** A folder of input files to run the solution on, instead of the tests. */
   FOLDER(null, Trait.IN_REPLAY_COMMAND, Trait.COMMAND_LINE_ONLY),
+  /** Options for the JVMs that run tests. */
+  JAVA_OPTS(null, Trait.IN_REPLAY_COMMAND, Trait.COMMAND_LINE_ONLY),
   /** Flags for the test runner. */
   RUN(null),
   SIM("-sim"),
@@ -32,6 +34,7 @@ public enum Variable {
   SOME_SEEDS(null),
   J("-j", Trait.SILENT_IF_INVALID),
   RACE("-race"),
+  COVER("-cover"),
   FAULTS("-faults"),
   /** Restricts the faults and delays that the simulator injects. */
   ONLY("-only"),

@@ -1,5 +1,7 @@
 package labkit.runner;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import labkit.cluster.ProcessMode.Which;
 import labkit.engine.Machine;
@@ -38,7 +40,11 @@ record WorkerPlan(Flags flags, Machine machine) {
   }
 
   private Program program(WorkerSetup setup, WorkerJvm jvm) {
-    return new Program(flags.launch.classPath(), setup, jvm);
+    List<String> options = new ArrayList<>(FlagParser.jvmOptions(flags.variables));
+    if (flags.cover) {
+      options.add(CoverageReport.workerOption(flags.launch.project()));
+    }
+    return new Program(flags.launch.classPath(), setup, jvm.plus(options));
   }
 
   /** Whether an IDE started this JVM with the simulator's options, for its debugger's sake. */

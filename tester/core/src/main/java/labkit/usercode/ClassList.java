@@ -39,6 +39,10 @@ public enum ClassList {
     Files.write(folder.resolve(resource), names);
   }
 
+  public List<String> readIn(Path folder) throws IOException {
+    return Files.readAllLines(folder.resolve(resource));
+  }
+
   public boolean contains(StackTraceElement frame) {
     return read().contains(frame.getClassName().replace('.', '/'));
   }

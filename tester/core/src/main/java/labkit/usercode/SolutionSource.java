@@ -50,7 +50,11 @@ public final class SolutionSource {
 
   /** The text of a class's source file in a folder of classes; empty if there is no copy. */
   public static Optional<String> copyIn(Path classFolder, String type, String file) {
-    return CacheFolder.read(classFolder.resolve(FOLDER).resolve(nameOf(packageOf(type), file)));
+    return copyOfFile(classFolder, packageOf(type), file);
+  }
+
+  public static Optional<String> copyOfFile(Path classFolder, String javaPackage, String file) {
+    return CacheFolder.read(classFolder.resolve(FOLDER).resolve(nameOf(javaPackage, file)));
   }
 
   private static String packageOf(String type) {

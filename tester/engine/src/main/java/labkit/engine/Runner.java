@@ -365,11 +365,6 @@ public final class Runner implements Closeable {
     return running.isPresent();
   }
 
-  /** Lets the worker exit by itself, so that its JVM can write files such as a cache. */
-  public void awaitExit() {
-    main.worker().ifPresent(Worker::awaitExit);
-  }
-
   /** Ends the main worker. The next run starts another. */
   public void discardWorker() {
     main.discard();

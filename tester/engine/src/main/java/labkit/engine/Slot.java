@@ -223,16 +223,24 @@ final class Slot {
     }
   }
 
-  /** Kills the worker and all its descendants. */
+  /**
+   * Ends the worker and all its descendants. One that runs trusted code first gets to exit by
+   * itself, so that its JVM can write recordings and caches.
+   */
   synchronized void discard() {
     Started old = started;
-    worker().ifPresent(Worker::close);
+    Optional<Worker> connected = worker();
     started = null;
     worker = null;
+    if (old == null || old.process instanceof InProcessWorker) {
+      return;
+    }
+    if (!old.sandbox.isolates()) {
+      connected.ifPresent(Worker::awaitExit);
+    }
+    connected.ifPresent(Worker::close);
     try {
-      if (old != null && !(old.process instanceof InProcessWorker)) {
-        old.sandbox.terminate(old.process);
-      }
+      old.sandbox.terminate(old.process);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -122,6 +122,10 @@ public abstract sealed class Sandbox implements AutoCloseable
     return new None(Optional.of(new InProcessTools(onCompileErrors)));
   }
 
+  public final boolean isolates() {
+    return isolation != Isolation.NONE;
+  }
+
   Optional<Tools> inProcessTools() {
     return Optional.empty();
   }

@@ -1,11 +1,15 @@
 package labkit.workers;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.apache.commons.lang3.ThreadUtils;
 
 /** Reports {@code System.exit} and signals, but not Runtime.halt, before they end the process. */
 public final class ExitDetector extends Handler {
@@ -34,6 +38,12 @@ public final class ExitDetector extends Handler {
   // loses its handlers.
   private static final Logger EXIT_LOGGER = Logger.getLogger("java.lang.Runtime");
 
+  /** Enough to write a large flight recording. */
+  static final Duration MAX_TIME_TO_EXIT = Duration.ofSeconds(20);
+
+  private static volatile boolean isExpected;
+  private static volatile boolean isShuttingDown;
+
   private final Listener listener;
 
   private ExitDetector(Listener listener) {
@@ -44,13 +54,41 @@ public final class ExitDetector extends Handler {
     EXIT_LOGGER.setLevel(Level.FINE);
     EXIT_LOGGER.setUseParentHandlers(false);
     EXIT_LOGGER.addHandler(new ExitDetector(listener));
-    Runtime.getRuntime().addShutdownHook(new Thread(listener::shuttingDown));
+    Runnable onShutdown =
+        () -> {
+          isShuttingDown = true;
+          if (!isExpected) {
+            listener.shuttingDown();
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(onShutdown));
+  }
+
+  /**
+   * Exits without telling a listener. Shutdown hooks run, so that a profiler can write its file.
+   */
+  static void exitUnnoticed(int status) {
+    if (isShuttingDown) {
+      Runtime.getRuntime().halt(status); // exit would never return
+    }
+    isExpected = true;
+    System.setOut(
+        new PrintStream(OutputStream.nullOutputStream())); // it may need the caller's lock
+    System.setErr(System.out);
+    Thread.ofPlatform()
+        .daemon()
+        .name("exit-limit")
+        .start(() -> {
+          ThreadUtils.sleepQuietly(MAX_TIME_TO_EXIT);
+          Runtime.getRuntime().halt(status);
+        });
+    System.exit(status);
   }
 
   @Override
   public void publish(LogRecord record) {
     Throwable stack = record.getThrown();
-    if (stack == null) {
+    if (stack == null || isExpected) {
       return;
     }
     String message = String.valueOf(stack.getMessage());

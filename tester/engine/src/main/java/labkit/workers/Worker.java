@@ -102,7 +102,7 @@ public final class Worker implements AutoCloseable {
   private static final int MAX_STRAY_LINES = 5;
   private static final int MAX_STRAY_LINE_LENGTH = 400;
   private static final Duration EXIT_STATUS_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1); // it may record a cache
 
   /** The exit statuses after SIGHUP, SIGINT and SIGTERM, which reach the whole process group. */
   public static final Set<Integer> SIGNAL_STATUSES = Set.of(129, 130, 143);
@@ -416,6 +416,7 @@ public final class Worker implements AutoCloseable {
   public void awaitExit() {
     try {
       process.getOutputStream().close();
+      watchdog.pause();
       AwakeClock.SYSTEM.waitFor(process, EXIT_TIMEOUT);
     } catch (IOException _) {
       // It has already exited.

@@ -27,6 +27,7 @@ import labkit.execution.SimulationLimits;
 import labkit.execution.TestExecutor;
 import labkit.execution.TestFinder;
 import labkit.execution.TestMethod;
+import labkit.logging.DebugLogging;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.simulator.Simulation;
@@ -74,7 +75,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     InputStream requests = new FileInputStream(FileDescriptor.in);
     WorkerPreloader.runUntilReadable(requests);
-    serve(requests, new FileOutputStream(FileDescriptor.out), Runtime.getRuntime()::halt);
+    serve(requests, new FileOutputStream(FileDescriptor.out), ExitDetector::exitUnnoticed);
   }
 
   /**
@@ -95,6 +96,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   private void serve(WorkerSetup setup) throws InterruptedException {
     System.setIn(InputStream.nullInputStream());
     ExitDetector.install(this);
+    CoverageRecorder.start();
     Adaptations _ = Adaptations.current(); // simulated threads cannot read files
     String _ = new WorkerMessage.Printed("").toJson(); // nor should they set up Gson
     try {
@@ -123,6 +125,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
     Class<?> testClass = testClass(setup);
     requireScriptsSupported(setup, testClass);
+    DebugLogging.showFor(setup.topics());
     runner =
         new TaskRunner(
             setup, executor(testClass, setup.simulation()), explanations, this::sendMessage);
@@ -138,8 +141,9 @@ public final class WorkerMain implements ExitDetector.Listener {
       while (true) {
         Worker.Request request = requests.take();
         if (request.task() != null) {
-          sendWithUsage(
-              new WorkerMessage.Finished(runner().run(request.task(), this::takeExploredRuns)));
+          TaskResult result = runner().run(request.task(), this::takeExploredRuns);
+          CoverageRecorder.save();
+          sendWithUsage(new WorkerMessage.Finished(result));
         } else if (request.switchTo() != null) {
           switchTo(request.switchTo());
         } else if (request.exploredRun() == null) { // otherwise the help has come too late
@@ -319,6 +323,7 @@ public final class WorkerMain implements ExitDetector.Listener {
             taskRunner == null
                 ? TaskResult.workerExited(/* task= */ 0, stop.reason())
                 : taskRunner.abort(stop, message -> send(message.toJson())));
+    CoverageRecorder.save();
     synchronized (this) {
       send(new WorkerMessage.Finished(result).toJson(usage()));
       exit.accept(EXIT_ABORTED);

@@ -45,7 +45,8 @@ public record RunRules(
     Isolation isolation,
     Tracing tracing,
     Duration maxOrdinaryRunTime,
-    Predicate<RunKey> isChecked) {
+    Predicate<RunKey> isChecked,
+    List<String> jvmOptions) {
 
   private static final int DETERMINISM_CHECK_INTERVAL = 20;
 
@@ -56,7 +57,8 @@ public record RunRules(
         isolation,
         Tracing.FOR_VERDICTS,
         limits.maxRunTime(),
-        RunRules::isSampled);
+        RunRules::isSampled,
+        List.of());
   }
 
   /**
@@ -74,7 +76,8 @@ public record RunRules(
         Isolation.NONE,
         Tracing.FOR_BARE_VERDICTS,
         plan.limits().maxRunTime(),
-        key -> checked.contains(new RunKey(key.test(), RaftImplementation.OWN, key.seedNumber())));
+        key -> checked.contains(new RunKey(key.test(), RaftImplementation.OWN, key.seedNumber())),
+        List.of());
   }
 
   /** Avoids a test's first seed, which a student who has a bug is waiting for. */
@@ -95,7 +98,11 @@ public record RunRules(
   /** Keeps a single run from using up a hosted autograder's time. */
   RunRules within(TimeLimit limit) {
     Duration maxTime = ObjectUtils.min(limit.maxRunTime(), limits.maxRunTime());
-    return new RunRules(limits, memory, isolation, tracing, maxTime, isChecked);
+    return new RunRules(limits, memory, isolation, tracing, maxTime, isChecked, jvmOptions);
+  }
+
+  public RunRules withJvmOptions(List<String> options) {
+    return new RunRules(limits, memory, isolation, tracing, maxOrdinaryRunTime, isChecked, options);
   }
 
   public GradedRequest request(
@@ -115,7 +122,7 @@ public record RunRules(
         new WorkerJvm(
             WorkerJvm.Role.SWEEP,
             memory.heapMb(),
-            List.of(),
+            jvmOptions,
             limits.maxSilence(),
             limits.runsPerWorker());
     SimulationSetup simulation = SimulationSetup.defaults(limits.timeout());

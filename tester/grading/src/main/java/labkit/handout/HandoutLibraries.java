@@ -39,6 +39,9 @@ final class HandoutLibraries {
   private static final Map<String, String> GROUP_BY_ARTIFACT =
       Map.ofEntries(
           entry("apiguardian-api", "org.apiguardian"),
+          entry("asm", "org.ow2.asm"),
+          entry("asm-commons", "org.ow2.asm"),
+          entry("asm-tree", "org.ow2.asm"),
           entry("commons-compress", "org.apache.commons"),
           entry("commons-io", "commons-io"),
           entry("commons-lang3", "org.apache.commons"),
@@ -54,6 +57,8 @@ final class HandoutLibraries {
           entry("junit-platform-engine", "org.junit.platform"),
           entry("junit-platform-launcher", "org.junit.platform"),
           entry("opentest4j", "org.opentest4j"),
+          entry("org.jacoco.core", "org.jacoco"),
+          entry("org.jacoco.report", "org.jacoco"),
           entry("picocli", "info.picocli"));
 
   /**

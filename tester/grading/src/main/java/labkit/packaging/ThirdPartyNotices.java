@@ -97,7 +97,7 @@ public final class ThirdPartyNotices {
 
   /** Adds the kit's copy of a library's license. Returns false if there is none. */
   private boolean addBundledLicense(String jar, String artifact, Library library) {
-    for (String candidate : List.of(artifact, library.license())) {
+    for (String candidate : List.of(artifact.replaceFirst("-.*", ""), library.license())) {
       Optional<String> text = Resources.text(RESOURCES + "licenses/" + candidate + ".txt");
       if (text.isPresent()) {
         addText("LICENSE", text.get(), jar);

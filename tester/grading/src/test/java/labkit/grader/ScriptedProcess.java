@@ -43,8 +43,14 @@ final class ScriptedProcess extends Process {
 
   private final ManualClock clock;
   private final BiFunction<Task, Integer, Reply> script;
-  private final ByteArrayOutputStream requests = new ByteArrayOutputStream();
   private final CompletableFuture<Integer> exitStatus = new CompletableFuture<>();
+  private final ByteArrayOutputStream requests =
+      new ByteArrayOutputStream() {
+        @Override
+        public void close() {
+          exitStatus.complete(0);
+        }
+      };
 
   private String token = "";
   private int taskCount;

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.cluster.environment.AllThreads;
+import labkit.logging.DebugLogging;
 import labrpc.ClientEnd;
 import labrpc.RemoteService;
 import labrpc.Servers;
@@ -108,6 +109,7 @@ final class NodeSideConnection extends Connection implements Node {
   @Override
   public int load(Program program) {
     name = program.name();
+    DebugLogging.showFor(program.topics());
     Probe.install(new ProbeProxy(reports, program.topics(), program.reportsApplied()));
     try {
       for (String className : program.initialized()) {

@@ -93,6 +93,11 @@ final class SimulationHookHandler extends HookHandler {
     return scheduler.readClock();
   }
 
+  @Override
+  public long elapsedNanos() {
+    return scheduler.timers.nowNanos();
+  }
+
   /** Each read must see a later time, because solutions derive client IDs from the clock. */
   @Override
   public void onClockRead() {

@@ -2,6 +2,7 @@ package labkit.grader.student;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,11 @@ final class CompiledSolution implements RunCache.Code {
     return submission.notes().stream()
         .filter(it -> !it.equals(Submission.STARTER_CODE_NOTE))
         .toList();
+  }
+
+  /** The classes with the student's own Raft, if the plan uses that. */
+  Path classes() {
+    return KitClasses.classesFolder(folder, Collections.min(settings.rafts()));
   }
 
   /** Whether the packages that the run needs have compiled. */

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import labkit.UsageException;
+import labkit.command.HandoutGrader;
 import labkit.command.HandoutGrader.Request;
 import labkit.engine.MemoryBudget;
 import labkit.engine.Pool;
@@ -48,6 +49,7 @@ import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.student.GradingHistory.Failed;
 import labkit.grader.submissions.Submission;
 import labkit.report.Screen;
+import labkit.runner.CoverageReport;
 import labkit.runner.ProgressLine;
 import labkit.sandbox.MachineException;
 import labkit.solution.InputFiles;
@@ -107,6 +109,14 @@ final class SelfGrading {
     this(request, spare, machine, UnaryOperator.identity(), request.project().graderTarget());
   }
 
+  private static List<String> jvmOptionsOf(Request request) {
+    List<String> options = new ArrayList<>(request.tools().jvmOptions());
+    if (request.tools().isCovered()) {
+      options.add(CoverageReport.workerOption(request.project()));
+    }
+    return options;
+  }
+
   private SelfGrading(
       Request request,
       SpareWorker spare,
@@ -134,7 +144,7 @@ final class SelfGrading {
             course.testList(),
             folder.kit(),
             SeedKey.PUBLIC,
-            RunRules.forStudent(plan, machine),
+            RunRules.forStudent(plan, machine).withJvmOptions(jvmOptionsOf(request)),
             results,
             machine);
     List<LabPart> parts =
@@ -151,7 +161,11 @@ final class SelfGrading {
     threads =
         Math.min(request.jobs(), Math.min(machine.limits().maxParallelRuns(), memory.maxThreads()));
     work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
-    cache = new RunCache(folder.results(), code, subjectsOf(parts));
+    // A tool must see every run, and JVM options may change one, so those start with an empty
+    // cache.
+    boolean isPlain = request.tools().equals(HandoutGrader.Tools.NONE);
+    Path cached = isPlain ? folder.results() : folder.results().resolve(folder.name() + "-runs");
+    cache = new RunCache(cached, code, subjectsOf(parts));
     runs = new SubmissionRuns(settings, submission.id(), Optional.of(order), this::report, threads);
     races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
@@ -237,6 +251,11 @@ final class SelfGrading {
       System.out.print(
           new StandingReport(standing, course, request, live, races, folder.notes())
               .format(gradedInputs, inputs.fingerprint()));
+      if (request.tools().isCovered() && hasResults) {
+        new CoverageReport(request.project(), "grade")
+            .write(code.classes())
+            .forEach(System.out::println);
+      }
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
     } catch (IOException | UncheckedIOException e) {
       throw stoppedBy(e);

@@ -56,6 +56,7 @@ final class SampleHandout {
                 "./lab",
                 "SOLUTION=mine ",
                 /* isTerminal= */ false,
-                /* isWatching= */ false));
+                /* isWatching= */ false,
+                HandoutGrader.Tools.NONE));
   }
 }

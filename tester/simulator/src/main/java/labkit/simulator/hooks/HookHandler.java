@@ -16,6 +16,11 @@ public abstract class HookHandler {
     return System.nanoTime();
   }
 
+  /** The virtual time, for a reader that must not affect the run. */
+  public long elapsedNanos() {
+    return 0;
+  }
+
   /** The code under test reads a clock. The next read must return a later time. */
   public void onClockRead() {}
 

@@ -1,6 +1,7 @@
 package labkit.simulator.hooks;
 
 import java.lang.ref.Cleaner;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -92,6 +93,13 @@ public final class Hooks {
     return isActive()
         ? (SIMULATED_WALL_CLOCK_BASE_MS / 1000 - offsetSeconds) * NANOS_PER_S + nanoTime()
         : realNanos;
+  }
+
+  /** Not a clock read, so that enabling a log line does not change a run. */
+  public static Instant timeOfLogRecord() {
+    return isActive()
+        ? Instant.ofEpochMilli(SIMULATED_WALL_CLOCK_BASE_MS).plusNanos(active().elapsedNanos())
+        : Instant.now();
   }
 
   // ---- Java monitors. await, signal and signalAll replace wait, notify and notifyAll.

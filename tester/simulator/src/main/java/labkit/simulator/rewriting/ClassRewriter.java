@@ -55,6 +55,9 @@ public final class ClassRewriter implements ClassTransform {
       byte[] bytes, ClassLoader loader, RaceInstrumentation instrumentation) {
     ClassFile classFile = ClassFiles.parserFor(loader);
     ClassModel model = classFile.parse(bytes);
+    if (CoverageProbes.covers(model.thisClass().asInternalName())) {
+      model = classFile.parse(CoverageProbes.add(bytes, classFile));
+    }
     IllegalArgumentException tooLarge = null;
     for (HookLevel hookLevel : HookLevel.values()) {
       try {

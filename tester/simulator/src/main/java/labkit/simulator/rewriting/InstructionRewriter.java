@@ -15,6 +15,7 @@ import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NopInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
@@ -48,6 +49,7 @@ final class InstructionRewriter implements CodeTransform {
   private final ClassFiles classes;
   private final MethodReferenceRewriter references; // redirects method references to wrappers
   private final boolean isKit; // the kit's own code is never preempted
+  private final boolean hasProbes; // then a nop marks each back edge; see CoverageProbes
   private final boolean yieldsAfterSync; // false in kit code, or if a method grew too large
 
   /** Given a free local variable, adds the race detector's hooks to a wrapper's body. */
@@ -66,6 +68,7 @@ final class InstructionRewriter implements CodeTransform {
     this.raceHooks = raceHooks;
     classes = type.classes();
     isKit = type.isKit();
+    hasProbes = CoverageProbes.covers(type.name());
     yieldsAfterSync = type.yieldsAfterSync();
   }
 
@@ -80,7 +83,9 @@ final class InstructionRewriter implements CodeTransform {
         line = number.line();
         code.with(number);
       }
-      case BranchInstruction jump when !isKit && seenLabels.contains(jump.target()) -> {
+      case NopInstruction _ when hasProbes -> HookEmitter.call(code, "onBackEdge");
+      case BranchInstruction jump
+          when !isKit && !hasProbes && seenLabels.contains(jump.target()) -> {
         HookEmitter.call(code, "onBackEdge");
         code.with(jump);
       }
