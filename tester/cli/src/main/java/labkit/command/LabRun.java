@@ -115,7 +115,7 @@ record LabRun(
   private void reportCoverage(SolutionBuild build, PrintStream out) {
     try {
       new CoverageReport(lab.project(), lab.name())
-          .write(build.classPath().getFirst())
+          .write(build.classPath().getFirst(), name -> name.startsWith(lab.testPackage()))
           .forEach(out::println);
     } catch (IOException e) {
       System.err.println("Cannot write the coverage report: " + e);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import labkit.ProjectLayout;
 import labkit.events.OneLine;
 import labkit.files.FileTree;
@@ -57,12 +58,14 @@ public final class CoverageReport {
    *
    * @param instructions how many never ran; zero for a branch
    */
-  private record Place(String file, int first, int last, int instructions, String quote) {
+  private record Place(
+      ISourceFileCoverage file, int first, int last, int instructions, String quote) {
     @Override
     public String toString() {
       String lines = first == last ? String.valueOf(first) : first + "-" + last;
       String what = instructions == 0 ? "has an untaken branch" : "never ran";
-      return "    %s:%s %s | %s".formatted(file, lines, what, OneLine.of(quote, MAX_QUOTE_LENGTH));
+      return "    %s:%s %s | %s"
+          .formatted(file.getName(), lines, what, OneLine.of(quote, MAX_QUOTE_LENGTH));
     }
   }
 
@@ -85,8 +88,12 @@ public final class CoverageReport {
     return CoverageRecorder.optionFor(scratchFolder(project));
   }
 
-  /** Writes the pages, and returns the summary. Call it once the workers have exited. */
-  public List<String> write(Path classes) throws IOException {
+  /**
+   * Writes the pages, and returns the summary. Call it once the workers have exited.
+   *
+   * @param isTested selects the packages that the runs were meant to test, whose gaps come first
+   */
+  public List<String> write(Path classes, Predicate<String> isTested) throws IOException {
     ExecFileLoader data = new ExecFileLoader();
     for (Path file : FileTree.entries(Files.createDirectories(scratch))) {
       if (file.toString().endsWith(".exec")) {
@@ -115,6 +122,11 @@ public final class CoverageReport {
           .forEach(places::add);
     }
     FileTree.delete(scratch);
+    places.sort(
+        Comparator.comparing((Place it) -> !isTested.test(it.file.getPackageName()))
+            .thenComparing(Place::instructions, Comparator.reverseOrder())
+            .thenComparing(it -> it.file.getName())
+            .thenComparingInt(Place::first));
     return summarize(bundle, places);
   }
 
@@ -172,7 +184,7 @@ public final class CoverageReport {
               ? line.getInstructionCounter().getMissedCount()
               : 0;
       String quote = number <= text.size() ? text.get(number - 1).strip() : "";
-      Place here = new Place(file.getName(), number, number, missed, quote);
+      Place here = new Place(file, number, number, missed, quote);
       if (missed > 0 && open != null) {
         places.removeLast(); // a branch that leads here says nothing more
         if (open.instructions > 0) {
@@ -198,17 +210,10 @@ public final class CoverageReport {
                 lines.getTotalCount(),
                 branches.getCoveredCount(),
                 branches.getTotalCount()));
-    places.stream()
-        .sorted(
-            Comparator.comparingInt(Place::instructions)
-                .reversed()
-                .thenComparing(Place::file)
-                .thenComparingInt(Place::first))
-        .limit(MAX_PLACES)
-        .forEach(place -> summary.add(place.toString()));
+    places.stream().limit(MAX_PLACES).forEach(place -> summary.add(place.toString()));
     String more =
         places.size() > MAX_PLACES
-            ? "these are the largest of %d gaps; ".formatted(places.size())
+            ? "these are %d of %d gaps; ".formatted(MAX_PLACES, places.size())
             : "";
     summary.add("    %sopen %s".formatted(more, pages.resolve("index.html")));
     return summary;

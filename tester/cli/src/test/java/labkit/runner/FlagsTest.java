@@ -261,7 +261,7 @@ class FlagsTest {
   /** Invalid command lines, each with the flag or value that its error must name. */
   static Stream<Arguments> invalid() {
     return """
-    -cover                     ; -cover
+    -bench                     ; -bench
     sometimes                  ; sometimes
     -run=(                     ; '('
     -skip=*                    ; -skip

@@ -269,9 +269,9 @@ class MainTest {
 
   @Test
   void rejectsAnUnknownFlagInOneLine() {
-    Child child = Child.start(Verdicts.class, "-cover");
+    Child child = Child.start(Verdicts.class, "-bench");
 
-    assertThat(child.err()).contains("-cover", " -run -skip ");
+    assertThat(child.err()).contains("-bench", " -run -skip ");
     assertThat(child.err().lines()).hasSize(1);
     child.assertExitsWith(2).isEmpty();
   }

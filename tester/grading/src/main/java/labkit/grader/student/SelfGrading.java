@@ -253,7 +253,7 @@ final class SelfGrading {
               .format(gradedInputs, inputs.fingerprint()));
       if (request.tools().isCovered() && hasResults) {
         new CoverageReport(request.project(), "grade")
-            .write(code.classes())
+            .write(code.classes(), _ -> true)
             .forEach(System.out::println);
       }
       return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
