@@ -1,7 +1,7 @@
 # The benchmarks behind the figures in docs/contributors/performance.md. Their code is in tester/bench.
 
 BENCHMARKS := targets-bench grade-bench start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
-  checker-bench model-bench words-bench parallel-bench serve-bench code-bench code-clicks
+  checker-bench model-bench words-bench parallel-bench serve-bench code-bench
 .PHONY: bench bench-classes $(BENCHMARKS)
 bench: $(filter-out $(if $(PORCUPINE),,model-bench),$(BENCHMARKS))
 $(BENCHMARKS): bench-classes
@@ -66,10 +66,6 @@ page-bench:
 # What the Code view adds to a replay and to its page. BASELINE=DIR alternates with another checkout.
 code-bench:
 	@$(BENCH) labkit.viewer.CodeCostBenchmark $(if $(BASELINE),'$(BASELINE)')
-
-# The clicks from the Code view to the bug, for N held-out mutants. WITH=training takes the others.
-code-clicks:
-	@$(BENCH) -XX:TieredStopAtLevel=1 labkit.viewer.CodeDistanceBenchmark $(N:%=-mutants %) $(WITH:%=-%)
 
 # A click in the playground: in the simulator process and in a browser.
 play-bench:

@@ -41,7 +41,7 @@ public final class GradeSample {
   }
 
   /** Half of the mutants are only for measuring. Nobody should tune the kit to one of them. */
-  static boolean isHeldOut(String mutant) {
+  private static boolean isHeldOut(String mutant) {
     return Character.digit(ShortHash.of(mutant).charAt(1), 16) % 2 == 1;
   }
 
