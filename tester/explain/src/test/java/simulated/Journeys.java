@@ -24,6 +24,8 @@ public final class Journeys {
   private final BlockingQueue<Pair> queue = new LinkedBlockingQueue<>();
   private long field;
   private long arrived;
+  private volatile long shared;
+  private boolean isOverwritten;
 
   public Journeys() {
     this(0);
@@ -48,6 +50,7 @@ public final class Journeys {
 
   private void store() {
     field = produce();
+    shared = produce();
     map.put("key", produce());
     array[30] = produce();
     future.complete(produce());
@@ -67,6 +70,30 @@ public final class Journeys {
     arrive(field);
   }
 
+  private synchronized void arriveAfterNotifying() {
+    notifyAll();
+    arrive(field);
+  }
+
+  /** Tries until another thread has written the field just after this one has read it. */
+  private void arriveOvertaken() throws InterruptedException {
+    while (true) {
+      store();
+      isOverwritten = false;
+      Thread writer =
+          Thread.startVirtualThread(() -> {
+            shared = 0;
+            isOverwritten = true;
+          });
+      long seen = shared;
+      if (isOverwritten && seen != 0) {
+        arrive(seen);
+        return;
+      }
+      writer.join();
+    }
+  }
+
   /** Takes the named route. */
   public void travel(String route) throws InterruptedException {
     store();
@@ -75,6 +102,8 @@ public final class Journeys {
     Pair pair = new Pair(value, decoy());
     switch (route) {
       case "field" -> arrive(field);
+      case "notify" -> arriveAfterNotifying();
+      case "volatile" -> arriveOvertaken();
       case "increment" -> arrive(field++);
       case "map" -> arrive(map.getOrDefault("key", 0L));
       case "array" -> arrive(array[30]);

@@ -109,6 +109,11 @@ record ForeignCall(
         : null;
   }
 
+  /** Such a call leaves the fields of its receiver as they are. */
+  boolean isOnMonitor() {
+    return MONITOR_METHOD.matcher(name).matches();
+  }
+
   boolean isRpc() {
     return KitMethod.CALL.matches(owner, name);
   }

@@ -42,7 +42,9 @@ final class OutgoingCall {
     ForeignCall foreign = expression.foreignCall;
     if (expression.isRpc()) {
       registers.passOn(step, expression, RPC_ARGUMENTS);
-    } else if (foreign != null && expression.kind == Expression.Kind.CALL) {
+    } else if (foreign != null
+        && !foreign.isOnMonitor()
+        && expression.kind == Expression.Kind.CALL) {
       Value receiver =
           expression.hasReceiver()
               ? registers.values[expression.operands.getFirst().register()]

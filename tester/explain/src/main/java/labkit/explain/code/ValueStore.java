@@ -141,10 +141,18 @@ final class ValueStore {
 
   /** Reflection and decoding write unseen, so a write counts only if it had this value. */
   private static @Nullable Value matchingPart(Contents contents, Object key, Value value) {
-    Value part = contents.parts.get(key);
-    return part != null && (isSame(part, value) || Previews.mayBeSame(part.preview, value.preview))
-        ? part
-        : null;
+    for (Value part = contents.parts.get(key); part != null; part = part.previousChange) {
+      if (part.owner == contents.id || part.equals(contents.parts.get(key))) {
+        if (isSame(part, value) || Previews.mayBeSame(part.preview, value.preview)) {
+          return part;
+        }
+        // Another thread can write a volatile field between a read and the recording of that read.
+        if (!(key instanceof String) || part.step.number <= value.step.number) {
+          break;
+        }
+      }
+    }
+    return null;
   }
 
   private static boolean isSame(Value first, Value second) {

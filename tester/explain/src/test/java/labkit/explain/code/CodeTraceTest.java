@@ -89,7 +89,8 @@ class CodeTraceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"field", "increment", "map", "array", "future", "long run"})
+  @ValueSource(
+      strings = {"field", "notify", "volatile", "increment", "map", "array", "future", "long run"})
   void stopsWhereAValueWasStored(String route) {
     CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
     CodeTrace.Value stored = producerOfArrival(trace);
