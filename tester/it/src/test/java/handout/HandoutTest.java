@@ -343,8 +343,9 @@ class HandoutTest {
     Files.copy(
         CURRENT.skeletons().resolve("raft/Raft.java"),
         handout.folder().resolve("src/main/java/raft/Raft.java"));
-    assertThat(handout.run("make SEEDS=1-1 RUN='-run TestInitialElection3A' raft1").out())
-        .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
+    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1").text())
+        .contains("Fatal: expected one leader, got none", "no line of your code has a known role")
+        .doesNotContain("suspect lines");
   }
 
   @Test

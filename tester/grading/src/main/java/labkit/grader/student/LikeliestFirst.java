@@ -169,8 +169,7 @@ final class LikeliestFirst implements RunOrder {
     if (suspectFor(test.name()).isPresent()) {
       return Step.SUSPECT;
     }
-    boolean isFirst = test.name().equals(part.tests().getFirst().name());
-    boolean isQuick = isFirst || TestYields.isQuick(test.name());
+    boolean isQuick = isFirst(test, part) || TestYields.isQuick(test.name());
     return isQuick && !TestName.of(test.name()).isExploration() ? Step.QUICK : Step.FIRST_SEED;
   }
 
@@ -316,7 +315,35 @@ final class LikeliestFirst implements RunOrder {
           .sort(
               Comparator.comparingInt(Open::rank).thenComparingInt(it -> position(it.test.name())));
     }
+    parts.forEach(part -> preferSimpleTests(part, all));
     return all;
+  }
+
+  /**
+   * A failure among many faults is hard to read, so it gives way if another seed of one of the
+   * part's simple tests fails too. Waiting for those seeds takes about a second.
+   */
+  private void preferSimpleTests(PartProgress part, List<Open> all) {
+    for (int i = 0; i < all.size(); i++) {
+      TestProgress test = all.get(i).test;
+      if (all.get(i).part.equals(part) && test.failure().isPresent()) {
+        TestName name = TestName.of(test.name());
+        if ((name.isExploration() || name.isTorture()) && suspectFor(test.name()).isEmpty()) {
+          all.subList(i, all.size())
+              .sort(Comparator.comparing(it -> !(it.part.equals(part) && isSimple(it.test, part))));
+        }
+        return;
+      }
+    }
+  }
+
+  private static boolean isSimple(TestProgress test, PartProgress part) {
+    return isFirst(test, part)
+        || (TestName.of(test.name()).isScenario() && TestYields.isQuick(test.name()));
+  }
+
+  private static boolean isFirst(TestProgress test, PartProgress part) {
+    return test.name().equals(part.tests().getFirst().name());
   }
 
   private boolean hasPassedFirstLook(TestProgress test) {

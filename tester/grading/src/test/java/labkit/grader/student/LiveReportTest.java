@@ -116,8 +116,8 @@ class LiveReportTest {
 
     assertThat(printed)
         .filteredOn(line -> line.contains("Fatal"))
-        .containsExactly("    Fatal: late", "    Fatal: explored");
-    assertThat(live.failuresOf(parts().getFirst())).containsExactly(explored, FAILS_4A);
+        .containsExactly("    Fatal: late", "    Fatal: early");
+    assertThat(live.failuresOf(parts().getFirst())).containsExactly(FAILS_4A, explored);
   }
 
   @Test
@@ -158,9 +158,12 @@ class LiveReportTest {
     assertThat(live.announce(parts())).contains(FAILS_4B);
   }
 
-  /** Threads may finish the runs in any order. A run's number is its place in the usual one. */
+  /**
+   * Threads may finish the runs in any order. A run's number is its place in the usual one, in
+   * which the exploration gives way to a later seed of its part's basic test.
+   */
   @ParameterizedTest
-  @CsvSource({"45, 4", "35, 3", "23, 2 3", "245, 2 4", "134, 1", "5, 5"})
+  @CsvSource({"45, 4", "35, 3", "23, 2 3", "245, 2 4", "134, 1", "5, 5", "34, 4", "345, 4"})
   void showsTheSameFailuresWhicheverRunFinishesFirst(String failing, String shown)
       throws IOException {
     List<StoredRun> runs = new ArrayList<>();
