@@ -33,13 +33,15 @@ test: quick-tests
 
 # The students' folder and zip, for the labs in PARTS. What they need from other labs is included compiled, and so is
 # RAFT, if set. PLAN is the assignment or its plan, NAME names the folder and zip, and the file INTRO opens its README.
+# With REPO, the handout is staged in that clone of the students' repository instead.
 # The shell reads these variables from its environment, so they may contain any character. One that another program
 # has exported does not count.
-if_typed = $(if $(filter command override,$(origin $1)),$2,$3)
+if_typed = $(if $(filter command override,$(origin $1)),$2)
 handout: target/kit.jar
 	@sh lab check-targets
-	@$(BRIEF_JAVA) labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT,target/handout)" "$${PARTS-}" \
-	  "$(call if_typed,PLAN,$$PLAN)" "$(call if_typed,NAME,$$NAME)" "$(call if_typed,INTRO,$$INTRO)"
+	@$(BRIEF_JAVA) labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT)" "$${PARTS-}" \
+	  "$(call if_typed,PLAN,$$PLAN)" "$(call if_typed,NAME,$$NAME)" "$(call if_typed,INTRO,$$INTRO)" \
+	  "$(call if_typed,REPO,$$REPO)"
 
 # Grades a class; see docs/instructors/grading.md. The variables reach the grader exactly as they were typed.
 grade: export GRADE_TYPED := $(GRADE_TYPED)
@@ -58,6 +60,7 @@ help::
 	@echo
 	@echo '  demo              plant a bug in a copy of the reference solution, and watch a test find it'
 	@echo '  handout           build the student folder and zip: PLAN=lab4 PARTS="3 4" NAME=cs451 INTRO=FILE'
+	@echo '                    or stage an update in a clone of their repository: PLAN=lab4 REPO=../labs'
 	@echo '  grade             grade a class; see docs/instructors/grading.md'
 	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'

@@ -12,7 +12,7 @@ $(error build/labs is missing. Unpack the archive into a new folder and copy it 
 endif
 LABS := $(shell LC_ALL=C sed -n 's/^\([a-z][a-z0-9_-]*\) .*/\1/p' build/labs | awk '!seen[$$0]++')
 # The kit's own repository defines its own test and grade targets, which test the kit and grade a class.
-COMMANDS := $(sort $(LABS) all $(if $(wildcard lib/kit.jar),test grade) check check-submission serve)
+COMMANDS := $(sort $(LABS) all $(if $(wildcard lib/kit.jar),test grade) check check-submission serve timeline)
 MODIFIERS := why play explore
 
 # Every target that has a rule, including those of a file that includes this one.

@@ -72,6 +72,7 @@ public final class StartBenchmark {
     folder = scratch.resolve("lab");
     startShell(RUN).waitFor();
     awaitCaches();
+    startShell(RUN).waitFor(); // installs them
     time("nothing edited, to the first line of a test", RUN, FIRST_LINE);
     edit();
     time("an edit, to the first line of a test", RUN, FIRST_LINE);
@@ -88,7 +89,8 @@ public final class StartBenchmark {
   /** The first run records JVM caches in the background, which would slow down the next runs. */
   private void awaitCaches() throws InterruptedException {
     Thread.sleep(1000);
-    while (Files.exists(folder.resolve("target/recording"))) {
+    Path done = folder.resolve("target/recording/done");
+    while (Files.exists(done) && done.toFile().length() == 0) {
       Thread.sleep(100);
     }
   }

@@ -21,21 +21,22 @@ class MakefileTest {
   @ValueSource(strings = {"..", "Ada's  \"labs\"", "$HOME $(PARTS) `pwd`", "a#b;c\\d,%*=e"})
   void passesItsVariablesVerbatim(String value) throws Exception {
     String quoted = "'" + value.replace("'", "'\\''") + "'";
-    String variables = "OUT=%1$s PARTS=%1$s PLAN=%1$s NAME=%1$s INTRO=%1$s".formatted(quoted);
+    String variables =
+        "OUT=%1$s PARTS=%1$s PLAN=%1$s NAME=%1$s INTRO=%1$s REPO=%1$s".formatted(quoted);
 
     assertThat(argumentsOf("make handout " + variables))
-        .endsWith(value, value, value, value, value);
+        .endsWith(value, value, value, value, value, value);
   }
 
   @Test
   void leavesTheDefaultLabsToThePlan() throws Exception {
-    assertThat(argumentsOf("make handout")).endsWith("target/handout", "", "", "", "");
+    assertThat(argumentsOf("make handout")).endsWith("", "", "", "", "", "");
   }
 
   @Test
   void takesOnlyPartsFromTheEnvironment() throws Exception {
-    assertThat(argumentsOf("OUT=other PLAN=other NAME=host INTRO=a PARTS=2 make handout"))
-        .endsWith("target/handout", "2", "", "", "");
+    assertThat(argumentsOf("OUT=other PLAN=other NAME=host INTRO=a REPO=b PARTS=2 make handout"))
+        .endsWith("", "2", "", "", "", "");
   }
 
   @Test

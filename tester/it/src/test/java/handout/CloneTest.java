@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import labkit.ProjectLayout;
 import labkit.files.GeneratedFolder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class CloneTest {
     HandoutCopy course = HandoutCopy.shared().copy("course");
     String git =
         "git -c user.name=ada -c user.email=ada@example.org -c core.excludesFile=../ignored";
-    course.run("echo TOKEN=secret >.env");
+    course.run("mkdir src/.private && echo TOKEN=secret | tee .env build/.env src/.private/key");
     HandoutCopy.Output committed =
         course.run(
             "printf '%s' >../ignored && cp ../ignored ../.gitignore && git init -q .. && "
@@ -55,7 +56,7 @@ class CloneTest {
 
   @Test
   void aFileThatTheStudentIgnoresStaysOut() {
-    assertThat(clone.folder().resolve(".env")).doesNotExist();
+    assertThat(clone.files()).noneMatch(file -> file.endsWith(".env") || file.endsWith("key"));
   }
 
   @Test
@@ -76,12 +77,13 @@ class CloneTest {
     }
   }
 
-  /** GitHub charges more for other systems, so a class would soon run out of free minutes. */
+  /** A class shares its free minutes, and GitHub charges more for other systems. */
   @Test
-  void workflowRunsOnlyOnLinux() {
+  void workflowRunsOnlyOnRequestAndOnLinuxAndKeepsTheTimeline() {
     assertThat(clone.folder().resolve(".github/workflows/ci.yml"))
         .content()
-        .contains("runs-on: ubuntu-")
+        .contains("\non: workflow_dispatch\n", "cancel-in-progress: true", "runs-on: ubuntu-")
+        .contains("path: " + ProjectLayout.CURRENT.timelines())
         .doesNotContain("macos-", "windows-");
   }
 

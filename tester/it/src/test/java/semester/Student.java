@@ -6,6 +6,7 @@ import handout.HandoutCopy;
 import handout.HandoutCopy.Output;
 import java.io.IOException;
 import java.nio.file.Path;
+import labkit.files.FileTree;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;
 
@@ -30,7 +31,7 @@ final class Student {
     Path zip = Instructor.handout().resolveSibling(Instructor.NAME + ".zip");
     Path laptop = Instructor.newFolder("student");
     Zips.extract(zip, laptop);
-    return new HandoutCopy(laptop.resolve(Instructor.NAME)).withReference();
+    return new HandoutCopy(FileTree.entries(laptop).getFirst()).withReference();
   }
 
   private static Failure failAndReplay() throws IOException {

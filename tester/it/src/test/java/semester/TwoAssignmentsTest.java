@@ -66,7 +66,7 @@ class TwoAssignmentsTest {
   }
 
   /** A second copy of the instructor's kit, which has no plan yet. */
-  private record Course(KitCopy kit) {
+  record Course(KitCopy kit) {
     static Course create() throws Exception {
       Path kit = Files.createDirectory(Instructor.newFolder("two-assignments").resolve("kit"));
       Instructor.recordJvmCaches();

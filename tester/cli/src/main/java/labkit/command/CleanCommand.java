@@ -72,11 +72,17 @@ public final class CleanCommand {
     try {
       String identity = Files.readString(file);
       ProcessHandle.of(Long.parseLong(identity.split(" ", 2)[0]))
-          .filter(it -> identify(it).equals(identity) && it.destroy())
-          .ifPresent(it ->
-              it.onExit().completeOnTimeout(it, RECORDER_TIMEOUT.toSeconds(), SECONDS).join());
+          .filter(it -> identify(it).equals(identity))
+          .ifPresent(CleanCommand::stop);
     } catch (IOException | NumberFormatException _) {
       // Nothing is being recorded.
+    }
+  }
+
+  /** Ends a recorder, and gives it time to clean up. */
+  static void stop(ProcessHandle recorder) {
+    if (recorder.destroy()) {
+      recorder.onExit().completeOnTimeout(recorder, RECORDER_TIMEOUT.toSeconds(), SECONDS).join();
     }
   }
 

@@ -68,7 +68,8 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
     }
     int status = HandoutGrader.load().grade(request);
     if (status != HandoutGrader.EXIT_INTERRUPTED) {
-      JvmCaches.recordInBackground(variables, shell);
+      TimelineServer.mentionIfRemote(project, shell);
+      new JvmCaches(project).recordInBackground(variables, shell);
     }
     return status;
   }

@@ -54,7 +54,7 @@ record JvmCaches(ProjectLayout project) {
           List.of());
 
   /** A temporary folder that doubles as a lock, which is stale unless it is renewed in time. */
-  private Path recordingFolder() {
+  Path recordingFolder() {
     return project.target().resolve("recording");
   }
 
@@ -99,10 +99,17 @@ record JvmCaches(ProjectLayout project) {
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
    * this one. An empty {@code AOT=} turns this off.
    */
-  static void recordInBackground(Variables variables, UserShell shell) {
-    if (startRecording(variables).isPresent() && shell.isTerminal()) {
-      System.err.println(
-          "note: Java now runs in the background for a while, to speed up later commands");
+  void recordInBackground(Variables variables, UserShell shell) {
+    try {
+      if (needRecording(variables)
+          && tryLock()
+          && startWithLowPriority(new BackgroundRecording(project).prepare()).isPresent()
+          && shell.isTerminal()) {
+        System.err.println(
+            "note: Java now runs in the background for a while, to speed up later commands");
+      }
+    } catch (IOException _) {
+      // Runs just start more slowly.
     }
   }
 
@@ -110,17 +117,21 @@ record JvmCaches(ProjectLayout project) {
    * The same for a command that runs until it is interrupted, which then ends the recording too.
    */
   static void recordWhileRunning(Variables variables) {
-    startRecording(variables)
-        .ifPresent(
-            it -> Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(it::destroy)));
+    if (needRecording(variables)) {
+      startWithLowPriority(recordingCommand())
+          .map(recorder ->
+              Thread.ofPlatform().unstarted(() -> CleanCommand.stop(recorder.toHandle())))
+          .ifPresent(Runtime.getRuntime()::addShutdownHook);
+    }
   }
 
-  private static Optional<Process> startRecording(Variables variables) {
-    if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
-      return Optional.empty();
-    }
-    // If this fails, runs just start more slowly.
-    return startWithLowPriority(labCommand(List.of(), List.of("record-caches")));
+  private static boolean needRecording(Variables variables) {
+    return !variables.values().getOrDefault("AOT", "yes").isBlank() && !areUpToDate();
+  }
+
+  /** The command that calls {@link #recordAll} in its working directory. */
+  static List<String> recordingCommand() {
+    return labCommand(List.of(), List.of("record-caches"));
   }
 
   static Optional<Process> startWithLowPriority(List<String> command) {

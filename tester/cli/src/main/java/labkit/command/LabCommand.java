@@ -74,6 +74,7 @@ public final class LabCommand {
           EXPLORE,
           "help",
           ServeCommand.NAME,
+          TimelineServer.NAME,
           "check",
           "check-submission",
           "clean",
@@ -93,6 +94,7 @@ public final class LabCommand {
       throws IOException {
     this.project = project;
     requireProject(project);
+    new BackgroundRecording(project).installIfDone();
     shell = UserShell.of(environment);
     CommandLineArgs parsed = CommandLineArgs.parse(List.of(arguments));
     String userFolder = environment.get(PathResolver.USER_FOLDER_VARIABLE);

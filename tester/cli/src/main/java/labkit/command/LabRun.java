@@ -102,7 +102,8 @@ record LabRun(
 
           @Override
           public void beforeExit() {
-            JvmCaches.recordInBackground(variables, shell);
+            TimelineServer.mentionIfRemote(lab.project(), shell);
+            new JvmCaches(lab.project()).recordInBackground(variables, shell);
           }
         });
   }

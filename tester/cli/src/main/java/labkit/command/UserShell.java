@@ -3,6 +3,7 @@ package labkit.command;
 import java.io.Console;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.KitJar;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param program how the user invoked the kit, such as {@code make} or {@code ./lab}
  * @param isTerminal whether stderr is a terminal that can redraw a progress line
  * @param hasDisplay whether an X11 or Wayland display is available
+ * @param isRemote whether the user's browser is on another machine, or outside this container
  */
-record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
+record UserShell(String program, boolean isTerminal, boolean hasDisplay, boolean isRemote) {
 
   static UserShell of(Map<String, String> environment) {
     return new UserShell(
@@ -23,7 +25,9 @@ record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
         isTerminal(environment.get("LAB_TERMINAL"))
             && !"dumb".equals(environment.get("TERM"))
             && environment.getOrDefault("CI", "").isEmpty(),
-        environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY"));
+        environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY"),
+        Stream.of("SSH_CONNECTION", "CODESPACES", "REMOTE_CONTAINERS")
+            .anyMatch(environment::containsKey));
   }
 
   /** Prefers the {@code lab} shell script's answer, because Java cannot check stderr itself. */

@@ -30,6 +30,7 @@ record UtilityCommands(
       }
       case "check-submission" -> checkSubmission() ? 0 : EXIT_REJECTED;
       case "check" -> CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
+      case TimelineServer.NAME -> TimelineServer.run(project);
       case "clean" -> CleanCommand.run(project, System.err);
       case "record-caches" -> {
         new JvmCaches(project).recordAll();

@@ -6,8 +6,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Lab;
@@ -23,11 +25,11 @@ import labkit.solution.PrivateTests;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * {@code make handout}: writes what students receive, as a folder and as a zip. It replaces an
- * earlier handout only if nobody has changed it.
+ * {@code make handout}: writes what students receive, either as a folder and a zip or as an update
+ * to a {@link StudentRepository}. It replaces an earlier folder only if nobody has changed it.
  *
- * <p>Arguments: the output folder, and then the labs to include (such as {@code "3 4"}), the
- * assignment or its plan, the handout's name and its introduction, each of which may be blank or
+ * <p>Arguments: the output folder, the labs to include (such as {@code "3 4"}), the assignment or
+ * its plan, the handout's name, its introduction and the repository, each of which may be blank or
  * left out. Packages that the labs need from other labs are included precompiled, and so is the
  * Raft implementation in the folder that the variable {@code RAFT} names, if it is set.
  */
@@ -35,28 +37,91 @@ public final class HandoutCommand {
 
   private static final int EXIT_USAGE = 2;
 
-  private HandoutCommand() {}
+  private final ProjectLayout project = ProjectLayout.CURRENT;
+  private final Assignments assignments = new Assignments(Path.of(""));
+  private final CoursePlans plans;
+  private final Optional<CourseIntro> intro;
+  private final SolutionLeaks leaks;
+  private final List<Lab> labs;
+  private final Optional<HandoutGrading> grading;
+
+  /** The earlier labs' packages that the plan supplies, although students have written them. */
+  private final Set<String> alsoPrecompiled;
 
   public static void main(String[] arguments) {
-    ProjectLayout project = ProjectLayout.CURRENT;
-    Path out = Path.of(HomeFolder.expand(arguments[0]));
+    Optional<Path> out = optionalPath(arguments, 0);
+    Optional<String> parts = optional(arguments, 1);
+    Optional<String> plan = optional(arguments, 2);
+    Optional<String> name = optional(arguments, 3);
+    Optional<Path> intro = optionalPath(arguments, 4);
+    Optional<Path> clone = optionalPath(arguments, 5);
+    Path destination =
+        clone.or(() -> out).orElse(ProjectLayout.CURRENT.target().resolve("handout"));
     try {
-      Assignments assignments = new Assignments(Path.of(""));
-      CoursePlans plans =
-          CoursePlans.find(project, assignments, optional(arguments, 2), optional(arguments, 1));
-      String name = optional(arguments, 3).orElse(ProjectLayout.HANDOUT_NAME);
-      Optional<CourseIntro> intro =
-          optional(arguments, 4).map(HomeFolder::expand).map(Path::of).map(CourseIntro::read);
-      List<Lab> labs = selectLabs(project, plans.parts());
-      run(project, labs, plans, intro, new HandoutFolder(out, name));
-      if (plans.chosen().isPresent()) {
-        assignments.registerSecrets(plans.chosen().get());
+      if (clone.isEmpty()) {
+        HandoutFolder folder =
+            new HandoutFolder(destination, name.orElse(ProjectLayout.HANDOUT_NAME));
+        requireNoWork(folder);
+        new HandoutCommand(plan, parts, intro, List.of()).writeTo(folder);
+      } else if (out.isPresent() || name.isPresent()) {
+        throw new UsageException("REPO writes no zip, so leave out OUT and NAME");
+      } else {
+        StudentRepository repository = new StudentRepository(destination);
+        HandoutManifest previous = repository.previous();
+        // Otherwise, publishing a fix could release the next lab.
+        if (plan.isEmpty() && parts.isEmpty() && !previous.parts().isEmpty()) {
+          parts = Optional.of(String.join(" ", previous.parts()));
+        }
+        new HandoutCommand(plan, parts, intro, previous.labs()).update(repository);
       }
     } catch (UsageException | SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()).replace("--plan", "PLAN"));
     } catch (IOException e) {
-      exitWithError("Cannot write the handout to %s: %s".formatted(out, describe(e)));
+      exitWithError("Cannot write the handout to %s: %s".formatted(destination, describe(e)));
     }
+  }
+
+  /** The handout keeps the {@code earlierParts}, because students have code and tests for them. */
+  private HandoutCommand(
+      Optional<String> plan,
+      Optional<String> parts,
+      Optional<Path> introFile,
+      List<String> earlierParts)
+      throws IOException {
+    plans = CoursePlans.find(project, assignments, plan, parts);
+    intro = introFile.map(CourseIntro::read);
+    List<Lab> chosen = selectLabs(project, plans.parts());
+    try {
+      AllowList.read(project); // validate it now, because students get a copy
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+    leaks = new SolutionLeaks(project);
+    if (!leaks.errors().isEmpty()) {
+      throw new UsageException(String.join("\n", leaks.errors()));
+    }
+    labs =
+        new PrivateTests(project)
+            .publicLabs(
+                Lab.all(project).stream()
+                    .filter(lab ->
+                        plans.parts().contains(lab.part()) || earlierParts.contains(lab.part()))
+                    .toList());
+    if (labs.stream().noneMatch(lab -> plans.parts().contains(lab.part()))) {
+      throw new UsageException(
+          "the handout would have no tests; add %s to build/lab-tests"
+              .formatted(chosen.getFirst().testClass().replace('.', '/') + ".java"));
+    }
+    grading = prepareGrading(project, labs, plans);
+    alsoPrecompiled =
+        Lab.precompiledPackages(chosen).stream()
+            .filter(name -> grading.isPresent() && grading.get().isGiven(name))
+            .filter(name -> labs.stream().anyMatch(lab -> lab.studentPackages().contains(name)))
+            .collect(Collectors.toSet());
+  }
+
+  private static Optional<Path> optionalPath(String[] arguments, int index) {
+    return optional(arguments, index).map(HomeFolder::expand).map(Path::of);
   }
 
   private static Optional<String> optional(String[] arguments, int index) {
@@ -81,56 +146,72 @@ public final class HandoutCommand {
     return all.stream().filter(lab -> parts.contains(lab.part())).toList();
   }
 
-  private static void run(
-      ProjectLayout project,
-      List<Lab> chosen,
-      CoursePlans plans,
-      Optional<CourseIntro> intro,
-      HandoutFolder destination)
-      throws IOException, SolutionRejectedException {
-    requireNoWork(destination);
+  private void writeTo(HandoutFolder destination) throws IOException, SolutionRejectedException {
+    HandoutFolder staging = newStagingFolder(destination.name());
     try {
-      AllowList.read(project); // validate it now, because students get a copy
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
-    SolutionLeaks leaks = new SolutionLeaks(project);
-    if (!leaks.errors().isEmpty()) {
-      throw new UsageException(String.join("\n", leaks.errors()));
-    }
-    List<Lab> labs = new PrivateTests(project).publicLabs(chosen);
-    if (labs.isEmpty()) {
-      throw new UsageException(
-          "the handout would have no tests; add %s to build/lab-tests"
-              .formatted(chosen.getFirst().testClass().replace('.', '/') + ".java"));
-    }
-    Optional<HandoutGrading> grading = prepareGrading(project, labs, plans);
-
-    // Build it elsewhere first, so that a failure leaves the previous handout intact.
-    HandoutFolder staging =
-        new HandoutFolder(
-            Files.createTempDirectory(project.target(), "staging-"), destination.name());
-    try {
-      new HandoutWriter(project, staging.folder(), labs, System.getenv()).write(grading, intro);
-      leaks
-          .requireNoCopiesIn(staging.folder(), List.copyOf(plans.withheld().keySet()))
-          .forEach(HandoutWriter::printNote);
+      build(staging.folder());
       staging.seal(plans.parts());
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
     } finally {
       FileTree.delete(staging.out());
     }
+    finish();
+    printNextSteps(destination, labs.getFirst());
+  }
+
+  private void update(StudentRepository repository) throws IOException, SolutionRejectedException {
+    List<String> notes = new ArrayList<>(repository.checkHistory(leaks, withheldTests()));
+    for (String name : alsoPrecompiled) {
+      Path jar = project.givenJar(name);
+      if (Files.notExists(repository.folder().resolve(jar))) {
+        notes.add(
+            "the plan gives students your compiled %s, so push only after their own is due"
+                .formatted(jar));
+      }
+    }
+    HandoutFolder staging = newStagingFolder(ProjectLayout.HANDOUT_NAME);
+    try {
+      build(staging.folder());
+      // An earlier assignment's page has the points and deadlines of its own plan.
+      for (String lab : grading.map(HandoutGrading::ungradedLabNumbers).orElse(List.of())) {
+        repository.keepPublishedVersion(staging.folder(), LabPages.pageOf(lab));
+      }
+      notes.addAll(repository.stage(staging.folder(), plans.parts(), Lab.packagesOf(labs)));
+    } finally {
+      FileTree.delete(staging.out());
+    }
+    notes.forEach(HandoutWriter::printNote);
+    finish();
+    printNextSteps(repository);
+  }
+
+  /** A handout is built elsewhere first, so that a failure leaves the previous one intact. */
+  private HandoutFolder newStagingFolder(String name) throws IOException {
+    return new HandoutFolder(Files.createTempDirectory(project.target(), "staging-"), name);
+  }
+
+  private void build(Path folder) throws IOException, SolutionRejectedException {
+    new HandoutWriter(project, folder, labs, alsoPrecompiled, System.getenv())
+        .write(grading, intro);
+    leaks.requireNoCopiesIn(folder, withheldTests()).forEach(HandoutWriter::printNote);
     plans.notes().forEach(HandoutWriter::printNote);
-    DeadLinks.find(destination.folder()).forEach(System.err::println);
+    DeadLinks.find(folder).forEach(System.err::println);
+  }
+
+  private List<String> withheldTests() {
+    return List.copyOf(plans.withheld().keySet());
+  }
+
+  private void finish() throws IOException {
     if (plans.chosen().isPresent()) {
+      assignments.registerSecrets(plans.chosen().get());
       System.out.println("The handout follows " + plans.chosen().get() + ".");
     } else if (grading.isPresent()) {
       System.out.println(
           "Students' make grade uses the plan that `%s` writes; PLAN= gives them yours."
               .formatted(grading.get().planCommand()));
     }
-    printNextSteps(destination, labs.getFirst());
   }
 
   /** A lab that cannot be graded yet, for example for lack of a solution, still gets a handout. */
@@ -149,6 +230,13 @@ public final class HandoutCommand {
   }
 
   private static void requireNoWork(HandoutFolder destination) throws IOException {
+    for (Path folder : List.of(destination.out(), destination.folder())) {
+      if (Files.exists(folder.resolve(HandoutManifest.PATH))) {
+        throw new UsageException(
+            "%s is a clone of the students' repository; update it with REPO instead of OUT"
+                .formatted(folder));
+      }
+    }
     Optional<Path> work = destination.findWork();
     if (work.isPresent()) {
       Path replaced = work.filter(destination.zip()::equals).orElse(destination.folder());
@@ -165,6 +253,19 @@ public final class HandoutCommand {
     System.out.println("To start, run the first test, which fails until you write the code:");
     System.out.println("  cd " + ShellWord.quote(handout.folder().toString()));
     System.out.println("  " + FirstTest.of(firstLab).command());
+  }
+
+  private static void printNextSteps(StudentRepository repository) throws IOException {
+    String change = repository.summarizeChange();
+    if (change.isEmpty()) {
+      System.out.println(repository.folder() + " is already up to date.");
+      return;
+    }
+    System.out.printf("Staged in %s: %s%n", repository.folder(), change);
+    System.out.println("Review the change, and then publish it:");
+    System.out.println("  cd " + ShellWord.quote(repository.folder().toString()));
+    System.out.println("  git diff --cached");
+    System.out.println("  git commit && git push");
   }
 
   private static String describe(IOException problem) {

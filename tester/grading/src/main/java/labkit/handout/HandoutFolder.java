@@ -65,23 +65,19 @@ record HandoutFolder(Path out, String name) {
   }
 
   /**
-   * Zips the finished folder, and records that the kit wrote both. Unless the course has chosen a
-   * name, the zip unpacks into a folder that is named for its labs and contents, so that no other
-   * handout can be unpacked over a student's work.
+   * Zips the finished folder, and records that the kit wrote both. The zip unpacks into a folder
+   * that is named for its contents, so that no other handout can be unpacked over a student's work.
    */
   void seal(List<String> labs) throws IOException {
     Map<String, byte[]> files = Archive.entriesOf(folder(), folder());
-    ShortHash hash = new ShortHash();
-    files.forEach((path, bytes) -> hash.add(path).add(bytes));
-    String root =
-        name.equals(ProjectLayout.HANDOUT_NAME)
-            ? "%s-%s-%.6s".formatted(name, String.join("-", labs), hash)
-            : name;
-    Map<String, byte[]> entries = new TreeMap<>();
-    files.forEach((path, bytes) -> entries.put(root + "/" + path, bytes));
-    Archive.write(zip(), entries);
     GeneratedFolder generated = GeneratedFolder.open(folder());
     generated.recordAll();
+    String hash = ShortHash.of(Files.readString(folder().resolve(GeneratedFolder.CHECKSUMS)));
+    String title =
+        name.equals(ProjectLayout.HANDOUT_NAME) ? name + "-" + String.join("-", labs) : name;
+    Map<String, byte[]> entries = new TreeMap<>();
+    files.forEach((path, bytes) -> entries.put("%s-%.6s/%s".formatted(title, hash, path), bytes));
+    Archive.write(zip(), entries);
     generated.record(zip());
   }
 

@@ -103,15 +103,24 @@ final class HandoutGrading {
   private void requireGivenPackages(Path planFile) {
     Set<String> missing = Lab.precompiledPackages(labs);
     missing.retainAll(Lab.packagesOf(coursePlan.labs(testList)));
-    missing.removeAll(coursePlan.givenPackages());
-    if (coursePlan.raftSetting() != RaftSetting.OWN) {
-      missing.remove("raft");
-    }
+    missing.removeIf(this::isGiven);
     if (!missing.isEmpty()) {
       throw new UsageException(
           "%s expects students to submit %s, which this handout provides compiled; add \"given\": [\"%s\"] to the plan"
               .formatted(planFile, String.join(", ", missing), String.join("\", \"", missing)));
     }
+  }
+
+  /** The handout's labs for which the plan has no tests. */
+  List<String> ungradedLabNumbers() {
+    List<String> graded = coursePlan.labs(testList).stream().map(Lab::part).toList();
+    return labNumbers().stream().filter(lab -> !graded.contains(lab)).toList();
+  }
+
+  /** Whether the grader runs some tests on the course's version of a package. */
+  boolean isGiven(String packageName) {
+    return coursePlan.givenPackages().contains(packageName)
+        || (packageName.equals("raft") && coursePlan.raftSetting() != RaftSetting.OWN);
   }
 
   /** The command that writes the plan that this handout has by default. */

@@ -71,7 +71,13 @@ final class HandoutWriter {
 
   private final Set<String> precompiledPackages;
 
-  HandoutWriter(ProjectLayout project, Path folder, List<Lab> labs, Map<String, String> environment)
+  /** The packages in {@code alsoPrecompiled} get a jar even if students write them too. */
+  HandoutWriter(
+      ProjectLayout project,
+      Path folder,
+      List<Lab> labs,
+      Set<String> alsoPrecompiled,
+      Map<String, String> environment)
       throws IOException {
     this.project = project;
     this.folder = folder;
@@ -83,6 +89,7 @@ final class HandoutWriter {
         labs.stream().flatMap(lab -> lab.studentPackages().stream()).collect(Collectors.toSet());
     neededPackages = Lab.packagesOf(labs);
     precompiledPackages = Lab.precompiledPackages(labs);
+    precompiledPackages.addAll(alsoPrecompiled);
     if (!environment.getOrDefault("RAFT", "").isBlank()) {
       precompiledPackages.add(RAFT);
     }

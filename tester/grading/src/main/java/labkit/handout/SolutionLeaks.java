@@ -1,6 +1,7 @@
 package labkit.handout;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,12 @@ final class SolutionLeaks {
 
   private final ProjectLayout project;
   private final List<String> errors = new ArrayList<>();
+
+  /** The solution's files, by their text without whitespace. */
+  private final Map<String, Path> solutionsByText = new HashMap<>();
+
+  /** A file that has a secret. The message says how to keep it out of a handout. */
+  record Leak(String file, String secret, String message) {}
 
   /**
    * Checks the contracts, which are the interfaces and message types that students receive. Any
@@ -58,6 +65,11 @@ final class SolutionLeaks {
     tests.unlistedTests().stream()
         .filter(file -> !withheld.contains(file))
         .forEach(file -> errors.add(describeNeeded(file)));
+    for (Path solution : solutionFiles()) {
+      if (!text(solution).contains("Your code here")) { // starter code gives nothing away
+        solutionsByText.put(StringUtils.deleteWhitespace(text(solution)), solution);
+      }
+    }
   }
 
   private String describeNeeded(Path file) {
@@ -83,33 +95,8 @@ final class SolutionLeaks {
    * an archive. Returns a note for each archive that cannot be searched.
    */
   List<String> requireNoCopiesIn(Path handout, List<String> withheldTests) throws IOException {
-    Map<String, Path> solutions = new HashMap<>();
-    for (Path solution : solutionFiles()) {
-      if (!text(solution).contains("Your code here")) { // starter code gives nothing away
-        solutions.put(StringUtils.deleteWhitespace(text(solution)), solution);
-      }
-    }
     UnpackedFiles files = UnpackedFiles.below(handout);
-    List<String> copies = new ArrayList<>();
-    for (UnpackedFiles.Entry file : files.entries()) {
-      String text =
-          file.bytes().length > MAX_SOURCE_BYTES
-              ? ""
-              : StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text());
-      for (String test : withheldTests) {
-        if (text.contains("void" + TestList.methodName(test) + "(")) {
-          copies.add(
-              "the handout's %s would have the source of %s, which the plan withholds; remove that copy"
-                  .formatted(OneLine.of(file.name()), test));
-        }
-      }
-      Path solution = text.isEmpty() ? null : solutions.get(text);
-      if (solution != null) {
-        copies.add(
-            "the handout's %s would be identical to your solution's %s; remove that copy, or if it is starter code, add a \"Your code here\" comment to it"
-                .formatted(OneLine.of(file.name()), solution));
-      }
-    }
+    List<String> copies = findIn(files, withheldTests).stream().map(Leak::message).toList();
     if (!copies.isEmpty()) {
       throw new UsageException(String.join("\n", copies));
     }
@@ -118,6 +105,55 @@ final class SolutionLeaks {
             "cannot open the handout's %s; make sure that it has no part of your solution"
                 .formatted(OneLine.of(name)))
         .toList();
+  }
+
+  List<Leak> findIn(UnpackedFiles files, List<String> withheldTests) throws IOException {
+    List<Leak> leaks = new ArrayList<>();
+    for (UnpackedFiles.Entry file : files.entries()) {
+      if (!mayLeak(file.bytes(), withheldTests)) {
+        continue;
+      }
+      String name = OneLine.of(file.name());
+      String text = StringUtils.deleteWhitespace(SourceText.of(file.bytes()).text());
+      for (String test : withheldTests) {
+        if (text.contains("void" + TestList.methodName(test) + "(")) {
+          leaks.add(
+              new Leak(
+                  name,
+                  "the withheld " + test,
+                  "the handout's %s would have the source of %s, which the plan withholds; remove that copy"
+                      .formatted(name, test)));
+        }
+      }
+      Path solution = text.isEmpty() ? null : solutionsByText.get(text);
+      if (solution != null) {
+        leaks.add(
+            new Leak(
+                name,
+                "your solution's " + solution,
+                "the handout's %s would be identical to your solution's %s; remove that copy, or if it is starter code, add a \"Your code here\" comment to it"
+                    .formatted(name, solution)));
+      }
+    }
+    return leaks;
+  }
+
+  /**
+   * Most of a handout is class files, which are slow to decode. A file with a NUL is either UTF-16
+   * or binary, and a binary file can matter only if it has a withheld test's name.
+   */
+  private static boolean mayLeak(byte[] bytes, List<String> withheldTests) throws IOException {
+    if (bytes.length > MAX_SOURCE_BYTES) {
+      return false;
+    }
+    String raw = new String(bytes, StandardCharsets.ISO_8859_1);
+    return raw.indexOf('\0') < 0
+        || TextFile.markedCharset(bytes).isPresent()
+        || withheldTests.stream()
+            .map(TestList::methodName)
+            .map(name ->
+                new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+            .anyMatch(raw::contains);
   }
 
   private List<Path> solutionFiles() throws IOException {

@@ -1,9 +1,10 @@
 /**
- * Builds the students' handout: a folder and a zip with the compiled kit, its libraries, the labs'
- * skeletons and tests, and the docs.
+ * Builds the students' handout: the compiled kit, its libraries, the labs' skeletons and tests, and
+ * the docs. It becomes a folder and a zip, or an update to the students' git repository.
  *
- * <p>Start with {@link labkit.handout.HandoutCommand} and {@link labkit.handout.HandoutWriter}.
- * {@code make handout} runs this package, which is not itself part of a handout.
+ * <p>Start with {@link labkit.handout.HandoutCommand}, {@link labkit.handout.HandoutWriter} and
+ * {@link labkit.handout.StudentRepository}. {@code make handout} runs this package, which is not
+ * itself part of a handout.
  */
 @NullMarked
 package labkit.handout;

@@ -70,23 +70,29 @@ class HandoutFolderTest {
   @Test
   void anEditedZipIsWorkAndVouchesForNothing() throws IOException {
     HandoutFolder handout = build();
+    String entry = String.join(" ", Archive.read(handout.zip(), _ -> true).keySet());
     try (FileSystem zip = FileSystems.newFileSystem(handout.zip())) {
-      Files.writeString(zip.getPath("lab4/src/Rsm.java"), "mine");
+      Files.writeString(zip.getPath(entry), "mine");
     }
     assertThat(handout.findWork()).contains(handout.zip());
     Path work = write(handout, "src/Rsm.java", "mine");
     assertThat(handout.findWork()).contains(work);
   }
 
-  @Test
-  void byDefaultNoZipUnpacksOverAnother() throws IOException {
-    assertThat(List.of(unpack("3", "skeleton"), unpack("4", "skeleton"), unpack("4", "fixed")))
+  @ParameterizedTest
+  @ValueSource(strings = {"raft-labs", "cs451"})
+  void noZipUnpacksOverAnother(String name) throws IOException {
+    assertThat(
+            List.of(
+                unpack(name, "3", "Raft"),
+                unpack(name, "4", "skeleton"),
+                unpack(name, "4", "fixed")))
         .doesNotHaveDuplicates()
-        .allMatch(entry -> entry.matches("raft-labs-[34]-\\w+/src/Rsm.java"));
+        .allMatch(entry -> entry.matches("(raft-labs-[34]|cs451)-\\w{6}/src/Rsm.java"));
   }
 
-  private String unpack(String lab, String source) throws IOException {
-    HandoutFolder handout = new HandoutFolder(root.resolve(lab + source), "raft-labs");
+  private String unpack(String name, String lab, String source) throws IOException {
+    HandoutFolder handout = new HandoutFolder(root.resolve(lab + source), name);
     write(handout, "src/Rsm.java", source);
     handout.seal(List.of(lab));
     return String.join(" ", Archive.read(handout.zip(), _ -> true).keySet());

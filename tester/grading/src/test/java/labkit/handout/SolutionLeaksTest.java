@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -59,6 +60,14 @@ class SolutionLeaksTest {
 
     assertThatThrownBy(() -> notesOn("old.jar", zip("OldTest.java", source)))
         .hasMessageContainingAll("old.jar!/OldTest.java", "TestSecret4A");
+  }
+
+  @Test
+  void searchesFilesThatHaveNuls() {
+    assertThatThrownBy(() -> notesOn("Rsm.txt", solution.getBytes(StandardCharsets.UTF_16)))
+        .hasMessageContaining("rsm/Rsm.java");
+    assertThatThrownBy(() -> notesOn("dump", "\0void TestSecret4A() {}".getBytes(UTF_8)))
+        .hasMessageContaining("TestSecret4A");
   }
 
   @Test

@@ -445,8 +445,9 @@ final class SelfGrading {
     } else {
       status.begin("audit: running the servers as separate processes");
       long total = passedAudits() + audit.pendingTests().size();
-      status.summarize(
-          () -> "audit, in real time: %d of %d tests passed".formatted(passedAudits(), total));
+      status.summarize(() ->
+          "audit in progress, in real time: %d of %d tests to go"
+              .formatted(total - passedAudits(), total));
       new AuditRounds(List.of(audit), (_, job) -> job, _ -> {})
           .run(auditPool, auditThreads, raceChecks);
       whyNotAudited = audit.whyPostponed();

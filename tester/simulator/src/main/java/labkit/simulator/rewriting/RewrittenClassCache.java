@@ -26,7 +26,7 @@ import labkit.files.AtomicFile;
  */
 public final class RewrittenClassCache {
 
-  private static final Path CACHE_FILE = Path.of("target", "simulated.classes");
+  public static final Path CACHE_FILE = Path.of("target", "simulated.classes");
   private static final String CLASS_SUFFIX = ".class";
 
   private RewrittenClassCache() {}
