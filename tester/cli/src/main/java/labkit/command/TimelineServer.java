@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ final class TimelineServer implements AutoCloseable {
   /** A report links to a file, which a browser on another machine cannot open. */
   static void mentionIfRemote(ProjectLayout project, UserShell shell) {
     long startMs =
-        ProcessHandle.current().info().startInstant().map(it -> it.toEpochMilli()).orElse(0L);
+        ProcessHandle.current().info().startInstant().map(Instant::toEpochMilli).orElse(0L);
     try {
       if (shell.isRemote()
           && shell.isTerminal()

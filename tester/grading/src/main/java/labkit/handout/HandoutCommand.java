@@ -70,6 +70,7 @@ public final class HandoutCommand {
         HandoutManifest previous = repository.previous();
         // Otherwise, publishing a fix could release the next lab.
         if (plan.isEmpty() && parts.isEmpty() && !previous.parts().isEmpty()) {
+          plan = Optional.ofNullable(previous.plan());
           parts = Optional.of(String.join(" ", previous.parts()));
         }
         new HandoutCommand(plan, parts, intro, previous.labs()).update(repository);
@@ -177,7 +178,7 @@ public final class HandoutCommand {
       for (String lab : grading.map(HandoutGrading::ungradedLabNumbers).orElse(List.of())) {
         repository.keepPublishedVersion(staging.folder(), LabPages.pageOf(lab));
       }
-      notes.addAll(repository.stage(staging.folder(), plans.parts(), Lab.packagesOf(labs)));
+      notes.addAll(repository.stage(staging.folder(), plans, Lab.packagesOf(labs)));
     } finally {
       FileTree.delete(staging.out());
     }

@@ -10,22 +10,28 @@ import java.util.List;
 import labkit.TextFile;
 import labkit.UsageException;
 import labkit.files.FileTree;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What earlier handouts have put in a {@link StudentRepository}. It is committed there, so that any
  * clone can be updated.
  *
- * @param parts the labs that the last handout was made for, which are the default for the next
+ * @param plan the path of the plan that the last handout followed, if any; the default for the next
+ * @param parts the labs that it was made for, likewise
  * @param labs every lab that students have been given
  * @param packages every package that they have been given, as skeletons or precompiled
  * @param files the files that an update may replace or delete
  */
 record HandoutManifest(
-    List<String> parts, List<String> labs, List<String> packages, List<String> files) {
+    @Nullable String plan,
+    List<String> parts,
+    List<String> labs,
+    List<String> packages,
+    List<String> files) {
 
   static final String PATH = "build/handout.json";
   static final HandoutManifest EMPTY =
-      new HandoutManifest(List.of(), List.of(), List.of(), List.of());
+      new HandoutManifest(null, List.of(), List.of(), List.of(), List.of());
 
   private static final Gson GSON = new GsonBuilder().setPrettyPrinting().create();
 

@@ -105,7 +105,8 @@ final class HandoutWriter {
     if (grading.isPresent()) {
       grading.get().redactSources(new ProjectLayout(folder));
     }
-    Set<Path> privateScripts = PrivateScripts.find(project, new ProjectLayout(folder));
+    Set<Path> privateScripts =
+        PrivateScripts.find(project, new ProjectLayout(folder), neededPackages);
     Predicate<Path> isPublishedScript =
         script ->
             neededPackages.contains(KitFiles.labPackageOf(script))

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.annotation.processing.SupportedAnnotationTypes;
@@ -23,17 +24,47 @@ import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.cluster.raft.PlaysScript;
 import labkit.files.SourceText;
+import labkit.solution.KitFiles;
 
 /** Finds the scripts that only private or withheld tests play. They are part of those tests. */
 final class PrivateScripts {
 
+  /** A Unicode escape could spell the annotation's name too. */
+  private static final Pattern MAY_PLAY_A_SCRIPT =
+      Pattern.compile(PlaysScript.class.getSimpleName() + "|\\\\u");
+
   private PrivateScripts() {}
 
-  /** Call this once the handout has its tests. The paths are relative to the folder of scripts. */
-  static Set<Path> find(ProjectLayout project, ProjectLayout handout) throws IOException {
+  /**
+   * Call this once the handout has its tests. The paths are relative to the folder of scripts, and
+   * may leave out those of other packages.
+   */
+  static Set<Path> find(ProjectLayout project, ProjectLayout handout, Set<String> packages)
+      throws IOException {
+    if (!mayHideAScript(project.testSources(), handout.testSources(), packages)) {
+      return Set.of(); // the usual case, which needs no compiler
+    }
     Set<Path> scripts = playedIn(project.testSources());
     scripts.removeAll(playedIn(handout.testSources()));
     return scripts;
+  }
+
+  /**
+   * Whether the handout lacks all or part of a file that could play one of the packages' scripts.
+   */
+  private static boolean mayHideAScript(Path tests, Path published, Set<String> packages)
+      throws IOException {
+    for (Path file : HandoutWriter.filesIn(tests)) {
+      Path name = tests.relativize(file);
+      Path copy = published.resolve(name);
+      if (packages.contains(KitFiles.labPackageOf(name))
+          && file.toString().endsWith(".java")
+          && (Files.notExists(copy) || Files.mismatch(file, copy) >= 0)
+          && MAY_PLAY_A_SCRIPT.matcher(SourceText.of(file).text()).find()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -147,11 +147,11 @@ final class StudentRepository {
    * Stages the change from the last commit to a handout. If this throws, the clone is unchanged.
    *
    * @param handout a folder with a finished handout, which this method rearranges
-   * @param parts the labs that the handout was made for
+   * @param plans what the handout was made for
    * @param packages all of the handout's packages, including the precompiled ones
    * @return notes for the instructor
    */
-  List<String> stage(Path handout, List<String> parts, Collection<String> packages)
+  List<String> stage(Path handout, CoursePlans plans, Collection<String> packages)
       throws IOException {
     requireClean(); // someone may have saved a file while the handout was being built
     List<String> notes = new ArrayList<>();
@@ -176,8 +176,9 @@ final class StudentRepository {
     }
     removed.removeAll(kitFiles);
     new HandoutManifest(
-            parts,
-            union(previous.labs(), parts),
+            plans.chosen().map(StudentRepository::relativeToKit).orElse(null),
+            plans.parts(),
+            union(previous.labs(), plans.parts()),
             union(previous.packages(), packages),
             List.copyOf(kitFiles))
         .writeTo(handout);
@@ -185,6 +186,12 @@ final class StudentRepository {
     requireNothingInTheWay(written);
     git.text("read-tree", "-m", "-u", writeTree(handout, written, removed));
     return notes;
+  }
+
+  /** Students can read the manifest, and other instructors have the kit in other folders. */
+  private static String relativeToKit(Path file) {
+    return Archive.entryName(
+        ProjectLayout.CURRENT.root().toAbsolutePath(), file.toAbsolutePath().normalize());
   }
 
   private static boolean isStarterFile(String name) {

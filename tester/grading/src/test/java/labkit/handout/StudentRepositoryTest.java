@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +64,8 @@ class StudentRepositoryTest {
       throws IOException {
     Path handout = Files.createTempDirectory(root, "staging").resolve("handout");
     write(handout, version, files);
-    return new StudentRepository(course).stage(handout, List.of("4"), packages);
+    return new StudentRepository(course)
+        .stage(handout, new CoursePlans(Optional.empty(), List.of("4"), Map.of()), packages);
   }
 
   /** The student gets every update, and git fails if it conflicts. */
