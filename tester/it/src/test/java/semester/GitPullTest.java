@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import labkit.MoreOf;
 import labkit.files.FileTree;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import ownlab.KitCopy;
 import semester.TwoAssignmentsTest.Course;
 
@@ -42,8 +44,9 @@ class GitPullTest {
   /** The text of each file that the student has written. */
   private final Map<Path, String> work = new HashMap<>();
 
-  GitPullTest() throws Exception {
-    Path kit = Files.createDirectory(Instructor.newFolder("git-pull").resolve("kit"));
+  GitPullTest(TestInfo test) throws Exception {
+    Path folder = Instructor.newFolder(test.getTestMethod().orElseThrow().getName());
+    Path kit = Files.createDirectory(folder.resolve("kit"));
     course = new Course(KitCopy.copyOf(Instructor.KIT, kit));
     origin = course.folder("../labs.git");
     student = course.folder("../ada");
@@ -88,6 +91,18 @@ class GitPullTest {
     assertThat(run("git -C ../labs.git log --format= --name-only"))
         .as("the course never gave away its Raft")
         .doesNotContain("raft.jar");
+  }
+
+  @Test
+  @MoreOf("noPullConflictsAndNoCommitHasASecret")
+  void aPrecompiledPackageStaysWhenItsLabArrives() throws Exception {
+    run("git init --bare ../labs.git && git clone ../labs.git ../labs");
+    publish("Lab 4", "PARTS=4 RAFT=src/skeleton/java");
+    publish("Lab 3", "PARTS=3");
+
+    assertThat(run("git -C ../labs show --format= --name-only"))
+        .contains("lib/starter-code/raft/Raft.java.txt")
+        .doesNotContain("raft.jar", "src/main/java/raft/Raft.java");
   }
 
   /** Returns the repository's size once it is packed, as on a hosting service. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Lab;
@@ -23,6 +24,7 @@ import labkit.packaging.Archive;
 import labkit.solution.AllowList;
 import labkit.solution.PrivateTests;
 import labkit.solution.SolutionRejectedException;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * {@code make handout}: writes what students receive, either as a folder and a zip or as an update
@@ -44,9 +46,6 @@ public final class HandoutCommand {
   private final SolutionLeaks leaks;
   private final List<Lab> labs;
   private final Optional<HandoutGrading> grading;
-
-  /** The earlier labs' packages that the plan supplies, although students have written them. */
-  private final Set<String> alsoPrecompiled;
 
   public static void main(String[] arguments) {
     Optional<Path> out = optionalPath(arguments, 0);
@@ -114,11 +113,6 @@ public final class HandoutCommand {
               .formatted(chosen.getFirst().testClass().replace('.', '/') + ".java"));
     }
     grading = prepareGrading(project, labs, plans);
-    alsoPrecompiled =
-        Lab.precompiledPackages(chosen).stream()
-            .filter(name -> grading.isPresent() && grading.get().isGiven(name))
-            .filter(name -> labs.stream().anyMatch(lab -> lab.studentPackages().contains(name)))
-            .collect(Collectors.toSet());
   }
 
   private static Optional<Path> optionalPath(String[] arguments, int index) {
@@ -150,7 +144,7 @@ public final class HandoutCommand {
   private void writeTo(HandoutFolder destination) throws IOException, SolutionRejectedException {
     HandoutFolder staging = newStagingFolder(destination.name());
     try {
-      build(staging.folder());
+      build(staging.folder(), Set.of());
       staging.seal(plans.parts());
       requireNoWork(destination); // someone may have saved a file in the meantime
       destination.replaceWith(staging);
@@ -163,20 +157,34 @@ public final class HandoutCommand {
 
   private void update(StudentRepository repository) throws IOException, SolutionRejectedException {
     List<String> notes = new ArrayList<>(repository.checkHistory(leaks, withheldTests()));
-    for (String name : alsoPrecompiled) {
+    Set<String> alsoPrecompiled = new TreeSet<>(); // although students write them
+    List<Path> unchanged = new ArrayList<>();
+    for (String name : Lab.packagesOf(labs)) {
+      if (Lab.precompiledPackages(labs).contains(name)) {
+        continue;
+      }
       Path jar = project.givenJar(name);
-      if (Files.notExists(repository.folder().resolve(jar))) {
+      if (repository.hasPublished(jar)) { // some students may still depend on it
+        alsoPrecompiled.add(name);
+        if (!isSupplied(name)) {
+          unchanged.add(jar);
+        }
+      } else if (isSupplied(name)) {
+        alsoPrecompiled.add(name);
         notes.add(
-            "the plan gives students your compiled %s, so push only after their own is due"
+            "%s is a compiled solution, so push only after the students' own is due"
                 .formatted(jar));
       }
     }
+    // An earlier assignment's page has the points and deadlines of its own plan.
+    grading.ifPresent(
+        it -> it.ungradedLabNumbers().forEach(lab -> unchanged.add(LabPages.pageOf(lab))));
+
     HandoutFolder staging = newStagingFolder(ProjectLayout.HANDOUT_NAME);
     try {
-      build(staging.folder());
-      // An earlier assignment's page has the points and deadlines of its own plan.
-      for (String lab : grading.map(HandoutGrading::ungradedLabNumbers).orElse(List.of())) {
-        repository.keepPublishedVersion(staging.folder(), LabPages.pageOf(lab));
+      build(staging.folder(), alsoPrecompiled);
+      for (Path file : unchanged) {
+        repository.keepPublishedVersion(staging.folder(), file);
       }
       notes.addAll(repository.stage(staging.folder(), plans, Lab.packagesOf(labs)));
     } finally {
@@ -187,12 +195,21 @@ public final class HandoutCommand {
     printNextSteps(repository);
   }
 
+  /** Whether the instructor has asked for a package of an earlier lab to be given precompiled. */
+  private boolean isSupplied(String packageName) {
+    List<Lab> chosen = labs.stream().filter(lab -> plans.parts().contains(lab.part())).toList();
+    return (packageName.equals("raft") && StringUtils.isNotBlank(System.getenv("RAFT")))
+        || (Lab.precompiledPackages(chosen).contains(packageName)
+            && grading.filter(it -> it.isGiven(packageName)).isPresent());
+  }
+
   /** A handout is built elsewhere first, so that a failure leaves the previous one intact. */
   private HandoutFolder newStagingFolder(String name) throws IOException {
     return new HandoutFolder(Files.createTempDirectory(project.target(), "staging-"), name);
   }
 
-  private void build(Path folder) throws IOException, SolutionRejectedException {
+  private void build(Path folder, Set<String> alsoPrecompiled)
+      throws IOException, SolutionRejectedException {
     new HandoutWriter(project, folder, labs, alsoPrecompiled, System.getenv())
         .write(grading, intro);
     leaks.requireNoCopiesIn(folder, withheldTests()).forEach(HandoutWriter::printNote);

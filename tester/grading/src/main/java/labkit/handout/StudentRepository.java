@@ -97,11 +97,17 @@ final class StudentRepository {
     return previous;
   }
 
+  /** Whether the last handout had this file. */
+  boolean hasPublished(Path file) {
+    return previous.files().contains(Archive.entryName(folder, folder.resolve(file)))
+        && Files.isRegularFile(folder.resolve(file), NOFOLLOW_LINKS);
+  }
+
   /** Replaces a file of a new handout with the version that students have, if they have one. */
   void keepPublishedVersion(Path handout, Path file) throws IOException {
-    if (previous.files().contains(Archive.entryName(handout, handout.resolve(file)))
-        && Files.isRegularFile(folder.resolve(file), NOFOLLOW_LINKS)) {
-      Files.copy(folder.resolve(file), handout.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+    if (hasPublished(file)) {
+      FileTree.copy(
+          folder.resolve(file), handout.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
