@@ -29,6 +29,10 @@ final class ChildProcesses {
     }
   }
 
+  synchronized boolean isStopped() {
+    return isStopped;
+  }
+
   synchronized void stop() {
     isStopped = true;
     if (running != null) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.KitJar;
@@ -176,18 +177,25 @@ record JvmCaches(ProjectLayout project) {
 
   /** Records all caches, unless they are up to date or another process is recording them. */
   void recordAll() throws IOException, InterruptedException {
-    if (areUpToDate() || !tryLock()) {
+    if (areUpToDate()) {
       return;
     }
     // A JVM that gets a signal would still spend many seconds on writing its cache.
     ChildProcesses children = new ChildProcesses();
+    AtomicBoolean hasLock = new AtomicBoolean();
     Thread hook =
         Thread.ofPlatform()
             .unstarted(() -> {
               children.stop();
-              discardRecording();
+              discardRecording(hasLock);
             });
     Runtime.getRuntime().addShutdownHook(hook); // an ordinary exit halts, and so skips it
+    synchronized (this) { // a signal at any moment must not leave the lock behind
+      if (children.isStopped() || !tryLock()) {
+        return;
+      }
+      hasLock.set(true);
+    }
     Thread renewer = Thread.ofPlatform().daemon().start(this::keepRenewingLock);
     try {
       // "train" calls runTrainingWorkload(), whose test worker records the RUN cache.
@@ -203,13 +211,15 @@ record JvmCaches(ProjectLayout project) {
       }
     } finally {
       renewer.interrupt();
-      discardRecording();
+      discardRecording(hasLock);
     }
   }
 
   /** The JVM halts once the shutdown hook returns, so the hook must wait for the main thread. */
-  private synchronized void discardRecording() {
-    CacheFolder.discard(recordingFolder());
+  private synchronized void discardRecording(AtomicBoolean hasLock) {
+    if (hasLock.getAndSet(false)) {
+      CacheFolder.discard(recordingFolder());
+    }
   }
 
   private boolean recordSimulationArchive(ChildProcesses children)
