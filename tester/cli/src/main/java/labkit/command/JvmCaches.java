@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.KitJar;
@@ -54,7 +55,7 @@ record JvmCaches(ProjectLayout project) {
           List.of());
 
   /** A temporary folder that doubles as a lock, which is stale unless it is renewed in time. */
-  private Path recordingFolder() {
+  Path recordingFolder() {
     return project.target().resolve("recording");
   }
 
@@ -99,10 +100,17 @@ record JvmCaches(ProjectLayout project) {
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
    * this one. An empty {@code AOT=} turns this off.
    */
-  static void recordInBackground(Variables variables, UserShell shell) {
-    if (startRecording(variables).isPresent() && shell.isTerminal()) {
-      System.err.println(
-          "note: Java now runs in the background for a while, to speed up later commands");
+  void recordInBackground(Variables variables, UserShell shell) {
+    try {
+      if (needRecording(variables)
+          && tryLock()
+          && startWithLowPriority(new BackgroundRecording(project).prepare()).isPresent()
+          && shell.isTerminal()) {
+        System.err.println(
+            "note: Java now runs in the background for a while, to speed up later commands");
+      }
+    } catch (IOException _) {
+      // Runs just start more slowly.
     }
   }
 
@@ -110,17 +118,21 @@ record JvmCaches(ProjectLayout project) {
    * The same for a command that runs until it is interrupted, which then ends the recording too.
    */
   static void recordWhileRunning(Variables variables) {
-    startRecording(variables)
-        .ifPresent(
-            it -> Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(it::destroy)));
+    if (needRecording(variables)) {
+      startWithLowPriority(recordingCommand())
+          .map(recorder ->
+              Thread.ofPlatform().unstarted(() -> CleanCommand.stop(recorder.toHandle())))
+          .ifPresent(Runtime.getRuntime()::addShutdownHook);
+    }
   }
 
-  private static Optional<Process> startRecording(Variables variables) {
-    if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
-      return Optional.empty();
-    }
-    // If this fails, runs just start more slowly.
-    return startWithLowPriority(labCommand(List.of(), List.of("record-caches")));
+  private static boolean needRecording(Variables variables) {
+    return !variables.values().getOrDefault("AOT", "yes").isBlank() && !areUpToDate();
+  }
+
+  /** The command that calls {@link #recordAll} in its working directory. */
+  static List<String> recordingCommand() {
+    return labCommand(List.of(), List.of("record-caches"));
   }
 
   static Optional<Process> startWithLowPriority(List<String> command) {
@@ -165,18 +177,25 @@ record JvmCaches(ProjectLayout project) {
 
   /** Records all caches, unless they are up to date or another process is recording them. */
   void recordAll() throws IOException, InterruptedException {
-    if (areUpToDate() || !tryLock()) {
+    if (areUpToDate()) {
       return;
     }
     // A JVM that gets a signal would still spend many seconds on writing its cache.
     ChildProcesses children = new ChildProcesses();
+    AtomicBoolean hasLock = new AtomicBoolean();
     Thread hook =
         Thread.ofPlatform()
             .unstarted(() -> {
               children.stop();
-              discardRecording();
+              discardRecording(hasLock);
             });
     Runtime.getRuntime().addShutdownHook(hook); // an ordinary exit halts, and so skips it
+    synchronized (this) { // a signal at any moment must not leave the lock behind
+      if (children.isStopped() || !tryLock()) {
+        return;
+      }
+      hasLock.set(true);
+    }
     Thread renewer = Thread.ofPlatform().daemon().start(this::keepRenewingLock);
     try {
       // "train" calls runTrainingWorkload(), whose test worker records the RUN cache.
@@ -192,13 +211,15 @@ record JvmCaches(ProjectLayout project) {
       }
     } finally {
       renewer.interrupt();
-      discardRecording();
+      discardRecording(hasLock);
     }
   }
 
   /** The JVM halts once the shutdown hook returns, so the hook must wait for the main thread. */
-  private synchronized void discardRecording() {
-    CacheFolder.discard(recordingFolder());
+  private synchronized void discardRecording(AtomicBoolean hasLock) {
+    if (hasLock.getAndSet(false)) {
+      CacheFolder.discard(recordingFolder());
+    }
   }
 
   private boolean recordSimulationArchive(ChildProcesses children)

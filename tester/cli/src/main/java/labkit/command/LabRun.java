@@ -107,7 +107,8 @@ record LabRun(
             if (parsed.isCovered()) {
               reportCoverage(build, parsed.isJson() ? System.err : System.out);
             }
-            JvmCaches.recordInBackground(variables, shell);
+            TimelineServer.mentionIfRemote(lab.project(), shell);
+            new JvmCaches(lab.project()).recordInBackground(variables, shell);
           }
         });
   }
