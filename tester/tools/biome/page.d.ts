@@ -57,6 +57,7 @@ interface Operation {
   isPut: boolean;
   key: string;
   what: string;
+  alias?: string;
   answer: string;
   result: 'DONE' | 'REFUSED' | 'MAYBE' | 'PENDING';
   // The page adds these.
@@ -215,13 +216,14 @@ interface CodeTrace {
   methods: { name: string; file: number; isLambda: boolean }[];
   sites: { method: number; line: number; loopEnd: number; guards: { from: number; to: number }[]; isEmpty: boolean; isSilent: boolean; callees: number[]; enders?: number[]; lastRuns: { server: number; step: number; micros: number }[] }[];
   fields: string[];
-  calls: { server: number; incarnation: number; thread: number; caller: number; length: number; hasReturned: boolean; self: number }[];
+  calls: { server: number; client: number; incarnation: number; thread: number; caller: number; length: number; hasReturned: boolean; self: number }[];
   steps: { site: number; call: number; position: number; micros: number; exit: number }[];
   values: CodeValue[];
   starts: { reason: string; step: number; remark: string; wrong: number }[];
   rpcs: { id: number; sender: number; handler: number }[];
   states: { type: string; shape: string; parts: { key: any; text: string; state: number; writer: number; from: number; until: number }[] }[];
   waiting: number[];
+  lockWaits?: { step: number; holder: string; taken: number; position: number }[];
   startMicros: number;
   endMicros: number;
   isSameRun: boolean;
@@ -241,7 +243,28 @@ interface CodeValue {
   access?: { field: number; owner: number; changes: number; isChange: boolean; guards: number[] };
 }
 
-type Place = { step: number; value?: number; field?: number; absent?: number; expanded?: number; isEntry?: boolean; note?: string };
+/** Something that can be selected; see state/items.js. A phase's index is relative to its `server`. */
+type Item = { type: string; index: number; server: number | null; isInPassingRun?: boolean };
+
+/** Where the user is; see state/place.js. */
+interface Place {
+  view: string;
+  cursor: Moment;
+  selected: Item | null;
+  /** The execution that a link or a step in the Code view has led to. */
+  code?: CodePlace;
+  /** What the timeline shows, and whether it has the passing run beside this one. */
+  range: { fromMicros: number; toMicros: number };
+  isBeside: boolean;
+}
+
+/**
+ * A step, and what the user asked to get there: where a `value` came from, how the `field` of a value
+ * changed, why the site that is `absent` has not run, or why a line was `skipped` in the call of the
+ * step `within`. A `note` is the key of another explanation. `expanded` is a value whose elements are
+ * shown, and `isEntry` stands for the method's parameters.
+ */
+type CodePlace = { step: number; value?: number; field?: number; absent?: number; skipped?: number; within?: number; expanded?: number; isEntry?: boolean; note?: string };
 
 /** The syntax highlighter, which PageWriter.java puts before the page's own script. */
 declare const Prism: { tokenize(text: string, grammar: object): unknown[]; languages: { java: object } };

@@ -223,12 +223,13 @@ class PlantedLiesTest {
                     0, line, ABSENT, List.of(), false, false, List.of(), null, List.of())),
             List.of("term"),
             seconds.stream()
-                .map(_ -> new CodeTrace.Call(0, 0, 1, ABSENT, 1, true, ABSENT))
+                .map(_ -> new CodeTrace.Call(0, ABSENT, 0, 1, ABSENT, 1, true, ABSENT))
                 .toList(),
             seconds.stream()
                 .map(it -> new CodeTrace.Step(0, seconds.indexOf(it), 0, it * 1_000_000L, ABSENT))
                 .toList(),
             List.of(values),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CurrentSolution {
 
+  static final List<String> COMPILING = List.of("Compiling your solution...");
+
   /** Guards {@link #player}, so that the solution is never replaced while a script runs. */
   private final Object playerLock = new Object();
 
@@ -23,7 +25,7 @@ final class CurrentSolution {
 
   // Guarded by this.
   private int version; // increases with each compilation
-  private List<String> errors = List.of("Compiling your solution...");
+  private List<String> errors = COMPILING;
   private List<Syntax> syntax = List.of();
 
   record VersionedResult(int version, Result result) {}

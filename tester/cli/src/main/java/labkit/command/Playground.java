@@ -3,12 +3,15 @@ package labkit.command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.command.ScriptFolder.InitialScript;
 import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
@@ -49,20 +52,33 @@ final class Playground {
         WatchedFiles files = WatchedFiles.start(labRun.inputs());
         compile();
         files.awaitChange();
+        solution.publishVersion(CurrentSolution.COMPILING); // withdraws the page's verdict
       }
     }
   }
 
-  /** The contents of the script that the SCRIPT variable names, or an empty string. */
-  private String initialScript() {
-    Optional<Path> script = labRun.variables().get("SCRIPT").map(Path::of);
+  /** The script that the SCRIPT variable names, if it is set. */
+  private Optional<InitialScript> initialScript() {
+    Path argument = labRun.variables().get("SCRIPT").map(Path::of).orElse(null);
+    if (argument == null) {
+      return Optional.empty();
+    }
     try {
-      return script.isEmpty()
-          ? ""
-          : ScriptFile.find(project, script.get(), labPackage).getFirst().text();
+      ScriptFile script = ScriptFile.find(project, argument, labPackage).getFirst();
+      return Optional.of(new InitialScript(script.text(), fileOf(argument, script)));
     } catch (ScriptException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Where {@link ScriptFile#find} has found a script; empty for a generated one. */
+  private Optional<Path> fileOf(Path argument, ScriptFile script) {
+    Path beside = argument.resolveSibling(script.name());
+    Path inLab = project.scripts().resolve(labPackage).resolve(script.name());
+    boolean isLookedUp = argument.getParent() == null && !Files.isRegularFile(argument);
+    return Stream.of(isLookedUp ? inLab : beside, argument.resolve(script.name()), beside)
+        .filter(Files::isRegularFile)
+        .findFirst();
   }
 
   /** Publishes a new version of the solution to the page: its script runner, or its errors. */

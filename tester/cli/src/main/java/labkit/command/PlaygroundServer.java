@@ -212,9 +212,10 @@ final class PlaygroundServer implements AutoCloseable {
    * Each tab sends back the ETag of the script that it opened or saved, and may replace only that.
    */
   private Reply save(HttpExchange request, String script) {
-    Optional<String> etag =
+    String etag =
         Optional.ofNullable(request.getRequestHeaders().getFirst("If-Match"))
-            .map(tag -> StringUtils.substringBetween(tag, "\""));
+            .map(tag -> StringUtils.substringBetween(tag, "\""))
+            .orElse("");
     SaveResult result = scripts.save(query(request), script, etag, drafts);
     result.revision().ifPresent(tag -> request.getResponseHeaders().set("ETag", '"' + tag + '"'));
     return json(result.message());

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.files.AtomicFile;
@@ -23,6 +23,7 @@ import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
+import org.jspecify.annotations.Nullable;
 
 /** A lab's scripts (fault scenarios), which the {@link Playground} lists and saves. Thread-safe. */
 final class ScriptFolder {
@@ -36,13 +37,13 @@ final class ScriptFolder {
   private final String lab;
   private final String program; // how the user invokes the kit, such as make
   private final Path folder;
-  private final String initialScript;
+  private final Optional<InitialScript> initialScript;
 
-  /** The last saved revision (content hash) of each script, by name. Guarded by this. */
-  private final Map<String, String> lastSaved = new HashMap<>();
+  /** The script with which the playground opens. Its file may be in any folder. */
+  record InitialScript(String text, Optional<Path> file) {}
 
   /** The folder need not exist yet. */
-  ScriptFolder(String lab, Path folder, String program, String initialScript) {
+  ScriptFolder(String lab, Path folder, String program, Optional<InitialScript> initialScript) {
     this.lab = lab;
     this.program = program;
     this.folder = folder;
@@ -56,7 +57,7 @@ final class ScriptFolder {
    * @param revisions by file name, what to pass to {@link #save} to replace that script
    * @param problems an error message for each script or folder that could not be read
    * @param forms the syntax of each kind of script line, mapped to an example
-   * @param first the text of the script with which the playground opens; empty for its default
+   * @param first the script with which the playground opens; null for a new one
    */
   record Catalog(
       String lab,
@@ -64,7 +65,7 @@ final class ScriptFolder {
       Map<String, String> revisions,
       List<String> problems,
       Map<String, String> forms,
-      String first) {}
+      @Nullable ScriptFile first) {}
 
   /** Reads each script on its own, so that one bad file does not hide the others. */
   Catalog catalog(List<Syntax> syntax) {
@@ -72,7 +73,7 @@ final class ScriptFolder {
     syntax.forEach(line -> forms.put(line.form(), line.example()));
     List<ScriptFile> scripts = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    for (Path file : scriptFiles(problems)) {
+    for (Path file : filesByName(problems).values()) {
       try {
         scripts.add(ScriptFile.of(file));
       } catch (ScriptException e) {
@@ -81,7 +82,24 @@ final class ScriptFolder {
     }
     Map<String, String> revisions = new LinkedHashMap<>();
     scripts.forEach(script -> revisions.put(script.name(), revisionOf(script.text())));
-    return new Catalog(lab, scripts, revisions, problems, forms, initialScript);
+    ScriptFile first =
+        initialScript
+            .map(it -> new ScriptFile(it.file.map(ScriptFolder::nameOf).orElse(""), it.text))
+            .orElse(null);
+    return new Catalog(lab, scripts, revisions, problems, forms, first);
+  }
+
+  /** The folder's scripts, and the initial one, which hides any other of its name. */
+  private Map<String, Path> filesByName(List<String> problems) {
+    Map<String, Path> files = new TreeMap<>();
+    Stream.concat(
+            scriptFiles(problems).stream(), initialScript.flatMap(InitialScript::file).stream())
+        .forEach(file -> files.put(nameOf(file), file));
+    return files;
+  }
+
+  private static String nameOf(Path file) {
+    return String.valueOf(file.getFileName());
   }
 
   private List<Path> scriptFiles(List<String> problems) {
@@ -89,7 +107,7 @@ final class ScriptFolder {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(ScriptFile::isNamedLikeScript).sorted().toList();
+      return files.filter(ScriptFile::isNamedLikeScript).toList();
     } catch (IOException | UncheckedIOException e) {
       problems.add("Cannot read %s: %s".formatted(folder, e));
       return List.of();
@@ -113,11 +131,14 @@ final class ScriptFolder {
    * Saves a script, unless that would overwrite text that the caller has not seen. If the new text
    * does not just extend the old one, the old one becomes a draft.
    *
-   * @param knownRevision the only revision that may be replaced; if empty, the revision that was
-   *     last saved under this name
+   * @param known the only revision that may be replaced; empty if the file must be new
    */
-  synchronized SaveResult save(
-      String requestedName, String text, Optional<String> knownRevision, Drafts drafts) {
+  synchronized SaveResult save(String requestedName, String text, String known, Drafts drafts) {
+    // A script that was opened goes back to its own file, whatever its name or folder.
+    Path opened = known.isEmpty() ? null : filesByName(new ArrayList<>()).get(requestedName);
+    if (opened != null) {
+      return write(opened, text, known, drafts);
+    }
     String name = Strings.CS.removeEnd(requestedName, ScriptFile.EXTENSION);
     if (!NAME.matcher(name).matches()) {
       return SaveResult.refused(
@@ -128,9 +149,12 @@ final class ScriptFolder {
       return SaveResult.refused(
           "%s is a reserved name on Windows. Choose another name.".formatted(name));
     }
-    Path file = folder.resolve(name + ScriptFile.EXTENSION);
-    String revision = revisionOf(text);
-    String known = knownRevision.orElse(lastSaved.getOrDefault(name, ""));
+    String fileName = name + ScriptFile.EXTENSION;
+    Path file = filesByName(new ArrayList<>()).getOrDefault(fileName, folder.resolve(fileName));
+    return write(file, text, known, drafts);
+  }
+
+  private SaveResult write(Path file, String text, String known, Drafts drafts) {
     try {
       Optional<String> old =
           textOf(file).filter(it -> it.equals(text) || revisionOf(it).equals(known));
@@ -142,17 +166,20 @@ final class ScriptFolder {
       if (old.isPresent() && !text.startsWith(old.get())) {
         drafts.store(new Drafts.Draft(StringUtils.left(revisionOf(old.get()), 16), old.get()));
       }
-      Files.createDirectories(folder);
+      if (old.isEmpty()) {
+        Files.createDirectories(folder);
+      }
       AtomicFile.write(file, text);
     } catch (IOException e) {
       return SaveResult.refused("cannot write %s: %s".formatted(file, e));
     }
-    lastSaved.put(name, revision);
+    String name = Strings.CS.removeEnd(nameOf(file), ScriptFile.EXTENSION);
     // SCRIPT=name would pick a project file of that name, such as ./lab, so use the path then.
-    String argument = Files.exists(Path.of(name)) ? file.toString() : name;
+    boolean needsPath = !folder.equals(file.getParent()) || Files.exists(Path.of(name));
+    String argument = needsPath ? file.toString() : name;
     return new SaveResult(
         "Saved as %s. Run it with: %s SCRIPT=%s %s".formatted(file, program, argument, lab),
-        Optional.of(revision));
+        Optional.of(revisionOf(text)));
   }
 
   /** Empty if the file is missing, a link, or not a readable script. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import labkit.GoldenFile;
 import labkit.script.ScriptException;
@@ -37,7 +38,9 @@ class PlaygroundServerTest {
   void start() throws IOException {
     server =
         new PlaygroundServer(
-            solution, new ScriptFolder("raft1", scripts, "make", ""), new Drafts(drafts));
+            solution,
+            new ScriptFolder("raft1", scripts, "make", Optional.empty()),
+            new Drafts(drafts));
   }
 
   @AfterEach
@@ -161,12 +164,14 @@ class PlaygroundServerTest {
     assertThat(theirs).hasContent("heal");
 
     Path mine = scripts.resolve("mine.play");
-    post("save?mine", "wait 1");
-    assertThat(post("save?mine.play", "wait 2")).contains("make SCRIPT=mine raft1");
+    String first = etagOf(post("save?mine.play", "wait 1"));
+    assertNotSaved(post("save?mine", "wait 2"));
+    String second = saveIfMatch(first, "wait 2");
+    assertThat(second).contains("make SCRIPT=mine raft1");
     assertThat(mine).hasContent("wait 2");
 
     Files.writeString(mine, "wait 2 # edited");
-    assertNotSaved(post("save?mine", "wait 3"));
+    assertNotSaved(saveIfMatch(etagOf(second), "wait 3"));
     assertThat(mine).hasContent("wait 2 # edited");
   }
 

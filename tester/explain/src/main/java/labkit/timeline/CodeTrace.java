@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param starts where to begin looking, best first; never empty
  * @param states the objects whose fields or elements can be shown
  * @param waiting the steps at which threads were blocked when the recording stopped
+ * @param lockWaits those of them that were waiting for a lock
  * @param startMicros the recorder has dropped all but a few steps before this time
  * @param endMicros when the recording stopped
  * @param isSameRun false if an experiment has changed the run's timing
@@ -27,6 +28,7 @@ public record CodeTrace(
     List<Rpc> rpcs,
     List<State> states,
     List<Integer> waiting,
+    List<LockWait> lockWaits,
     long startMicros,
     long endMicros,
     boolean isSameRun) {
@@ -71,6 +73,7 @@ public record CodeTrace(
   /**
    * One call of a method.
    *
+   * @param client the client whose operation it is part of, or {@link #ABSENT}
    * @param incarnation how often its server had crashed
    * @param caller the step that made the call, sent the request or created the lambda
    * @param length how many steps it took, including the omitted ones
@@ -78,6 +81,7 @@ public record CodeTrace(
    */
   public record Call(
       int server,
+      int client,
       int incarnation,
       int thread,
       int caller,
@@ -202,6 +206,15 @@ public record CodeTrace(
     /** In a run that has passed, something that a line of its script set off. */
     STAGE
   }
+
+  /**
+   * A step at which a thread is waiting for a lock.
+   *
+   * @param holder the name of the thread that has the lock
+   * @param taken the step at which it took the lock
+   * @param position the step that it has reached
+   */
+  public record LockWait(int step, String holder, int taken, int position) {}
 
   /** The steps that sent a request and that began to handle it. */
   public record Rpc(long id, int sender, int handler) {}

@@ -83,7 +83,7 @@ record ClusterProblem(
     if (violation.certainty() != Violation.Certainty.OBSERVED) {
       return violation.certainty().heading;
     }
-    return violation.harm() == Harm.TIME ? "Start of the slowness" : "Start of the stall";
+    return violation.harm() == Harm.TIME ? "Start of the slowness" : "Start of the hang";
   }
 
   private static ClusterProblem fromViolation(Violation it) {

@@ -30,9 +30,14 @@ record GuiltyOperation(Timeline timeline, List<WrongResult> wrongResults) {
       case Cause.Violated it when it.violation().kind() == ViolationKind.IMPOSSIBLE_RESULT ->
           lastOfProof();
       case Cause.Violated it when it.violation().isSure() -> blamedBy(it);
-      case Cause.Violated it -> timeline.failure().flatMap(_ -> blamedBy(it).or(this::firstWrong));
+      case Cause.Violated it ->
+          timeline
+              .failure()
+              .flatMap(failure -> blamedBy(it).or(this::firstWrong).or(() -> namedBy(failure)));
       case Cause.Unknown _ ->
-          timeline.failure().flatMap(it -> firstWrong().or(() -> longestWaiting(it)));
+          timeline
+              .failure()
+              .flatMap(it -> firstWrong().or(() -> namedBy(it)).or(() -> longestWaiting(it)));
       case Cause.Deadlock _, Cause.Thrown _, Cause.Conflict _ -> Optional.empty();
     };
   }
@@ -50,6 +55,15 @@ record GuiltyOperation(Timeline timeline, List<WrongResult> wrongResults) {
     return wrongResults.stream()
         .map(it -> timeline.calls().get(it.operation()))
         .min(Comparator.comparingLong(Call::endNanos));
+  }
+
+  /** The call that the test gave up waiting for. */
+  private Optional<Call> namedBy(RecordedEvent failure) {
+    return timeline.diagnosis().subjects().subject().call().stream()
+        .flatMap(named ->
+            timeline.calls().stream().filter(it -> it.called.operation() == named.operation()))
+        .filter(call -> call.isPendingAt(failure.nanos()) && hasStory(call))
+        .findFirst();
   }
 
   private Optional<Call> longestWaiting(RecordedEvent failure) {

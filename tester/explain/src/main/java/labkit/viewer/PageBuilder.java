@@ -134,6 +134,7 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
         called.request().isPut(),
         EventFormatter.shortenKey(called.key()),
         OneLine.of(names.describeCall(called)),
+        names.aliasOf(called).orElse(null),
         OneLine.of(call.result().map(answer).orElse("")),
         call.result().map(it -> it.answer().name()).orElse("PENDING"));
   }

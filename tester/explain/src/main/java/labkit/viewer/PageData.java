@@ -130,6 +130,7 @@ public record PageData(
    * @param submittedTo the server, if the test called its submit()
    * @param key empty if it has none
    * @param what the call, such as {@code Put("a", version 4)}
+   * @param alias what the test's messages call it, if a script has given it another name
    * @param answer its result as text; empty if there was none
    * @param result the name of its {@link Event.Answer}, or PENDING
    */
@@ -143,6 +144,7 @@ public record PageData(
       boolean isPut,
       String key,
       String what,
+      @Nullable String alias,
       String answer,
       String result) {}
 

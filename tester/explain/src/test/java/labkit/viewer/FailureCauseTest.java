@@ -67,7 +67,7 @@ class FailureCauseTest {
   @Test
   void labelsAnObservationAsAStallOrAsSlowness() {
     Evidence evidence = Evidence.of(ViolationKind.NO_ELECTION);
-    assertThat(labelOf(evidence)).isEqualTo("Start of the stall");
+    assertThat(labelOf(evidence)).isEqualTo("Start of the hang");
     assertThat(labelOf(evidence.harms(Harm.TIME))).isEqualTo("Start of the slowness");
   }
 

@@ -126,6 +126,7 @@ class RunFilesTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             0,
             0,
             true);

@@ -165,7 +165,7 @@ function clientActions({ number, name }) {
   const all = shown.data.servers.map((server) => serverName(server.number));
   return [
     has('put') && action('Put', putLine(name)),
-    has('get') && action('Get', `get ${name} ${element('request-key').value}`),
+    has('get') && action('Get', `get ${name} ${wordIn('request-key')}`),
     has('connect') &&
       action('Reach selected', `connect ${name} to ${chosen.join(' ')}`, chosen.length === 0),
     has('connect') && action('Reach all', `connect ${name} to ${all.join(' ')}`),
@@ -175,11 +175,26 @@ function clientActions({ number, name }) {
 
 /** A Put with the version that the key has at the cursor, as far as clients know. */
 function putLine(client) {
-  const key = element('request-key').value;
-  const isDone = ({ key: its, isPut, result, toMicros }) =>
-    its === key && isPut && result === 'DONE' && toMicros <= page.cursor.micros;
-  const version = (shown.data?.operations ?? []).filter(isDone).length;
+  const key = wordIn('request-key');
+  const puts = (shown.data?.operations ?? [])
+    .filter((it) => it.key === key && it.isPut && it.toMicros <= page.cursor.micros)
+    .sort((a, b) => a.toMicros - b.toMicros);
+  let version = 0;
+  for (const { what, result } of puts) {
+    const sent = Number(/version (\d+)\)$/.exec(what)?.[1] ?? version);
+    // ErrMaybe means that the version had moved on, whether or not this Put moved it.
+    if (result === 'DONE' || (result === 'MAYBE' && sent === version)) {
+      version = Math.max(version, sent + 1);
+    }
+  }
   return `put ${client} ${key} ${nextValue(element('script').value)} ${version}`;
+}
+
+/** A script separates its words with spaces, and one that starts with # begins a comment. */
+function wordIn(/** @type {'request-key' | 'lock'} */ id) {
+  const input = element(id);
+  input.value = input.value.trim().replace(/\s+/g, '_').replace(/^#/, '_') || input.defaultValue;
+  return input.value;
 }
 
 // ---- Messages
@@ -275,9 +290,9 @@ export function startActions() {
   const lines = {
     heal: () => 'heal',
     put: () => putLine(client()),
-    get: () => `get ${client()} ${element('request-key').value}`,
-    acquire: () => `acquire ${client()} ${element('lock').value}`,
-    release: () => `release ${client()} ${element('lock').value}`,
+    get: () => `get ${client()} ${wordIn('request-key')}`,
+    acquire: () => `acquire ${client()} ${wordIn('lock')}`,
+    release: () => `release ${client()} ${wordIn('lock')}`,
     join: () => `join ${client()} ${element('group').value}`,
     leave: () => `leave ${client()} ${element('group').value}`,
     recover: () => 'recover ' + client(),

@@ -9,8 +9,11 @@ export const drafts = new Map();
 /** The ids of the drafts whose latest text has not reached the server. */
 export const unsent = new Set();
 
-/** By file name: the ETag with which the editor's script was opened or last saved. */
-export const revisions = new Map();
+/**
+ * The only file that Save may replace: its `name`, and the `etag` with which the editor's script was
+ * opened or last saved. Both are empty if the script has no file.
+ */
+export const openFile = { name: '', etag: '' };
 
 /** The draft in the editor, and the text that it started with. */
 let editing = newDraft('');
@@ -35,10 +38,7 @@ export function keepDraft(text, name) {
   }
   try {
     const pending = [...unsent].map((id) => drafts.get(id));
-    sessionStorage.setItem(
-      SESSION,
-      JSON.stringify({ text, name, pending, revisions: [...revisions] }),
-    );
+    sessionStorage.setItem(SESSION, JSON.stringify({ text, name, pending, openFile }));
   } catch {
     // The storage is full or disabled, which leaves the server's copy.
   }
@@ -88,7 +88,7 @@ export function restoreSession() {
       drafts.set(id, text);
       unsent.add(id);
     }
-    for (const [name, revision] of session.revisions) revisions.set(name, revision);
+    Object.assign(openFile, session.openFile);
     return session;
   } catch {
     return null;

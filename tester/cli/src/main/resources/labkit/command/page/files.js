@@ -1,12 +1,14 @@
 // The menu of scripts and drafts.
 
-import { keepDraft, revisions, unsavedDrafts } from './drafts.js';
+import { keepDraft, openFile, unsavedDrafts } from './drafts.js';
 import { SETTLE, linesOf, questionOf } from './edit.js';
 import { element } from './elements.js';
 import { lesson, newScript } from './server.js';
 
 /** The values of drafts in the menu begin like this, which no file name does. */
 const DRAFT = 'draft/';
+
+export const withoutExtension = (name) => name.replace(/\.play(\.txt)?$/i, '');
 
 /** Records the editor's contents as a draft. */
 export function keepEditor() {
@@ -20,10 +22,11 @@ export function keepEditor() {
  */
 export function setOpenFile(file = '') {
   const revision = lesson.revisions[file];
-  const name = revision ? file.replace(/\.play(\.txt)?$/, '') : '';
-  revisions.clear();
-  if (revision) revisions.set(name, `"${revision}"`);
-  element('name').value = name;
+  Object.assign(
+    openFile,
+    revision ? { name: file, etag: `"${revision}"` } : { name: '', etag: '' },
+  );
+  element('name').value = withoutExtension(openFile.name);
   element('saved').textContent = '';
 }
 
@@ -51,6 +54,7 @@ export function fillMenu() {
     Object.assign(new Option(problem), { disabled: true }),
   );
   element('scripts').replaceChildren(...options, ...unreadable);
+  const matching = entries.filter(({ text }) => text === element('script').value);
   element('scripts').value =
-    entries.find(({ text }) => text === element('script').value)?.value ?? '';
+    (matching.find(({ value }) => value === openFile.name) ?? matching[0])?.value ?? '';
 }

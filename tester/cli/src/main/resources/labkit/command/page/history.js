@@ -8,12 +8,14 @@ const MAX_HISTORY = 100;
 
 const HISTORY = 'history ' + location.pathname;
 
-/** Scripts to go back and forward to, the nearest last. */
+/** Scripts to go back and forward to, the nearest last, as {text, opening}. */
 let undoable = [];
 let redoable = [];
 
-/** The changes that opened another script, as pairs of texts. */
-const openings = new Set();
+/** Tells apart the scripts that have been opened. An edit keeps the number. */
+export let opening = 0;
+
+const currentEntry = () => ({ text: committed, opening });
 
 /** The editor's text at the last change, which typing has since moved on from. */
 export let committed = '';
@@ -29,7 +31,7 @@ function markTyped() {
 export function commitTyping() {
   const text = element('script').value;
   if (text === committed) return;
-  undoable.push(committed);
+  undoable.push(currentEntry());
   redoable = [];
   committed = text;
   hasTyped = true;
@@ -54,18 +56,18 @@ export function setScript(text, keepsOld = hasTyped) {
 /** Replaces the script in a way that can be undone. */
 export function changeScript(text, keepsOld) {
   commitTyping();
-  undoable = [...undoable, committed].slice(-MAX_HISTORY);
+  undoable = [...undoable, currentEntry()].slice(-MAX_HISTORY);
   redoable = [];
   setScript(text, keepsOld);
 }
 
 /** Replaces the script with an unrelated one, from this file if it has one. */
 export function openScript(text, file) {
-  const old = element('script').value;
   changeScript(text, true);
-  openings.add(JSON.stringify([old, committed])).add(JSON.stringify([committed, old]));
+  opening = Math.max(...undoable.map((it) => it.opening)) + 1;
   startDraft(committed);
   setOpenFile(file);
+  keepHistory();
 }
 
 /** Returns whether there was a script to go to. */
@@ -73,9 +75,11 @@ export function travel(isBack) {
   commitTyping();
   const [from, to] = isBack ? [undoable, redoable] : [redoable, undoable];
   if (from.length === 0) return false;
-  if (openings.has(JSON.stringify([committed, from.at(-1)]))) setOpenFile();
-  to.push(committed);
-  setScript(from.pop());
+  to.push(currentEntry());
+  const entry = from.pop();
+  if (entry.opening !== opening) setOpenFile();
+  opening = entry.opening;
+  setScript(entry.text);
   return true;
 }
 
@@ -88,7 +92,7 @@ export function showHistory() {
 export function keepHistory() {
   showHistory();
   // The draft needs the storage more, so a large history is not kept across a reload.
-  const json = JSON.stringify({ undoable, redoable });
+  const json = JSON.stringify({ undoable, redoable, opening });
   try {
     if (json.length < 1_000_000) sessionStorage.setItem(HISTORY, json);
     else sessionStorage.removeItem(HISTORY);
@@ -99,7 +103,7 @@ export function keepHistory() {
 
 export function restoreHistory() {
   try {
-    ({ undoable, redoable } = JSON.parse(sessionStorage.getItem(HISTORY)));
+    ({ undoable, redoable, opening } = JSON.parse(sessionStorage.getItem(HISTORY)));
   } catch {
     // This is a new tab.
   }

@@ -2,12 +2,12 @@
 // viewer, `page`, draws the result.
 
 import { act, fillActions, startActions } from './actions.js';
-import { addStoredDrafts, drafts, restoreSession, revisions, unsent } from './drafts.js';
+import { addStoredDrafts, drafts, openFile, restoreSession, unsent } from './drafts.js';
 import { withActionAt } from './edit.js';
 import { element, setAria } from './elements.js';
-import { fillMenu, keepEditor, menuEntries, setOpenFile } from './files.js';
-import { openScript, restoreHistory, showHistory, startWith } from './history.js';
-import { isRunning, redo, run, shown, undo } from './run.js';
+import { fillMenu, keepEditor, menuEntries, setOpenFile, withoutExtension } from './files.js';
+import { openScript, opening, restoreHistory, showHistory, startWith } from './history.js';
+import { isRunning, redo, run, showEdit, shown, undo, withdrawRun } from './run.js';
 import { ask, fetchLesson, lesson, newScript } from './server.js';
 
 const RECONNECT_MILLIS = 2000;
@@ -19,6 +19,7 @@ async function followSolution() {
     const version = await ask('solution?' + known);
     if (version === null) {
       known = 0;
+      withdrawRun();
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_MILLIS));
     } else if (version !== known) {
       known = version;
@@ -44,17 +45,19 @@ async function fillLesson() {
 // ---- The editor
 
 async function save() {
-  const name = element('name')
-    .value.trim()
-    .replace(/\.play$/, '');
+  const typed = withoutExtension(element('name').value.trim());
+  const isOpen = openFile.name !== '' && typed === withoutExtension(openFile.name);
+  const name = isOpen ? openFile.name : typed + '.play';
   const request = {
     method: 'POST',
-    headers: { 'If-Match': revisions.get(name) ?? '""' },
+    headers: { 'If-Match': isOpen ? openFile.etag : '""' },
     body: element('script').value,
   };
+  const saving = opening;
   element('saved').textContent = '';
   const answer = await ask('save?' + encodeURIComponent(name), request, (response) => {
-    if (response.headers.has('ETag')) revisions.set(name, response.headers.get('ETag'));
+    const etag = response.headers.get('ETag');
+    if (etag && opening === saving) Object.assign(openFile, { name, etag });
     return response.json();
   });
   element('saved').textContent = answer ?? 'Not saved.';
@@ -126,6 +129,10 @@ function startControls() {
   element('script').oninput = () => {
     keepEditor();
     showHistory();
+    showEdit();
+  };
+  element('script').onscroll = () => {
+    element('line-numbers').scrollTop = element('script').scrollTop;
   };
   element('name').oninput = keepEditor;
   addEventListener('pagehide', keepEditor);
@@ -146,8 +153,10 @@ async function start() {
   await fillLesson();
   const isFresh = element('script').value === '';
   if (isFresh) {
-    startWith(lesson.first || newScript());
-    setOpenFile(lesson.scripts.find(({ text }) => text === lesson.first)?.name);
+    // The file may have been saved since the command started.
+    const first = lesson.scripts.find(({ name }) => name === lesson.first?.name) ?? lesson.first;
+    startWith(first?.text ?? newScript());
+    setOpenFile(first?.name);
   }
   await run(isFresh ? 'question' : 'end');
   followSolution();

@@ -12,6 +12,15 @@ export let shown = { data: null, text: '', version: 0 };
 let latest = 0;
 export let isRunning = false;
 
+/** Whether the latest attempt to run the script got no result, so that `shown` is an older run. */
+let isWithdrawn = false;
+
+/** Where a run that got no result would have put the cursor. The next one does so instead. */
+let postponedPlace;
+
+/** The editor's text when `showEdit` last saw it. */
+let editedText = '';
+
 export const isInPast = () => shown.data !== null && !page.cursor.isAtEnd;
 
 /**
@@ -22,22 +31,46 @@ export const isInPast = () => shown.data !== null && !page.cursor.isAtEnd;
 export async function run(place = 'end') {
   const number = ++latest;
   const text = element('script').value;
+  if (place !== 'same step') postponedPlace = place === 'question' ? place : undefined;
   commitTyping();
   keepHistory();
   keepEditor();
   fillCounts(text);
   setRunning(true);
+  showEdit();
   const answer = await ask('run', { method: 'POST', body: text });
   await page.ready;
   if (number !== latest) return;
   setRunning(false);
-  if (answer === null) return;
+  if (answer === null) return withdrawRun();
   const { version, problem, printed, data } = answer;
-  if (data) showRun(data, place === 'same step' && text !== shown.text ? 'end' : place);
+  if (data) {
+    showRun(data, postponedPlace ?? (place === 'same step' && text !== shown.text ? 'end' : place));
+    postponedPlace = undefined;
+  }
   shown = data ? { data, text, version } : { ...shown, version };
+  isWithdrawn = !data;
+  showEdit();
   showError(data ? '' : problem.join('\n')); // otherwise the viewer shows the failure
   element('output').hidden = printed.length === 0;
   element('printed').textContent = printed.join('\n');
+}
+
+export function withdrawRun() {
+  isWithdrawn = true;
+  showEdit();
+}
+
+/** Updates what depends on the editor's text: its line numbers, and whether the verdict holds. */
+export function showEdit() {
+  const text = element('script').value;
+  const numbers = text.split('\n').map((_, i) => i + 1);
+  element('line-numbers').textContent = numbers.join('\n');
+  element('line-numbers').scrollTop = element('script').scrollTop;
+  if (text !== editedText) element('saved').textContent = '';
+  editedText = text;
+  // A run is usually quick, so the style sheet hides the old verdict only after a moment.
+  if (!isRunning) page.showOutdated(isWithdrawn || text !== shown.text ? 'not run' : '');
 }
 
 function showRun(data, place) {
@@ -50,6 +83,7 @@ function showRun(data, place) {
   const [was, is] = [shown.data, data].map((each) => each?.operations[story]);
   page.selectedServers.clear();
   page.load(data);
+  if (shown.data === null && location.hash !== '' && page.followAddress()) return; // after a reload
   if (place === 'question' && data.verdict.result === 'PASSED') return;
   if (page.followed === null && is && was?.fromMicros === is.fromMicros) page.follow(story);
   if (now === undefined || now === before) page.goToStep(step ?? page.finalStep());

@@ -2,7 +2,14 @@
 
 import { element } from './elements.js';
 
-export let lesson = { scripts: [], revisions: {}, problems: [], forms: {}, first: '', lab: '' };
+export let lesson = {
+  scripts: [],
+  revisions: {},
+  problems: [],
+  forms: {},
+  first: undefined,
+  lab: '',
+};
 
 /** Resolves to whether the server replied. */
 export async function fetchLesson() {

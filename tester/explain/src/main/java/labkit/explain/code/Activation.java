@@ -119,6 +119,7 @@ final class Activation extends StateRecorder.Frame {
   private Step start(Site site) {
     Step step = recorder.newStep(site, thread.number, server);
     step.caller = caller;
+    step.client = server < 0 && caller != null ? caller.client : thread.client;
     if (current == null) {
       step.call.incarnation =
           parent != null && caller != null

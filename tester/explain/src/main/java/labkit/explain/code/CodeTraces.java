@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import labkit.events.OneLine;
+import labkit.explain.code.LockOrigins.LockWait;
 import labkit.explain.code.StartingPlaces.Start;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.CodeTrace.Origin;
@@ -45,18 +47,26 @@ public final class CodeTraces {
     if (recording.steps.isEmpty()) {
       return Optional.empty();
     }
-    List<Step> waiting = symptom.waitingThreads().toList();
-    return of(recording, StartingPlaces.of(recording, symptom, suspects), waiting, isSameRun);
+    List<Step> waiting =
+        Stream.concat(symptom.waitingThreads(), symptom.lockWaits.stream().map(LockWait::step))
+            .toList();
+    List<Start> starts = StartingPlaces.of(recording, symptom, suspects);
+    return Optional.of(
+        new CodeTraces(recording, starts, waiting)
+            .build(starts, waiting, symptom.lockWaits, isSameRun));
   }
 
-  static Optional<CodeTrace> of(
-      Recording recording, List<Start> starts, List<Step> waiting, boolean isSameRun) {
+  /** The trace of a run that has passed; empty if there is no place to start. */
+  static Optional<CodeTrace> of(Recording recording, List<Start> starts) {
     return starts.isEmpty()
         ? Optional.empty()
-        : Optional.of(new CodeTraces(recording, starts, waiting).build(starts, waiting, isSameRun));
+        : Optional.of(
+            new CodeTraces(recording, starts, List.of())
+                .build(starts, List.of(), List.of(), /* isSameRun= */ true));
   }
 
-  private CodeTrace build(List<Start> starts, List<Step> waiting, boolean isSameRun) {
+  private CodeTrace build(
+      List<Start> starts, List<Step> waiting, List<LockWait> lockWaits, boolean isSameRun) {
     Program program = recording.program;
     Map<Step, Integer> callIndexes = new HashMap<>();
     List<CodeTrace.Call> calls = new ArrayList<>();
@@ -67,6 +77,7 @@ public final class CodeTraces {
         calls.add(
             new CodeTrace.Call(
                 step.home().server,
+                step.client,
                 step.home().call.incarnation,
                 step.thread,
                 caller,
@@ -117,6 +128,12 @@ public final class CodeTraces {
         isSameRun ? rpcs() : List.of(),
         states.states(),
         waiting.stream().map(this::indexOf).filter(it -> it >= 0).toList(),
+        lockWaits.stream()
+            .filter(it -> indexOf(it.step()) >= 0)
+            .map(it ->
+                new CodeTrace.LockWait(
+                    indexOf(it.step()), it.holder(), indexOf(it.taken()), indexOf(it.position())))
+            .toList(),
         recording.steps.getFirst().number == 0 ? 0 : recording.steps.getFirst().nanos / 1000,
         recording.endNanos / 1000,
         isSameRun);

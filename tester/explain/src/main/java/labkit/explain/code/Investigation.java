@@ -369,6 +369,7 @@ public final class Investigation {
       symptom.blamed =
           ThreadSteps.of(failing).recentReturn(Simulation.nanosSinceStart()).orElse(null);
     }
+    symptom.lockWaits = locks.waits();
     Predicate<ThreadPosition> stage = question.holdup.map(OpenQuestion::threads).orElse(_ -> false);
     for (InspectedThread thread : Inspection.liveThreads()) {
       thread

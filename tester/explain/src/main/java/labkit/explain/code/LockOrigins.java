@@ -15,6 +15,7 @@ import labkit.simulator.Inspection;
 import labkit.simulator.hooks.HeldLocks;
 import labkit.usercode.CodeOrigin;
 import labkit.usercode.UserCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers where each held lock or monitor was taken. The holder's stack does not say which of its
@@ -27,6 +28,9 @@ final class LockOrigins implements Inspection.LockListener {
 
   private record Origin(
       Object lock, InspectedThread thread, long nanos, Throwable stack, Optional<Step> position) {}
+
+  /** Where a thread waits for a lock, where the holder took that lock, and where it is now. */
+  record LockWait(Step step, String holder, @Nullable Step taken, @Nullable Step position) {}
 
   private final List<Origin> held = new ArrayList<>();
 
@@ -57,7 +61,26 @@ final class LockOrigins implements Inspection.LockListener {
     return !wanted(nowNanos, atLeast).isEmpty();
   }
 
-  /** The lines behind those locks. */
+  /** The threads that are waiting for a lock in the solution's code right now. */
+  List<LockWait> waits() {
+    List<LockWait> waits = new ArrayList<>();
+    for (InspectedThread waiter : Inspection.liveThreads()) {
+      Step step = ThreadSteps.of(waiter).position().orElse(null);
+      for (Origin origin : held) {
+        if (step != null && waiter.blocker() == origin.lock && !waiter.isWaitingForResult()) {
+          waits.add(
+              new LockWait(
+                  step,
+                  origin.thread.toString(),
+                  origin.position.orElse(null),
+                  ThreadSteps.of(origin.thread).position().orElse(null)));
+        }
+      }
+    }
+    return waits;
+  }
+
+  /** The lines behind the locks that have been wanted for some time. */
   Stream<Lead> describeWanted(Recording recording, Duration atLeast) {
     List<Origin> wanted = wanted(recording.endNanos, atLeast);
     // Both sides of a deadlock must fit.

@@ -137,6 +137,8 @@ final class Recorder implements StepHooks.Listener {
     }
     Step step = thread.position().orElse(thread.latest);
     switch (event) {
+      case Event.Called called -> thread.client = called.client();
+      case Event.Returned _ -> thread.client = ThreadSteps.NO_CLIENT;
       case Event.Sent sent when step != null -> {
         inFlight.put(sent.rpc(), new Rpc(thread, step));
         step.sentRpc = thread.top == null ? step.sentRpc : sent.rpc();

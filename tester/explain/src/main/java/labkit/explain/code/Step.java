@@ -80,6 +80,9 @@ final class Step {
   /** {@link labkit.events.Caller#TESTER} for a client. */
   final int server;
 
+  /** The client whose operation it is part of, if any. */
+  int client = ThreadSteps.NO_CLIENT;
+
   final long nanos;
 
   /** The branch that let it run, if any did. */

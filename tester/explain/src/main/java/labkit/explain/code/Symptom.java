@@ -35,6 +35,8 @@ final class Symptom {
   /** The lines behind the locks that other threads have wanted for a long time. */
   List<Lead> heldLocks = List.of();
 
+  List<LockOrigins.LockWait> lockWaits = List.of();
+
   /** Whether the CPU limit ended the rerun, so that the threads are wherever they had got to. */
   boolean isCutOff;
 

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Where one thread is in the solution, and the last few conditions that it has tested. */
 final class ThreadSteps {
 
+  static final int NO_CLIENT = -1;
+
   /** Enough for the condition of a wait, even if helper methods evaluate it. */
   private static final int MAX_BRANCHES = 8;
 
@@ -28,6 +30,9 @@ final class ThreadSteps {
   }
 
   final int number;
+
+  /** The client whose operation it is running. */
+  int client = NO_CLIENT;
 
   /** Null while none of the solution's methods is running. */
   @Nullable Activation top;

@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
@@ -16,10 +18,12 @@ import labkit.simulator.Simulation;
 import labkit.simulator.fields.SolutionOutline;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.CodeTrace.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the Code view of a run that has passed. With no failure to start from, it offers a few
- * steps for each line of the script: where a client's call returned, and where the rarest code ran.
+ * steps for each line of the script: where a client's call was answered and returned, and where the
+ * rarest code ran.
  */
 public final class Walkthrough {
   private static final int MAX_STARTS_PER_LINE = 3;
@@ -30,6 +34,12 @@ public final class Walkthrough {
 
   private final Recorder recorder;
   private final List<Stage> stages = new ArrayList<>(List.of(new Stage("", 0, new ArrayList<>())));
+  private final Set<Long> clientRpcs = new HashSet<>();
+
+  // Where handlers answered clients: by RPC until the reply arrives, and then by client.
+  private final Map<Long, Step> replies = new HashMap<>();
+  private final Map<Integer, Step> lastReplies = new HashMap<>();
+
   private long lastEventNanos;
 
   private Walkthrough(Recorder recorder) {
@@ -64,10 +74,27 @@ public final class Walkthrough {
     }
     lastEventNanos = entry.nanos();
     Optional<Step> cause = recorder.onEvent(entry.event());
-    if (entry.event() instanceof Event.ScriptLine line) {
-      stages.add(new Stage(line.text(), recorder.stepCount(), new ArrayList<>()));
-    } else if (entry.event() instanceof Event.Returned && stages.size() > 1) {
-      cause.ifPresent(it -> stages.getLast().returns.add(it));
+    switch (entry.event()) {
+      case Event.ScriptLine line ->
+          stages.add(new Stage(line.text(), recorder.stepCount(), new ArrayList<>()));
+      case Event.Sent sent when sent.from().server().isEmpty() -> clientRpcs.add(sent.rpc());
+      case Event.Answered answered when clientRpcs.remove(answered.rpc()) ->
+          cause.ifPresent(it -> replies.put(answered.rpc(), it));
+      case Event.Lost lost -> addReturn(replies.remove(lost.rpc()));
+      case Event.Arrived arrived when replies.containsKey(arrived.rpc()) ->
+          lastReplies.put(arrived.caller().number(), replies.remove(arrived.rpc()));
+      case Event.Returned _ ->
+          cause.ifPresent(it -> {
+            addReturn(lastReplies.remove(it.client));
+            addReturn(it);
+          });
+      default -> {}
+    }
+  }
+
+  private void addReturn(@Nullable Step step) {
+    if (step != null && stages.size() > 1) {
+      stages.getLast().returns.add(step);
     }
   }
 
@@ -80,7 +107,7 @@ public final class Walkthrough {
       Stage stage = stages.get(i);
       lines.add(stage.text);
       int end = i + 1 < stages.size() ? stages.get(i + 1).firstStep : Integer.MAX_VALUE;
-      List<Step> chosen = new ArrayList<>(stage.returns.stream().limit(limit).toList());
+      List<Step> chosen = new ArrayList<>(stage.returns.stream().limit(2L * limit).toList());
       rarestOfEachMethod(recording.between(stage.firstStep, end)).stream()
           .filter(it -> chosen.stream().noneMatch(other -> other.call.equals(it.call)))
           .limit(limit)
@@ -91,7 +118,7 @@ public final class Walkthrough {
         lines.clear();
       }
     }
-    return CodeTraces.of(recording, starts, List.of(), /* isSameRun= */ true);
+    return CodeTraces.of(recording, starts);
   }
 
   /** The rarest first. A line that changes something says more than one that only looks. */

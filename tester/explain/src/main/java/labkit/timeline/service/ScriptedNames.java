@@ -42,6 +42,13 @@ public final class ScriptedNames {
         : call.text();
   }
 
+  /** What a test's messages call a submit that a script has named, such as {@code submit(6)}. */
+  public Optional<String> aliasOf(Event.Called call) {
+    return call.request() instanceof RecordValue request && names.containsKey(request)
+        ? Optional.ofNullable(request.fields().get("number")).map("submit(%s)"::formatted)
+        : Optional.empty();
+  }
+
   public String describeResult(Response result) {
     return ServiceModel.requestWithResult(result)
         .map(names::get)

@@ -4,32 +4,25 @@ import { element } from './lib/dom.js';
 import { indexCode, trace } from './data/code.js';
 import { measureFlights } from './data/flights.js';
 import { canReach, groupsAt, indexNestedCalls } from './data/moment.js';
-import {
-  hasLogs,
-  hasProof,
-  isHistory,
-  isScript,
-  mainRun,
-  readData,
-  setMainRun,
-} from './data/run.js';
+import { isHistory, isScript, mainRun, readData, setMainRun } from './data/run.js';
 import { indexService } from './data/service.js';
-import { finalStep, indexSteps, momentOfStep, steps } from './data/steps.js';
-import { cursor, followCursor, resetCursor, statesInWords, stopPlaying } from './state/cursor.js';
+import { finalStep, indexSteps, steps } from './data/steps.js';
+import { setCursor, statesInWords, stopPlaying } from './state/cursor.js';
+import { shownExecution } from './state/execution.js';
 import { shown, startFilters } from './state/filters.js';
 import { drawNow, redraw } from './state/frames.js';
+import { item } from './state/items.js';
 import { extendWith, selectedServers, toggleServer } from './state/mode.js';
 import { goToStep, stepPosition } from './state/navigation.js';
+import { openingPlace } from './state/opening.js';
 import { drawn, lanes, pane } from './state/pane.js';
 import { panes, startPanes } from './state/panes.js';
-import { codePlace, resetPlace } from './state/place.js';
-import { selected } from './state/selection.js';
-import { follow, followed } from './state/story.js';
-import { followAddress, startTrail } from './state/trail.js';
-import { showStart, view, zoom } from './state/viewport.js';
-import { fillHeader } from './views/header.js';
+import { changePlace, currentView, cursor, followed, selected, setPlace } from './state/place.js';
+import { followAddress, isAddressCurrent, startTrail } from './state/trail.js';
+import { view, zoom } from './state/viewport.js';
+import { fillHeader, showOutdated } from './views/header.js';
 import { closeMenu, startMenus } from './views/menu.js';
-import { setView, startShell, timings } from './views/shell.js';
+import { startShell, timings } from './views/shell.js';
 import { rewindStepList } from './views/steps.js';
 import { startStories } from './views/story.js';
 import { fillKeyPicker } from './views/cluster/replica-values.js';
@@ -37,31 +30,28 @@ import { invalidateStoryboard, storyboardSvg } from './views/cluster/storyboard.
 import { fillCode, linksAt, startCode } from './views/code/code.js';
 import { pageWithCode } from './views/code/sharing.js';
 import { fillDifference } from './views/timeline/beside.js';
-import { choose } from './views/timeline/details.js';
 import { invalidateOverview } from './views/timeline/overview.js';
 import { canvasPen, usePen } from './views/timeline/paint.js';
 import { startPointer } from './views/timeline/pointer.js';
 import { svg } from './views/timeline/svg.js';
 import { fillTools, startTools } from './views/timeline/tools.js';
 
-/** Shows a run, at its first problem if it has one. Message filters stay as the user set them. */
+/** Shows another run in the same view. Message filters stay as the user set them. */
 function load(run) {
   stopPlaying();
-  if (mainRun) choose(null);
   replaceRun(run);
-  follow(run.service.guilty >= 0 && run.servers.length > 0 ? run.service.guilty : null);
-  resetCursor(openingMoment());
 }
 
 /** Shows a longer version of the current run, and keeps playing it from the same moment. */
 function loadLonger(run) {
   const [{ micros }, story] = [cursor, followed];
-  choose(null);
   replaceRun(run);
   follow(story);
-  resetCursor({ micros, event: Infinity });
-  followCursor();
+  setCursor(micros);
 }
+
+const follow = (operation) =>
+  changePlace({ selected: operation === null ? null : item('operation', operation) });
 
 function replaceRun(run) {
   const { heartbeats, replies, lost } = shown;
@@ -78,7 +68,6 @@ function replaceRun(run) {
   fillTools();
   fillKeyPicker();
   indexCode();
-  resetPlace();
   fillCode();
   fillHeader();
   indexSteps();
@@ -90,18 +79,7 @@ function replaceRun(run) {
   document.body.classList.toggle('script', isScript());
   document.body.classList.toggle('history', isHistory());
   document.body.classList.remove('empty');
-  if (view.scale !== undefined) showStart();
-  redraw();
-}
-
-function openingMoment() {
-  const { cluster, focus, endMicros, verdict, operations, service } = mainRun;
-  if (cluster.problem) return momentOfStep(cluster.problem);
-  const returnedMicros = operations[service.guilty]?.toMicros;
-  if (returnedMicros !== undefined) return { micros: returnedMicros, event: Infinity };
-  if (!isScript()) return { micros: Math.min(focus.toMicros, endMicros), event: Infinity };
-  const step = verdict.result === 'PASSED' && steps[0].isQuestion ? 0 : finalStep();
-  return { ...momentOfStep(steps[step]), step };
+  setPlace(openingPlace(currentView));
 }
 
 async function start() {
@@ -116,17 +94,13 @@ async function start() {
   startShell();
   startMenus();
   startCode();
-  startTrail(setView);
+  startTrail();
   startStories();
   startTools();
   startPointer();
   if (!run) return;
   load(run);
-  // Without logs, a script or a story, as in MapReduce, the timeline has more to say.
-  const hasPicture = hasLogs() || isScript() || hasProof() || followed !== null;
-  // An exception is a line of code.
-  const hasThrown = trace?.starts[0].reason === 'EXCEPTION';
-  followAddress(hasThrown ? 'code' : hasPicture ? 'cluster' : 'timeline');
+  followAddress();
   drawNow();
   await new Promise(requestAnimationFrame);
   timings.firstFrameMillis = performance.now();
@@ -143,6 +117,9 @@ export const viewer = {
   timings,
   load,
   loadLonger,
+  followAddress,
+  isAddressCurrent,
+  showOutdated,
   extend: extendWith,
   redraw,
   get cursor() {
@@ -153,7 +130,7 @@ export const viewer = {
   },
   goToStep,
   get code() {
-    return { trace, place: codePlace, linksAt, pageWithCode };
+    return { trace, place: trace && shownExecution(), linksAt, pageWithCode };
   },
   get followed() {
     return followed;

@@ -65,6 +65,7 @@ const readState = ({ type, shape, parts }) => ({ type, shape, parts: parts.map(r
 export function indexCode() {
   const { code } = mainRun;
   trace = code && {
+    lockWaits: [], // a page from an earlier version has none
     ...code,
     steps: code.steps.map(readStep),
     values: code.values.map(readValue),
@@ -100,6 +101,14 @@ export const siteOfStep = (step) => trace.sites[siteNumber(step)];
 export const callOfStep = (step) => trace.calls[trace.steps[step].call];
 export const methodOfStep = (step) => trace.methods[siteOfStep(step).method];
 
+/** @param {Party | undefined} party */
+export function isStepOf(step, party) {
+  const { server, client } = callOfStep(step);
+  return party?.kind === 'SERVER'
+    ? server === party.number
+    : server < 0 && client === party?.number;
+}
+
 /** Whether two steps belong to one execution of one line. */
 export const isSameExecution = (first, second) =>
   trace.steps[first].call === trace.steps[second].call &&
@@ -111,6 +120,9 @@ export const isSameExecution = (first, second) =>
 /** Its thread was waiting there when the record ended, or had crashed or thrown. */
 export const isLastOfUnfinishedCall = (step) =>
   trace.steps[step].exit === ABSENT && !callOfStep(step).hasReturned;
+
+/** If a step's thread was waiting for a lock there when the record ended, who had that lock. */
+export const lockWaitAt = (step) => trace.lockWaits.find((it) => isSameExecution(it.step, step));
 
 /** An exception or a crash has ended its call there. */
 export const isCutShort = (step) => isLastOfUnfinishedCall(step) && !trace.waiting.includes(step);

@@ -48,22 +48,24 @@ export function sitesAt(name, line) {
 }
 
 /**
- * The step that a report most likely means by these sites; undefined if the page has none.
+ * The execution of these sites that has the role which a text of the report gives it: it threw, it
+ * is waiting, or it is one of the places to start. Undefined if the page has none.
  *
- * @param servers the preferred ones, best first
+ * @param server the preferred one
  */
-export function stepMeantBy(sites, servers, hasThrown) {
+export function stepMeantBy(sites, server, text) {
+  const starts = trace.starts.map(({ step }) => step);
   const runs = sites.flatMap((it) => trace.sites[it].lastRuns).map(({ step }) => step);
-  const isHere = (step) => step >= 0 && sites.includes(siteNumber(step));
-  const candidates = [
-    hasThrown ? runs.filter((it) => it >= 0 && isCutShort(it)) : [],
-    trace.starts.map(({ step }) => step).filter(isHere),
-    trace.waiting.filter(isHere),
-    [...trace.steps.keys()].filter(isHere).reverse(),
-  ];
-  const isOn = (server) => (step) => callOfStep(step).server === server;
-  return [
-    ...servers.slice(0, -1).flatMap((server) => candidates.map((it) => it.find(isOn(server)))),
-    ...candidates.map((it) => it.find(isOn(servers.at(-1))) ?? it[0]),
-  ].find((it) => it !== undefined);
+  let candidates = [...starts, ...trace.waiting];
+  if (/Exception|Error\b/.test(text)) {
+    candidates = [...starts, ...runs].filter((it) => it >= 0 && isCutShort(it)).concat(candidates);
+  } else if (/\b(thread|wait)/.test(text)) {
+    candidates = [
+      ...starts.filter((it) => trace.waiting.includes(it)),
+      ...trace.waiting,
+      ...starts,
+    ];
+  }
+  const here = candidates.filter((it) => sites.includes(siteNumber(it)));
+  return here.find((it) => callOfStep(it).server === server) ?? here[0];
 }

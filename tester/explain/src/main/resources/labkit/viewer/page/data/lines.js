@@ -81,8 +81,8 @@ function pathThrough(step) {
 
 /**
  * By line, its `steps` on the path through a step's call. A line that has none may have the
- * `condition` that went the other way, and a step from `anotherIteration`. A loop's first line also
- * has the `loop`.
+ * `condition` that went the other way, and a step from `anotherIteration`. It also has the `loops` that
+ * begin on it, outer ones first.
  */
 export function linesAround(step) {
   const { path, scopes } = pathThrough(step);
@@ -108,7 +108,7 @@ export function linesAround(step) {
       anotherIteration: others.findLast((it) => it < step) ?? others[0],
       isWhole: scope.isWhole,
       isInLoop: scope.loop !== undefined,
-      loop: own.includes(scope.loop) ? scope : undefined,
+      loops: scopes.filter(({ loop }) => own.includes(loop)),
     });
   }
   return lines;

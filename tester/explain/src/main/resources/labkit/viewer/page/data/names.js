@@ -69,3 +69,11 @@ export function operationTitle(index, micros = Infinity) {
   const result = hasReturned ? beginning(answer, 120) || 'done' : pending;
   return `${clientName(client)}: ${beginning(what, 120)} → ${result}`;
 }
+
+/** A test's messages number the submits, but the rest of the page uses the script's names. */
+export function withScriptNames(text) {
+  return text.replace(/\bsubmit\(\d+\)/g, (alias) => {
+    const named = mainRun.operations.find((it) => it.alias === alias);
+    return named ? named.what.replace(/ to S\d+$/, '') : alias;
+  });
+}

@@ -67,3 +67,40 @@ export function blamedOperations({ focus, service, operations }) {
   const guilty = operations[service.guilty]?.toMicros === undefined ? [] : [service.guilty];
   return [...new Set([...focus.operations, ...guilty])];
 }
+
+/**
+ * The operation that an item is or belongs to; null if there is none.
+ *
+ * @param {Item | null} one
+ */
+export function operationOf(one) {
+  const index = one?.type === 'message' ? mainRun.messages.operation[one.index] : -1;
+  if (index >= 0) return index;
+  return one?.type === 'operation' ? one.index : null;
+}
+
+/**
+ * The servers and clients that an item involves.
+ *
+ * @param {Item | null} one
+ * @returns {Party[]}
+ */
+export function partiesOf(one) {
+  const { operations, messages, marks } = mainRun;
+  /** @returns {Party[]} */
+  const server = (number) => (number >= 0 ? [{ kind: 'SERVER', number }] : []);
+  switch (one?.type) {
+    case 'operation': {
+      const { client, submittedTo } = operations[one.index];
+      return [{ kind: 'CLIENT', number: client }, ...server(submittedTo)];
+    }
+    case 'message':
+      return [messages.to, messages.from].map((ends) => messages.parties[ends[one.index]]);
+    case 'mark':
+      return server(marks[one.index].server);
+    case 'role':
+      return server(one.server);
+    default:
+      return [];
+  }
+}

@@ -1,56 +1,120 @@
-// The user's place, as the page's address: #view=timeline&t=2.8348&from=2.4&to=3
+// A place as the page's address: #view=timeline&t=2.834800&item=operation.7&from=2.4&to=3&run=…
 
+import { clamp } from '../lib/dom.js';
 import { trace } from '../data/code.js';
 import { mainRun } from '../data/run.js';
 import { steps } from '../data/steps.js';
-import { cursor, setCursor } from './cursor.js';
-import { currentView } from './mode.js';
-import { codePlace } from './place.js';
-import { show, view } from './viewport.js';
+import { openingRange } from './opening.js';
+import { panes } from './panes.js';
+import { changed, rangeOf } from './place.js';
 
-/** The file may have been rewritten since an address was saved, and its steps with it. */
-const fingerprint = () => `${mainRun.endMicros}-${trace?.steps.length}-${trace?.values.length}`;
+// The files may have been rewritten since an address was saved. A posted page has no code.
+const runFingerprint = () => `${mainRun.endMicros}-${mainRun.messages.id.length}-${steps.length}`;
+const codeFingerprint = () => `${trace.steps.length}-${trace.values.length}`;
 
-export function currentAddress() {
-  const seconds = (micros) => (micros / 1e6).toFixed(6);
-  const address = new URLSearchParams({ view: currentView });
-  if (currentView !== 'code') {
-    address.set('t', seconds(cursor.micros));
-    if (Number.isFinite(cursor.event)) address.set('event', String(cursor.event));
-    if (cursor.step !== undefined) address.set('step', String(cursor.step));
-  }
-  if (currentView === 'timeline') {
-    address.set('from', seconds(view.fromMicros));
-    address.set('to', seconds(view.toMicros));
-  }
-  if (trace) {
-    address.set('code', String(codePlace.step));
-    address.set('run', fingerprint());
-  }
-  return '#' + address;
+/** @param {Place} place */
+export function addressOf({ view, cursor, selected, range, isBeside, code }) {
+  const seconds = (micros) => (Math.floor(micros) / 1e6).toFixed(6);
+  const { step, ...question } = code ?? {};
+  const parts = {
+    view,
+    t: seconds(cursor.micros),
+    event: Number.isFinite(cursor.event) && cursor.event,
+    step: cursor.step,
+    item: selected && [selected.type, selected.index].concat(selected.server ?? []).join('.'),
+    from: seconds(range.fromMicros),
+    to: seconds(range.toMicros),
+    beside: isBeside && (selected?.isInPassingRun ? 'selected' : 'shown'),
+    run: runFingerprint(),
+    code: step,
+    ...question,
+    record: code && codeFingerprint(),
+  };
+  const given = Object.entries(parts).filter(([, it]) => (it ?? false) !== false);
+  return '#' + new URLSearchParams(given.map(([name, it]) => [name, String(it)]));
 }
 
-export const addressValue = (name) => new URLSearchParams(location.hash.slice(1)).get(name);
+const addressValue = (name) => new URLSearchParams(location.hash.slice(1)).get(name) ?? undefined;
+const addressMicros = (name) => Math.round(Number.parseFloat(addressValue(name)) * 1e6);
 
-const addressNumber = (name) => Number.parseFloat(addressValue(name));
-
-/** The step of the Code view that the address names, if it is one of this run's. */
-export function addressedCodeStep() {
-  const step = addressNumber('code');
-  return addressValue('run') === fingerprint() && trace?.steps[step] ? step : undefined;
+function addressInteger(name, isValid = (_) => true) {
+  const number = Number.parseInt(addressValue(name), 10);
+  return Number.isInteger(number) && isValid(number) ? number : undefined;
 }
 
-/** Moves the cursor and the timeline's range to where the address says. */
-export function showAddressedTime() {
-  const micros = (name) => Math.round(addressNumber(name) * 1e6);
-  if (currentView === 'timeline' && micros('to') > micros('from')) {
-    show(micros('from'), micros('to'));
-  }
-  if (!Number.isFinite(micros('t'))) return;
-  const [event, step] = [addressNumber('event'), addressNumber('step')];
-  setCursor(
-    micros('t'),
-    Number.isFinite(event) ? event : Infinity,
-    steps[step]?.atMicros === micros('t') ? step : undefined,
+/** Undefined unless the address names a view that this page has. */
+export const addressedView = () =>
+  ['cluster', 'timeline', trace && 'code'].find((it) => it === addressValue('view'));
+
+/**
+ * The place in the address, without any part that this run does not have.
+ *
+ * @returns {Place | undefined} undefined if it names no moment of this run
+ */
+export function addressedPlace() {
+  const isThisRun = [undefined, runFingerprint()].includes(addressValue('run'));
+  if (!isThisRun || !Number.isFinite(addressMicros('t'))) return undefined;
+  const micros = clamp(addressMicros('t'), 0, mainRun.endMicros);
+  const [from, to] = [addressMicros('from'), addressMicros('to')];
+  const isBeside = panes.length > 1 && addressValue('beside') !== undefined;
+  return changed(
+    {
+      view: addressedView() ?? 'cluster',
+      cursor: { micros: 0, event: Infinity },
+      selected: addressedItem(isBeside && addressValue('beside') === 'selected'),
+      range: openingRange(),
+      isBeside,
+    },
+    {
+      cursor: {
+        micros,
+        event: addressInteger('event') ?? Infinity,
+        step: addressInteger('step', (it) => steps[it]?.atMicros === micros),
+      },
+      code: addressedCode(),
+      ...(Number.isFinite(to - from) && to > from && { range: rangeOf(from, to) }),
+    },
   );
+}
+
+/** @returns {Item | null} */
+function addressedItem(isInPassingRun) {
+  const [, type, index, number] = /^([a-z]+)\.(\d+)(?:\.(\d+))?$/.exec(addressValue('item')) ?? [];
+  const server = number === undefined ? null : Number(number);
+  const { data, lanes } = panes[isInPassingRun ? 1 : 0];
+  const { operations, messages, marks, checks, bands } = data;
+  const lists = {
+    operation: operations,
+    message: messages.id,
+    mark: marks,
+    check: checks,
+    band: bands,
+  };
+  const laneKind = type === 'role' ? 'server' : type;
+  const list =
+    server === null
+      ? Object.hasOwn(lists, type) && lists[type]
+      : type !== 'server' &&
+        lanes.find((it) => it.kind === laneKind && it.number === server)?.phases;
+  return list && Number(index) < list.length
+    ? { type, index: Number(index), server, isInPassingRun }
+    : null;
+}
+
+/** @returns {CodePlace | undefined} */
+function addressedCode() {
+  if (!trace || addressValue('record') !== codeFingerprint()) return undefined;
+  const step = addressInteger('code', (it) => it in trace.steps);
+  if (step === undefined) return undefined;
+  return {
+    step,
+    value: addressInteger('value', (it) => it in trace.values),
+    field: addressInteger('field', (it) => Boolean(trace.values[it]?.access)),
+    absent: addressInteger('absent', (it) => trace.methods[trace.sites[it]?.method]?.file >= 0),
+    expanded: addressInteger('expanded', (it) => trace.values[it]?.state >= 0),
+    skipped: addressInteger('skipped'),
+    within: addressInteger('within', (it) => it in trace.steps),
+    isEntry: addressValue('isEntry') === 'true',
+    note: addressValue('note'),
+  };
 }

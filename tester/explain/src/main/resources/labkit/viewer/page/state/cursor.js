@@ -1,53 +1,39 @@
-// The time cursor, which all views share.
+// Moves the time cursor, which is the moment of the place.
 
 import { clamp } from '../lib/dom.js';
 import { at } from '../lib/text.js';
 import { serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { redraw } from './frames.js';
-import { bringIntoView, moment, view } from './viewport.js';
+import { changePlace, cursor, visit } from './place.js';
 
-/** @type {Moment} */
-export let cursor = { micros: 0, event: Infinity };
+/** The moment at a time, after all of its events unless one is given. */
+export const momentAt = (micros, event = Infinity, step = undefined) => ({
+  micros: clamp(micros, 0, mainRun.endMicros),
+  event,
+  step,
+});
 
-let cursorListener = () => {};
-
-/** Tells a view whenever the cursor moves, before the next frame. */
-export function onCursorMove(listener) {
-  cursorListener = listener;
-}
-
-/** Puts the cursor where a new run opens. */
-export function resetCursor(moment) {
-  cursor = moment;
-}
-
-export function setCursor(micros, event = Infinity, step = undefined) {
-  cursor = { micros: clamp(micros, 0, mainRun.endMicros), event, step };
-  cursorListener();
-  redraw();
-}
+export const setCursor = (micros, event = Infinity, step = undefined) =>
+  changePlace({ cursor: momentAt(micros, event, step) });
 
 /** Goes to a moment that the user has asked for. */
 export function jumpTo(micros, event, step) {
   stopPlaying();
   setCursor(micros, event, step);
-  followCursor();
 }
 
-/** Pans the timeline if the cursor has left it. */
-export function followCursor() {
-  if (view.scale === undefined) return;
-  if (cursor.micros < view.fromMicros || cursor.micros > view.toMicros) {
-    bringIntoView(moment(cursor.micros));
-  }
+/** The same for a link, which Back undoes. */
+export function visitMoment(micros, event) {
+  stopPlaying();
+  visit({ cursor: momentAt(micros, event) });
 }
 
-/** While playing: {frame, lastMillis, restMillis, isWaiting}. */
+/** While playing: {frame, lastMillis, restMillis, isWaiting, isPastAnswer}. */
 export let playback = null;
 
-export function startPlaying(onFrame) {
-  playback = { lastMillis: performance.now(), restMillis: 0 };
+export function startPlaying(onFrame, isPastAnswer) {
+  playback = { lastMillis: performance.now(), restMillis: 0, isPastAnswer };
   playback.frame = requestAnimationFrame(onFrame);
   redraw();
 }

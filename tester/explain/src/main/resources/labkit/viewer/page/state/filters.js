@@ -1,8 +1,9 @@
-// The filters. Search also finds hidden items.
+// The filters. Search also finds hidden items, and no filter hides the selected one or its lane.
 
 import { MARKS } from '../data/names.js';
-import { groupOf } from '../data/run.js';
+import { groupOf, mainRun } from '../data/run.js';
 import { data, laneOf, pane, serversOf } from './pane.js';
+import { followed, selected, selectedParties } from './place.js';
 import { involvedClients } from './story.js';
 import { view } from './viewport.js';
 
@@ -57,9 +58,21 @@ export function markCounts() {
   return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
 }
 
-const isServerShown = (number) => !shown.hiddenServers.has(number);
+const isSelectedParty = (kind, number) =>
+  selectedParties.some((it) => it.kind === kind && it.number === number);
 
-export const isOperationShown = (operation) => shown.key === '' || operation.key === shown.key;
+/** A group's lane can stand in for its servers, except for a message from one to another. */
+const isNeededBySelection = (number) =>
+  isSelectedParty('SERVER', number) &&
+  (!laneOf('group', groupOf(number)) ||
+    selected.type === 'role' ||
+    selectedParties.filter((it) => it.kind === 'SERVER' && groupOf(it.number) === groupOf(number))
+      .length > 1);
+
+const isServerShown = (number) => !shown.hiddenServers.has(number) || isNeededBySelection(number);
+
+export const isOperationShown = (operation) =>
+  shown.key === '' || operation.key === shown.key || operation === mainRun.operations[followed];
 
 export function isMessageShown(i) {
   const { messages } = data;
@@ -90,7 +103,10 @@ export const isMarkShown = (mark) => mark.kind === 'ERROR' || shown.marks[mark.k
 
 /** Clients without operations, such as Lab 5's controllers, always stay. */
 const isClientShown = (number) =>
-  shown.allClients || pane.involvedClients.has(number) || !pane.callers.has(number);
+  shown.allClients ||
+  isSelectedParty('CLIENT', number) ||
+  pane.involvedClients.has(number) ||
+  !pane.callers.has(number);
 
 export const isLaneShown = (lane) =>
   lane !== undefined &&
@@ -109,7 +125,8 @@ const existsIn = ({ lives }, fromMicros, toMicros) =>
 
 export const isGroupInView = (lane) => existsIn(lane, view.fromMicros, view.toMicros);
 
-export const isGroupOpen = (group) => serversOf(group).some(({ number }) => isServerShown(number));
+export const isGroupOpen = (group) =>
+  serversOf(group).some(({ number }) => !shown.hiddenServers.has(number));
 
 export function showServer(number, isOn) {
   if (isOn) shown.hiddenServers.delete(number);

@@ -1,13 +1,6 @@
-// Which view is showing, and what the playground adds to it.
+// What the playground adds to the page.
 
 import { redraw } from './frames.js';
-
-/** 'cluster', 'timeline' or 'code'. */
-export let currentView = 'cluster';
-
-export function setCurrentView(name) {
-  currentView = name;
-}
 
 /**
  * The playground's hooks; empty in a saved file. `server`, `message` and `client` each return the

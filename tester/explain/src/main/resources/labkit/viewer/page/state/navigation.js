@@ -5,13 +5,13 @@ import { firstAtLeast } from '../lib/lists.js';
 import { withoutEmpty } from '../lib/text.js';
 import { flightsAt, nextDepartureMicros, usualFlightMicros } from '../data/flights.js';
 import { lastPosition } from '../data/moment.js';
-import { isHistory, isScript, mainRun } from '../data/run.js';
-import { scenes, steps } from '../data/steps.js';
-import { cursor, jumpTo, setCursor, statesInWords, stopPlaying } from './cursor.js';
+import { isScript, mainRun } from '../data/run.js';
+import { momentOfStep, scenes, steps } from '../data/steps.js';
+import { jumpTo, setCursor, statesInWords, stopPlaying } from './cursor.js';
 import { TYPES } from './items.js';
+import { guiltyItem } from './opening.js';
 import { data, pane } from './pane.js';
-import { selected } from './selection.js';
-import { follow } from './story.js';
+import { cursor, selected, visit } from './place.js';
 
 /** Where a moment lies among the steps. Between two steps, this is a fraction. */
 export function stepPosition(moment = cursor) {
@@ -48,8 +48,8 @@ export function sceneBy(by) {
 export function goToProblem() {
   const { problem } = mainRun.cluster;
   if (!problem) return;
-  if (mainRun.service.guilty >= 0 && !isHistory()) follow(mainRun.service.guilty);
-  jumpTo(problem.atMicros, problem.event);
+  stopPlaying();
+  visit({ cursor: momentOfStep(problem), selected: guiltyItem() ?? selected });
 }
 
 export function scrubTo(position) {

@@ -2,8 +2,8 @@
 // is almost the same, if there is one.
 
 import { placesOf } from '../lib/lists.js';
-import { TESTER, blamedOperations, groupOf, livesOf, mainRun } from '../data/run.js';
 import { clientName } from '../data/names.js';
+import { TESTER, blamedOperations, groupOf, livesOf, mainRun } from '../data/run.js';
 import { laneOfServer } from './filters.js';
 import { inOrder, item } from './items.js';
 import {
@@ -16,21 +16,19 @@ import {
   pane,
   serversOf,
 } from './pane.js';
+import { isBeside, selected } from './place.js';
 import { fitGutter } from './viewport.js';
 
 export let panes = [];
-export let isBeside = false;
+
+/** An item is an index into the data of one run. */
+export const selectedPane = () => panes[selected?.isInPassingRun ? 1 : 0];
 
 /** Makes the panes of a run and of the one beside it, and enters the first. */
 export function startPanes(run) {
   const { beside } = run;
   panes = (beside ? [run, beside.run] : [run]).map(newPane);
-  isBeside = false;
   enter(panes[0]);
-}
-
-export function setBeside(isWanted) {
-  isBeside = isWanted && panes.length > 1;
 }
 
 /** Divides the canvas. Returns the panes that are shown. */

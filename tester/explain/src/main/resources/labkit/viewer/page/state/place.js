@@ -1,44 +1,118 @@
-// Where the Code view is.
+// The user's place in the run. Every view draws this one value, and the address stores it.
 
+import { clamp } from '../lib/dom.js';
 import { trace } from '../data/code.js';
-import { cursor, jumpTo } from './cursor.js';
+import { mainRun, operationOf, partiesOf } from '../data/run.js';
+import { attemptsOf } from '../data/service.js';
 import { redraw } from './frames.js';
 
+export const SHORTEST_MICROS = 50;
+
 /**
- * A step, and what the user asked to get there: where a `value` came from, or how the `field` of a
- * value changed, or why the site that is `absent` has not run. A `note` explains any other jump.
- * `expanded` is a value whose elements are shown, and `isEntry` stands for the method's parameters.
+ * Never modified: each move replaces it.
  *
  * @type {Place}
  */
-export let codePlace;
+export let currentPlace;
 
-export function setCodePlace(place) {
-  codePlace = place;
+// Its parts have names of their own, and so does what follows from them. Only setPlace assigns these.
+/** @type {Moment} */
+export let cursor = { micros: 0, event: Infinity };
+export let currentView = 'cluster';
+/** @type {Item | null} */
+export let selected = null;
+export let isBeside = false;
+/** The servers and clients that the selection involves. */
+export let selectedParties = [];
+/** The index of the operation that the selection is or belongs to; null if there is none. */
+export let followed = null;
+/** Its attempts; see attemptsOf. */
+export let followedAttempts = [];
+/** Its requests in the log, including any that cannot be traced to one attempt. */
+export let followedEntries = [];
+
+/** Where the user was before a move that Back undoes, until the address has caught up. */
+let departure;
+
+let leaveListener = () => {};
+
+/** Tells a view as soon as the moment or the view changes, before the next frame. */
+export function onLeave(listener) {
+  leaveListener = listener;
 }
 
-/** If the failure is a wrong result, its path is open from the start. */
-export function placeOfStart(position) {
-  const { reason, step, remark, wrong } = trace.starts[position];
-  const note = reason === 'SUSPECT' ? 'The report says: ' + remark : undefined;
-  return { step, note, value: wrong >= 0 ? wrong : undefined };
-}
-
-/** A run that has passed has no failure to open at, so the Code view follows the other views. */
-export function placeAtCursor() {
-  const microsOf = ({ step }) => trace.steps[step].micros;
-  if (trace?.starts[0].reason !== 'STAGE' || microsOf(codePlace) === cursor.micros)
-    return codePlace;
-  const next = trace.starts.findIndex((it) => microsOf(it) >= cursor.micros);
-  return placeOfStart(next < 0 ? trace.starts.length - 1 : next);
-}
-
-export function resetPlace() {
-  codePlace = trace && placeOfStart(0);
-}
-
-/** Makes the other views show the moment of the current step. */
-export function shareMoment() {
-  if (trace.isSameRun) jumpTo(trace.steps[codePlace.step].micros);
+/** @param {Place} next */
+export function setPlace(next) {
+  if (next.cursor !== cursor || next.view !== currentView) leaveListener();
+  const isNewSelection = next.selected !== selected;
+  currentPlace = next;
+  ({ cursor, view: currentView, selected, isBeside } = next);
+  if (isNewSelection) {
+    const own = selected?.isInPassingRun ? null : selected;
+    selectedParties = partiesOf(own);
+    followed = operationOf(own);
+    followedAttempts = followed === null ? [] : attemptsOf(followed);
+    followedEntries = mainRun.service.entries.filter((it) => it.operation === followed);
+  }
   redraw();
+}
+
+/**
+ * A place with some parts changed, and the others made to agree with those: an execution sets the
+ * moment, any other moment lets go of the execution, and the timeline's range follows the moment.
+ *
+ * @param {Place} place
+ * @param {Partial<Place>} changes
+ * @returns {Place}
+ */
+export function changed(place, changes) {
+  const next = { ...place, ...changes };
+  if (trace?.isSameRun && changes.code) {
+    const { micros } = trace.steps[changes.code.step];
+    if (micros !== next.cursor.micros) next.cursor = { micros, event: Infinity };
+  } else if (trace?.isSameRun && changes.cursor) next.code = undefined;
+  const { micros } = next.cursor;
+  const { fromMicros, toMicros } = next.range;
+  if (
+    !changes.range &&
+    next.cursor !== place.cursor &&
+    (micros < fromMicros || micros > toMicros)
+  ) {
+    const halfMicros = (toMicros - fromMicros) / 2;
+    next.range = rangeOf(micros - halfMicros, micros + halfMicros);
+  }
+  if (!next.isBeside && next.selected?.isInPassingRun) next.selected = null;
+  return next;
+}
+
+/** @param {Partial<Place>} changes */
+export const changePlace = (changes) => setPlace(changed(currentPlace, changes));
+
+/**
+ * Makes a move that the browser's Back button undoes.
+ *
+ * @param {Partial<Place>} changes
+ */
+export function visit(changes) {
+  departure ??= currentPlace;
+  changePlace(changes);
+}
+
+export function takeDeparture() {
+  const place = departure;
+  departure = undefined;
+  return place;
+}
+
+/** The nearest range that the timeline can show, in whole microseconds. */
+export function rangeOf(fromMicros, toMicros) {
+  const endMicros = Math.max(mainRun.endMicros, mainRun.beside?.run.endMicros ?? 0);
+  const margin = Math.round(Math.max(500, endMicros * 0.02));
+  const span = Math.round(clamp(toMicros - fromMicros, SHORTEST_MICROS, endMicros + 2 * margin));
+  const from = clamp(
+    Math.round((fromMicros + toMicros - span) / 2),
+    -margin,
+    endMicros + margin - span,
+  );
+  return { fromMicros: from, toMicros: from + span };
 }

@@ -6,10 +6,11 @@ import { flightsAt, isHeartbeat, nextDepartureMicros, usualFlightMicros } from '
 import { problemAt } from '../data/moment.js';
 import { isScript, mainRun } from '../data/run.js';
 import { finalStep, momentOfStep, steps } from '../data/steps.js';
-import { cursor, followCursor, playback, setCursor, startPlaying, stopPlaying } from './cursor.js';
+import { playback, setCursor, startPlaying, stopPlaying } from './cursor.js';
 import { drawIfDue } from './frames.js';
 import { playground } from './mode.js';
 import { goToProblem, goToStep, stepPosition } from './navigation.js';
+import { cursor } from './place.js';
 
 /** Wall-clock durations at normal speed. */
 const FLIGHT_MILLIS = 700;
@@ -21,8 +22,9 @@ const IDLE_RATE = 400;
 
 export function togglePlaying() {
   if (playback) return stopPlaying();
-  if (stepPosition() >= finalStep() && !canRunOn()) goToStep(0);
-  startPlaying(playFrame);
+  const isAtEnd = stepPosition() >= steps.length - 1;
+  if (isAtEnd && !canRunOn()) goToStep(0);
+  startPlaying(playFrame, isAtEnd && canRunOn());
 }
 
 function playFrame(nowMillis) {
@@ -32,7 +34,10 @@ function playFrame(nowMillis) {
   playback.restMillis -= millis;
   if (playback.restMillis > 0 || playback.isWaiting) return;
   const next = Math.floor(stepPosition()) + 1;
-  if (next > finalStep()) return canRunOn() ? runOn() : stopPlaying();
+  if (next > finalStep()) {
+    if (isAnswerNext()) return goToStep(steps.length);
+    return canRunOn() ? runOn() : stopPlaying();
+  }
   const micros = advanced(cursor.micros, millis);
   const { problem } = mainRun.cluster;
   const reached =
@@ -41,12 +46,14 @@ function playFrame(nowMillis) {
   if (reached.event === Infinity) setCursor(micros);
   else {
     setCursor(reached.micros, reached.event, next);
-    const isRunningOn = next === finalStep() && canRunOn();
+    const isRunningOn = next === finalStep() && canRunOn() && !isAnswerNext();
     playback.restMillis = isScript() && !isRunningOn ? STEP_MILLIS : 0;
   }
-  followCursor();
   drawIfDue();
 }
+
+/** Playing stops at the answer, unless it began there. */
+const isAnswerNext = () => steps.at(-1).isAnswer && !playback.isPastAnswer;
 
 /** In the playground, the clock keeps running past the end of a script that has not failed. */
 const canRunOn = () => playground.advance !== undefined && mainRun.verdict.result === 'PASSED';

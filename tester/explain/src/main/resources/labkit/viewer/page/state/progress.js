@@ -5,7 +5,7 @@ import { flightsOf, sentBy } from '../data/flights.js';
 import { problemAt } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { loggedAttemptsOf } from '../data/service.js';
-import { cursor } from './cursor.js';
+import { cursor } from './place.js';
 import { followedFinding } from './story.js';
 
 /** Whether the cursor is at the problem, rather than merely past it. */

@@ -3,33 +3,23 @@
 import { announce } from '../lib/dom.js';
 import { operationTitle } from '../data/names.js';
 import { blamedOperations, isScript, mainRun } from '../data/run.js';
-import { attemptsOf, findingOf, isHeld } from '../data/service.js';
-import { cursor } from './cursor.js';
-import { redraw } from './frames.js';
-import { currentView } from './mode.js';
-
-/** The index of the operation whose story is open; null if none is. */
-export let followed = null;
-
-/** Its attempts; see attemptsOf. */
-export let followedAttempts = [];
-
-/** Its requests in the log, including any that cannot be traced to one attempt. */
-export let followedEntries = [];
-
-export function follow(operation) {
-  const { entries } = mainRun.service;
-  followed = operation;
-  followedAttempts = operation === null ? [] : attemptsOf(operation);
-  followedEntries = entries.filter((entry) => entry.operation === operation);
-  redraw();
-}
+import { findingOf, isHeld } from '../data/service.js';
+import {
+  currentView,
+  cursor,
+  followed,
+  followedAttempts,
+  followedEntries,
+  visit,
+} from './place.js';
 
 /** Opens a story at the user's request. */
 export function openStory(operation) {
-  follow(operation);
+  visit({ selected: { type: 'operation', index: operation, server: null } });
   announce('Attempts of ' + operationTitle(operation));
 }
+
+export const clearSelection = () => visit({ selected: null });
 
 /** The time up to which stories are told. A script that passes is a lesson, so it keeps its ending. */
 export const storyMicros = () =>

@@ -1,79 +1,74 @@
-// The trail that the browser's Back button retraces. An entry's address says where the user was,
-// and its state adds what they had asked the Code view there.
+// Keeps the place in the browser's history, so that a reload, Back and a copied address restore it.
 
-import { trace } from '../data/code.js';
 import { mainRun } from '../data/run.js';
-import { addressValue, addressedCodeStep, currentAddress, showAddressedTime } from './address.js';
+import { addressOf, addressedPlace, addressedView } from './address.js';
 import { playback, stopPlaying } from './cursor.js';
-import { currentView, playground } from './mode.js';
-import { codePlace, setCodePlace, shareMoment } from './place.js';
+import { redraw } from './frames.js';
+import { playground } from './mode.js';
+import { openingPlace } from './opening.js';
+import { currentPlace, setPlace, takeDeparture } from './place.js';
 
 /** Browsers limit how often a page may change its address, so a drag is saved once it pauses. */
 const SAVE_PAUSE_MILLIS = 100;
 
-let showView;
+/** The place that the current entry of the history stands for. */
+let savedPlace;
 
-/** The address of the last place that was drawn or saved. */
-let latestAddress;
+/**
+ * The entry with which the page opened names no moment, and stays that way. Back then returns to the
+ * failure, and reloading a rewritten file shows the new one.
+ */
+let isOpeningEntry = false;
 
 let pauseTimer;
 
-export function startTrail(setView) {
-  showView = setView;
-  addEventListener('popstate', () => mainRun && followAddress(currentView));
+export function startTrail() {
+  addEventListener('popstate', () => mainRun && followAddress());
 }
 
-/** Goes to the place in the address, as after a reload or Back. */
-export function followAddress(usualView) {
+/** Goes to the place in the address, as after a reload or Back. Returns whether it has one. */
+export function followAddress() {
   stopPlaying();
-  const step = addressedCodeStep();
-  if (step !== undefined) setCodePlace(history.state?.step === step ? history.state : { step });
-  const wanted = addressValue('view') ?? usualView;
-  showView(wanted === 'timeline' || (wanted === 'code' && trace) ? wanted : 'cluster');
-  if (currentView !== 'code') showAddressedTime();
+  takeDeparture();
+  const place = addressedPlace();
+  isOpeningEntry = place === undefined;
+  savedPlace = place ?? openingPlace(addressedView());
+  setPlace(savedPlace);
+  return !isOpeningEntry;
 }
 
-/** Follows a link, which Back undoes. */
-export function visit(place, view = 'code') {
-  saveEntry('replaceState');
-  setCodePlace(place);
-  showView(view);
-  saveEntry('pushState');
-}
-
-/** Moves a little, without lengthening the trail. */
-export function moveWithin(step, note = undefined) {
-  setCodePlace({ ...codePlace, step, note, isEntry: false, expanded: undefined });
-  shareMoment();
-  saveEntry('replaceState');
-}
-
-/**
- * Keeps the address up to date after each frame. A single move is saved at once, because Chromium
- * drops an entry's state if its address changes during a reload. The opening place is not saved, so
- * that reloading a rewritten file shows the new failure.
- */
+/** Call this after each frame. */
 export function updateAddress() {
-  if (playback) return;
-  const address = currentAddress();
-  latestAddress ??= address;
-  if (address === latestAddress) return;
-  latestAddress = address;
-  if (pauseTimer === undefined) saveEntry('replaceState');
+  const departure = takeDeparture();
+  if (departure && !playground.server) {
+    savePlace(departure);
+    savePlace(currentPlace, 'pushState');
+  }
+  if (playback || currentPlace === savedPlace) return;
+  if (pauseTimer === undefined) savePlace(currentPlace);
   clearTimeout(pauseTimer);
   pauseTimer = setTimeout(() => {
     pauseTimer = undefined;
-    if (location.hash !== currentAddress()) saveEntry('replaceState');
+    redraw();
   }, SAVE_PAUSE_MILLIS);
 }
 
-/** @param {'replaceState' | 'pushState'} method */
-function saveEntry(method) {
-  if (playground.server) return; // its next run may be a different one
-  latestAddress = currentAddress();
+/**
+ * The playground has a single entry, because its earlier places may belong to other runs.
+ *
+ * @param {'replaceState' | 'pushState'} method
+ */
+function savePlace(place, method = isOpeningEntry ? 'pushState' : 'replaceState') {
+  const address = addressOf(place);
+  const isSaved = address === (playground.server ? location.hash : addressOf(savedPlace));
+  savedPlace = place;
+  if (isSaved) return;
+  isOpeningEntry = false;
   try {
-    history[method](codePlace, '', latestAddress);
+    history[playground.server ? 'replaceState' : method](null, '', address);
   } catch {
     // Some browsers do not allow this for files, and all limit its rate.
   }
 }
+
+export const isAddressCurrent = () => currentPlace === savedPlace;

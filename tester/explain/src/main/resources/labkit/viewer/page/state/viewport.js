@@ -1,8 +1,9 @@
 // The range of time that the timeline shows.
 
 import { firstAtLeast, lastBegun } from '../lib/lists.js';
-import { redraw } from './frames.js';
+import { openingRange } from './opening.js';
 import { areSeveralGroups, data } from './pane.js';
+import { SHORTEST_MICROS, changePlace, currentPlace, rangeOf } from './place.js';
 
 export let GUTTER = 46; // pixels at the left, for the names of the lanes
 
@@ -10,16 +11,20 @@ export function fitGutter() {
   GUTTER = areSeveralGroups() ? 62 : 46;
 }
 
-const SHORTEST_MICROS = 50;
-
-/** The range and sizes. `height` is the current pane's, and `whole` is the canvas's. */
+/** The place's range, and sizes. `height` is the current pane's, and `whole` is the canvas's. */
 export const view = {
-  fromMicros: 0,
-  toMicros: 1,
+  get fromMicros() {
+    return currentPlace.range.fromMicros;
+  },
+  get toMicros() {
+    return currentPlace.range.toMicros;
+  },
+  get scale() {
+    return (this.width - GUTTER) / (this.toMicros - this.fromMicros);
+  },
   width: 1,
   whole: 1,
   height: 1,
-  scale: undefined,
   stripsY: 0,
   bottom: 0,
 };
@@ -63,26 +68,11 @@ export function* phasesInView(phases, { fromMicros = -Infinity, toMicros = Infin
   }
 }
 
-export function show(fromMicros, toMicros) {
-  const marginMicros = Math.max(500, data.endMicros * 0.02);
-  const mostMicros = data.endMicros + 2 * marginMicros;
-  const spanMicros = Math.min(mostMicros, Math.max(SHORTEST_MICROS, toMicros - fromMicros));
-  const beginMicros = (fromMicros + toMicros) / 2 - spanMicros / 2;
-  const latestMicros = data.endMicros + marginMicros - spanMicros;
-  view.fromMicros = Math.max(-marginMicros, Math.min(beginMicros, latestMicros));
-  view.toMicros = view.fromMicros + spanMicros;
-  view.scale = (view.width - GUTTER) / spanMicros;
-  redraw();
-}
+export const show = (fromMicros, toMicros) => changePlace({ range: rangeOf(fromMicros, toMicros) });
 
 export const showWhole = () => show(-data.endMicros * 0.01 - 200, data.endMicros * 1.01 + 200);
 
-export function showStart() {
-  const { fromMicros, toMicros } = data.focus;
-  const spanMicros = toMicros - fromMicros;
-  const marginMicros = Math.max(spanMicros * 0.03, spanMicros < 1000 ? 1000 : 0);
-  show(fromMicros - marginMicros, toMicros + marginMicros);
-}
+export const showStart = () => changePlace({ range: openingRange() });
 
 export function zoom(factor, aroundMicros = (view.fromMicros + view.toMicros) / 2) {
   const spanMicros = view.toMicros - view.fromMicros;
@@ -105,12 +95,4 @@ export function bringIntoView({ fromMicros, toMicros }) {
   const isLonger = toMicros - fromMicros > spanMicros * 0.9;
   const halfMicros = isLonger ? (toMicros - fromMicros) * 0.6 : spanMicros / 2;
   show(middleMicros - halfMicros, middleMicros + halfMicros);
-}
-
-/** Adapts to a new size of the canvas. Keeps the time at the left edge and the scale. */
-export function resize(width, whole) {
-  const { scale } = view;
-  Object.assign(view, { width, whole, height: whole });
-  if (scale === undefined) showStart();
-  else show(view.fromMicros, view.fromMicros + (width - GUTTER) / scale);
 }

@@ -4,7 +4,8 @@ import { closestData, html } from '../lib/dom.js';
 import { at, oneLine } from '../lib/text.js';
 import { fieldsAt, hasFields } from '../data/fields.js';
 import { mainRun } from '../data/run.js';
-import { cursor, jumpTo } from '../state/cursor.js';
+import { visitMoment } from '../state/cursor.js';
+import { cursor } from '../state/place.js';
 import { withLinksAt } from './code/mentions.js';
 
 /** Empty unless the run was recorded with FIELD=. */
@@ -60,6 +61,6 @@ function fieldRow({ name, value, previous }, server) {
 export function goToClickedChange({ target }) {
   const { changeMicros, changeEvent } = closestData(target, '[data-change-event]');
   if (changeEvent === undefined) return false;
-  jumpTo(Number(changeMicros), Number(changeEvent));
+  visitMoment(Number(changeMicros), Number(changeEvent));
   return true;
 }

@@ -2,6 +2,7 @@
 
 import { classes, element, patch } from '../lib/dom.js';
 import { at, oneLine } from '../lib/text.js';
+import { withScriptNames } from '../data/names.js';
 import { hasProof, isHistory, isScript, mainRun } from '../data/run.js';
 import { findingOf } from '../data/service.js';
 import { playground } from '../state/mode.js';
@@ -15,9 +16,7 @@ export function fillHeader() {
     document.title = oneLine(`${verdict.result}: ${run.test}`);
     element('test').textContent = oneLine(run.test);
   }
-  const isEmpty = verdict.result === 'PASSED' && hasDoneNothing();
-  element('result').textContent = isEmpty ? 'nothing run yet' : verdict.result.toLowerCase();
-  element('result').className = classes('badge', !isEmpty && (BADGES[verdict.result] ?? 'warning'));
+  showOutdated('');
   element('question').textContent = element('question').title = oneLine(
     cluster.script?.question ?? '',
   );
@@ -46,15 +45,29 @@ export function fillHeader() {
   fillScript(run.asScript);
 }
 
+/**
+ * Shows the run's verdict, or else withdraws it: in the playground, the script or the solution may
+ * have changed since.
+ *
+ * @param label what to say instead; empty if the verdict holds
+ */
+export function showOutdated(label) {
+  document.body.classList.toggle('outdated', label !== '');
+  const result = mainRun?.verdict.result ?? '';
+  const other = label || (result === 'PASSED' && hasDoneNothing() ? 'nothing run yet' : '');
+  element('result').textContent = other || result.toLowerCase();
+  element('result').className = classes('badge', !other && (BADGES[result] ?? 'warning'));
+}
+
 /** A suspect line is followed by its fact, which says which of its executions is meant. */
 function reportLine({ role, indent, text, source = undefined }, next) {
   const fact = role === 'SUSPECT' ? next?.text : undefined;
-  return [' '.repeat(indent), ...withLinks(text, fact), source && ` | ${source}`];
+  return [' '.repeat(indent), ...withLinks(withScriptNames(text), fact), source && ` | ${source}`];
 }
 
 /** Rounds the report's times to the page's three decimals. */
 const bannerText = (text) =>
-  withLinks(oneLine(text).replace(/\b(\d+\.\d{6}) s\b/g, (_, it) => at(it * 1e6)));
+  withLinks(withScriptNames(oneLine(text)).replace(/\b(\d+\.\d{6}) s\b/g, (_, it) => at(it * 1e6)));
 
 const hasDoneNothing = () =>
   (isScript() || Boolean(playground.server)) &&

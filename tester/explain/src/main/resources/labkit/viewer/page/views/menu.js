@@ -7,14 +7,15 @@ import { at, oneLine } from '../lib/text.js';
 import { messageTitle } from '../data/flights.js';
 import { clientsAt, serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
+import { stopPlaying } from '../state/cursor.js';
 import { drawNow } from '../state/frames.js';
-import { cursor, onCursorMove, stopPlaying } from '../state/cursor.js';
 import { TYPES } from '../state/items.js';
 import { playground, toggleServer } from '../state/mode.js';
 import { enter } from '../state/pane.js';
 import { panes } from '../state/panes.js';
+import { cursor, followed, onLeave } from '../state/place.js';
 import { callText } from '../state/progress.js';
-import { followed, openStory } from '../state/story.js';
+import { openStory } from '../state/story.js';
 import { fieldParts, goToClickedChange } from './fields.js';
 import { codeActions } from './code/links.js';
 import { withLinksAt } from './code/mentions.js';
@@ -147,7 +148,7 @@ function followChange(event) {
 }
 
 export function startMenus() {
-  onCursorMove(closeMenu);
+  onLeave(closeMenu);
   const stage = element('stage');
   const activate = (event) => {
     const target = event.target.closest(MENU_TARGETS);

@@ -6,9 +6,10 @@ import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
 import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
 import { areIndexesShifted } from '../data/service.js';
 import { steps } from '../data/steps.js';
-import { cursor, followCursor, setCursor, stopPlaying } from '../state/cursor.js';
+import { jumpTo, stopPlaying } from '../state/cursor.js';
+import { visitCode } from '../state/execution.js';
 import { redraw, startFrames } from '../state/frames.js';
-import { currentView, playground, selectedServers, setCurrentView } from '../state/mode.js';
+import { playground, selectedServers } from '../state/mode.js';
 import {
   goToNextFlight,
   goToProblem,
@@ -18,16 +19,16 @@ import {
   stepBy,
   stepCursor,
 } from '../state/navigation.js';
+import { placeOfStart } from '../state/opening.js';
 import { enter } from '../state/pane.js';
-import { codePlace, placeAtCursor, shareMoment } from '../state/place.js';
+import { selectedPane } from '../state/panes.js';
+import { currentView, cursor, followed, selected, visit } from '../state/place.js';
 import { togglePlaying } from '../state/playback.js';
-import { selected, selectedIn } from '../state/selection.js';
-import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
-import { updateAddress, visit } from '../state/trail.js';
-import { goToClickedChange } from './fields.js';
+import { clearSelection, followedFinding, involvedClients, openStory } from '../state/story.js';
+import { updateAddress } from '../state/trail.js';
 import { readColors } from './colors.js';
+import { goToClickedChange } from './fields.js';
 import { copyReplay } from './header.js';
-import { closeMenu } from './menu.js';
 import { drawCaption, drawSteps, drawTransport } from './steps.js';
 import { drawStory } from './story.js';
 import { drawCalls, drawMessageList, listedCalls, toggleMore } from './cluster/activity.js';
@@ -41,8 +42,8 @@ import {
   storyboardSvg,
 } from './cluster/storyboard.js';
 import { CODE_KEYS, drawCode } from './code/code.js';
-import { drawDetailFields } from './timeline/details.js';
 import { TIMELINE_KEYS } from './timeline/controls.js';
+import { drawDetails } from './timeline/details.js';
 import { invalidateOverview } from './timeline/overview.js';
 import { drawTimeline, fitCanvas } from './timeline/timeline.js';
 
@@ -60,6 +61,10 @@ export const timings = { firstFrameMillis: 0, lastDrawMillis: 0 };
 
 function drawPage() {
   if (!mainRun) return;
+  document.body.dataset.view = currentView;
+  for (const name of ['cluster', 'timeline', 'code']) {
+    setAria(element('show-' + name), 'pressed', name === currentView);
+  }
   if (currentView === 'code') drawCode();
   else drawClusterOrTimeline();
   updateAddress();
@@ -78,6 +83,7 @@ function drawClusterOrTimeline() {
   drawTransport();
   drawCaption();
   showPanels(calls);
+  if (!isCluster) drawDetails();
   if (isCluster && !element('proof').hidden) drawProof();
   if (hasLogs()) drawLogs(groups, logsHeight());
   if (element('steps').offsetParent) drawSteps();
@@ -91,7 +97,6 @@ function drawClusterOrTimeline() {
   } else {
     fitCanvas();
     drawTimeline();
-    drawDetailFields();
   }
   timings.lastDrawMillis = Math.max(0.01, performance.now() - beginMillis);
 }
@@ -145,29 +150,18 @@ function logsHeight() {
   return Math.max(isPresenting() ? 0 : readable, height - (48 + 20.5 * rows) * scale);
 }
 
-export function setView(name) {
-  setCurrentView(name);
-  document.body.dataset.view = name;
-  for (const each of ['cluster', 'timeline', 'code']) {
-    setAria(element('show-' + each), 'pressed', each === name);
-  }
-  closeMenu();
+function switchView(name) {
   if (!mainRun) return;
-  if (name === 'code') shareMoment();
-  if (name === 'timeline') {
-    fitCanvas();
-    followCursor();
-  }
-  redraw();
+  if (name === 'code') stopPlaying();
+  visit({ view: name });
 }
 
-function switchView(name) {
-  if (name !== currentView) visit(name === 'code' ? placeAtCursor() : codePlace, name);
-}
+const goToCode = () => visitCode(placeOfStart(0));
 
 function togglePresenting() {
   const isOn = document.documentElement.classList.toggle('presenting');
   setAria(element('present'), 'pressed', isOn);
+  element('present').blur(); // or Space would press it again, instead of playing
   // Presentation mode also works in a window, if the browser refuses the full screen.
   if (isOn) document.documentElement.requestFullscreen?.().catch(() => {});
   else if (document.fullscreenElement) document.exitFullscreen();
@@ -200,7 +194,7 @@ const SHARED_KEYS = {
   '[': () => stepCursor(-1, false),
   t: () => switchView(currentView === 'cluster' ? 'timeline' : 'cluster'),
   f: togglePresenting,
-  v: goToProblem,
+  v: () => (currentView === 'code' && !mainRun.cluster.problem ? goToCode() : goToProblem()),
   '?': showHelp,
 };
 
@@ -218,7 +212,7 @@ const CLUSTER_KEYS = {
   s: toggleStoryboard,
   Escape: () => {
     if (selectedServers.size > 0) selectedServers.clear();
-    else if (followed !== null) follow(null);
+    else if (followed !== null) clearSelection();
     else if (isPresenting()) togglePresenting();
     redraw();
   },
@@ -226,13 +220,11 @@ const CLUSTER_KEYS = {
 
 function onKey(event) {
   const { target, key } = event;
-  // A menu keeps the focus after a choice, and stepping must not make another choice in it.
-  const isTyping =
-    target.matches('input:not([type="checkbox"], [type="range"]), textarea, pre') ||
-    (target.matches('select') && !/^(ArrowLeft|ArrowRight|Page\w+|Home|End)$/.test(key));
+  const isTyping = target.matches('input:not([type="checkbox"], [type="range"]), textarea, pre');
   const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
+  // A menu keeps the focus after a choice, and a shortcut must not make another choice in it.
   const isNative =
-    (key === ' ' && target.matches('button, summary, [type="checkbox"]')) ||
+    (key === ' ' && target.matches('button, select, summary, [type="checkbox"]')) ||
     (key.startsWith('Arrow') && target.matches('.scrolls') && isScrollable(target));
   if (!mainRun || isTyping || isShortcut || isNative || document.querySelector('dialog[open]'))
     return;
@@ -244,7 +236,7 @@ function onKey(event) {
     (currentView === 'timeline' ? TIMELINE_KEYS[key] : undefined);
   if (!action) return;
   event.preventDefault();
-  if (selected) enter(selectedIn);
+  if (selected || currentView !== 'timeline') enter(selectedPane());
   action();
 }
 
@@ -264,8 +256,8 @@ export function startShell() {
     present: togglePresenting,
     scheme: () => setScheme(document.documentElement.dataset.scheme === 'dark' ? 'light' : 'dark'),
     'keys-help': showHelp,
-    'go-to-code': CODE_KEYS.v,
-    'go-to-problem': () => (currentView === 'code' ? CODE_KEYS.v() : goToProblem()),
+    'go-to-code': goToCode,
+    'go-to-problem': goToProblem,
     'show-proof': goToProof,
     'show-report': () => element('report').showModal(),
     'show-script': () => element('as-script').showModal(),
@@ -299,9 +291,8 @@ export function startShell() {
 function goToProof() {
   const operation = lastOfProof();
   const { fromMicros, toMicros = fromMicros } = mainRun.operations[operation];
-  stopPlaying();
   switchView('cluster');
-  setCursor(toMicros);
+  jumpTo(toMicros);
   openStory(operation);
 }
 

@@ -4,8 +4,9 @@ import { clamp, classes, element, html, patch, reveal, setAria } from '../lib/do
 import { at, oneLine } from '../lib/text.js';
 import { isScript, mainRun } from '../data/run.js';
 import { momentOfStep, steps } from '../data/steps.js';
-import { cursor, playback } from '../state/cursor.js';
+import { playback } from '../state/cursor.js';
 import { currentStep, stepPosition } from '../state/navigation.js';
+import { cursor } from '../state/place.js';
 
 const LISTED_STEPS = 120;
 

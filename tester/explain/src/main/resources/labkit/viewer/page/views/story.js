@@ -6,17 +6,10 @@ import { groupsAt, termColor } from '../data/moment.js';
 import { operationTitle } from '../data/names.js';
 import { hasLogs, mainRun } from '../data/run.js';
 import { hasService, isHeld, isUneventful, replacementsOf } from '../data/service.js';
-import { cursor, jumpTo } from '../state/cursor.js';
+import { visitMoment } from '../state/cursor.js';
+import { cursor, followed, followedAttempts, followedEntries } from '../state/place.js';
 import { outcomeSoFar } from '../state/progress.js';
-import {
-  follow,
-  followed,
-  followedAttempts,
-  followedEntries,
-  followedFinding,
-  openStory,
-  storyMicros,
-} from '../state/story.js';
+import { clearSelection, followedFinding, openStory, storyMicros } from '../state/story.js';
 
 const MAX_UNFOLDED_ATTEMPTS = 6;
 
@@ -184,7 +177,7 @@ export function startStories() {
   element('stage').addEventListener('click', ({ target }) => {
     const { operation, micros } = closestData(target, '[data-operation], [data-micros]');
     if (operation !== undefined) openStory(Number(operation));
-    if (micros !== undefined) jumpTo(Number(micros));
+    if (micros !== undefined) visitMoment(Number(micros));
   });
-  element('close-story').onclick = () => follow(null);
+  element('close-story').onclick = clearSelection;
 }

@@ -15,8 +15,8 @@ import { callAt, problemAt } from '../../data/moment.js';
 import { clientName, placeName } from '../../data/names.js';
 import { hasLogs, mainRun } from '../../data/run.js';
 import { findingOf } from '../../data/service.js';
-import { cursor } from '../../state/cursor.js';
 import { redraw } from '../../state/frames.js';
+import { cursor, followed } from '../../state/place.js';
 import {
   answerText,
   callText,
@@ -24,7 +24,6 @@ import {
   outcomeSoFar,
   problemMessages,
 } from '../../state/progress.js';
-import { followed } from '../../state/story.js';
 
 const LISTED_CALLS = 40;
 const LISTED_MESSAGES = 16;
@@ -46,7 +45,8 @@ export function listedCalls(clients) {
   const guilty = findingOf(service.guilty) || isAtProblem() ? [service.guilty] : [];
   const proof = problemAt(cursor) ? focus.operations.slice(0, LISTED_CALLS) : [];
   const hasReturned = mainRun.operations[service.guilty]?.toMicros <= cursor.micros;
-  const indexes = [...proof, ...(hasReturned ? guilty : [])];
+  const hangs = mainRun.operations[service.guilty]?.toMicros === undefined && problemAt(cursor);
+  const indexes = [...proof, ...(hasReturned || hangs ? guilty : [])].filter((i) => i >= 0);
   const blamed = indexes.map((i) => callAt(i, cursor)).filter(Boolean);
   const doubtful = blamed.length > 0 && isAtProblem() ? doubtfulCalls() : [];
   const marked = blamed.map((call) => ({ ...call, isBlamed: true }));

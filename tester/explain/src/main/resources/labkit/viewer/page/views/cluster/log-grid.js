@@ -8,10 +8,10 @@ import { cellColor, logCells, logColumns, termsText } from '../../data/log-colum
 import { commandAt, problemAt, roleName } from '../../data/moment.js';
 import { mainRun } from '../../data/run.js';
 import { hasService, requestsIn, snapshotSource } from '../../data/service.js';
-import { cursor } from '../../state/cursor.js';
 import { drawNow } from '../../state/frames.js';
+import { cursor, followed } from '../../state/place.js';
 import { isAtProblem, suspectServers } from '../../state/progress.js';
-import { followed, followedFinding, followedIndexes } from '../../state/story.js';
+import { followedFinding, followedIndexes } from '../../state/story.js';
 import { valueCell, valueHeader, valueKey } from './replica-values.js';
 
 const NAME_WIDTH = 92;
@@ -289,7 +289,7 @@ function entryCell(server, cell, { isWrong, isWide, characters }) {
  *
  * @param {ServiceEntry} request
  */
-function outcomeText(
+export function outcomeText(
   { key, version, result, readVersion: read, newVersion },
   isCommitted,
   characters,

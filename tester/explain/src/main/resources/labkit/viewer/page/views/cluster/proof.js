@@ -4,9 +4,8 @@ import { classes, element, html, patch, shape } from '../../lib/dom.js';
 import { at, oneLine } from '../../lib/text.js';
 import { RESULTS, operationTitle } from '../../data/names.js';
 import { hasProof, mainRun } from '../../data/run.js';
-import { cursor } from '../../state/cursor.js';
+import { cursor, followed } from '../../state/place.js';
 import { isAtProblem } from '../../state/progress.js';
-import { followed } from '../../state/story.js';
 
 export function isProofShown() {
   if (!hasProof()) return false;

@@ -5,11 +5,11 @@ import { firstAtLeast } from '../../lib/lists.js';
 import { abbreviated, beginning, oneLine, withoutEmpty } from '../../lib/text.js';
 import { mainRun } from '../../data/run.js';
 import { hasService, lastWriteAt, writtenKeys } from '../../data/service.js';
-import { cursor } from '../../state/cursor.js';
 import { shown } from '../../state/filters.js';
 import { redraw } from '../../state/frames.js';
+import { cursor, followed } from '../../state/place.js';
 import { isAtProblem } from '../../state/progress.js';
-import { followed, followedFinding } from '../../state/story.js';
+import { followedFinding } from '../../state/story.js';
 
 /** The key that the user has picked; null until they pick one. */
 let pickedKey = null;

@@ -3,7 +3,8 @@
 import { shape, short } from '../../lib/dom.js';
 import { placeName } from '../../data/names.js';
 import { mainRun } from '../../data/run.js';
-import { cursor, playback } from '../../state/cursor.js';
+import { playback } from '../../state/cursor.js';
+import { cursor } from '../../state/place.js';
 import { problemMessages } from '../../state/progress.js';
 
 const RECENT_MICROS = 150_000;

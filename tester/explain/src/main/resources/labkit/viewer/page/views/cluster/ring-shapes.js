@@ -7,8 +7,8 @@ import { roleName, serverTitle, termColor } from '../../data/moment.js';
 import { placeName } from '../../data/names.js';
 import { mainRun } from '../../data/run.js';
 import { selectedServers } from '../../state/mode.js';
+import { followed } from '../../state/place.js';
 import { callText, problemMessages } from '../../state/progress.js';
-import { followed } from '../../state/story.js';
 import { CLIENT_HEIGHT, CLIENT_WIDTH } from './ring-layout.js';
 import { freeSpot, placedAt } from './ring-routes.js';
 

@@ -5,7 +5,7 @@ import { flightsAt, isHeartbeat } from '../../data/flights.js';
 import { canReach, problemAt, shardsAt, termColor } from '../../data/moment.js';
 import { phaseText } from '../../data/names.js';
 import { isDuring, mainRun } from '../../data/run.js';
-import { cursor } from '../../state/cursor.js';
+import { cursor } from '../../state/place.js';
 import { suspectServers } from '../../state/progress.js';
 import { layOutRing, shardRows, shardSize, shardsPerRow } from './ring-layout.js';
 import { arrowShape, outline, problemArrows } from './ring-routes.js';

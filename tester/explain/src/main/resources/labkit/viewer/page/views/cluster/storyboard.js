@@ -6,10 +6,12 @@ import { beginning, indexRange, oneLine } from '../../lib/text.js';
 import { cellColor, logCells, logColumns, termsText } from '../../data/log-columns.js';
 import { clientsAt, commandAt, groupsAt, shardsAt, termColor } from '../../data/moment.js';
 import { hasLogs, mainRun } from '../../data/run.js';
+import { hasService, requestsIn } from '../../data/service.js';
 import { momentOfStep, scenes, steps } from '../../data/steps.js';
 import { currentStep } from '../../state/navigation.js';
 import { callText } from '../../state/progress.js';
 import { colors } from '../colors.js';
+import { outcomeText } from './log-grid.js';
 import { placedAt } from './ring-routes.js';
 
 const THUMBNAIL = { nameWidth: 34, cellWidth: 27, rowHeight: 17, fontSize: 11, columns: 6 };
@@ -21,6 +23,9 @@ const SLIDE = {
   columns: 7,
   isDetailed: true,
 };
+
+/** Has room for what each request returned. */
+const SERVICE_SLIDE = { ...SLIDE, cellWidth: 104, rowHeight: 54 };
 
 let isStoryboardStale = true;
 
@@ -97,7 +102,11 @@ function logFrameCell(server, cell) {
   if (kind === 'snapshot')
     return { span, color: 'term-0', isFilled: true, text: '≤' + last, detail: 'snapshot' };
   const detail = first === last ? commandAt(server, first, terms[0]) : `×${last - first + 1}`;
-  return { span, color: cellColor(cell), isFilled: isCommitted, text: termsText(terms), detail };
+  // A committed Put may have been refused.
+  const request = first === last && requestsIn(server, first, terms[0])[0];
+  const outcome = request ? outcomeText(request, isCommitted, Infinity) : '';
+  const text = termsText(terms);
+  return { span, color: cellColor(cell), isFilled: isCommitted, text, detail, outcome };
 }
 
 function shardRow({ number, servers }, shards) {
@@ -160,13 +169,15 @@ function scenePicture(scene, size) {
   return { parts, width, height: rows.length * rowHeight };
 }
 
-function frameCell({ span, color, isFilled, text, detail }, x, y, size) {
+function frameCell({ span, color, isFilled, text, detail, outcome = '' }, x, y, size) {
   const { cellWidth, rowHeight, fontSize, isDetailed } = size;
   const gap = isDetailed ? 5 : 2.5;
   const [width, height] = [span * cellWidth - gap, rowHeight - gap];
   const ink = isFilled ? 'on-term' : (color ?? 'faint');
   const centered = { 'text-anchor': 'middle' };
   const hasDetail = isDetailed && Boolean(detail);
+  const hasOutcome = isDetailed && outcome !== '';
+  const middle = hasOutcome ? y - 6 : y;
   const textSize = Math.min(fontSize, (width * 1.45) / Math.max(1, text.length));
   return [
     color !== undefined &&
@@ -182,12 +193,24 @@ function frameCell({ span, color, isFilled, text, detail }, x, y, size) {
         'stroke-dasharray': !isFilled && '3 2',
       }),
     text !== '' &&
-      svgText(x + width / 2, hasDetail ? y - 6 : y, textSize, ink, text, {
+      svgText(x + width / 2, hasDetail ? middle - 6 : y, textSize, ink, text, {
         ...centered,
         'font-weight': 700,
       }),
     hasDetail &&
-      svgText(x + width / 2, y + 9, 10, ink, beginning(detail, Math.floor(width / 6.5)), centered),
+      svgText(
+        x + width / 2,
+        middle + 9,
+        10,
+        ink,
+        beginning(detail, Math.floor(width / 6.5)),
+        centered,
+      ),
+    hasOutcome &&
+      svgText(x + width / 2, middle + 21, 10, ink, oneLine(outcome), {
+        ...centered,
+        'font-weight': 700,
+      }),
   ];
 }
 
@@ -199,7 +222,10 @@ const wrapped = (text, length) =>
 
 export function storyboardSvg() {
   const [margin, lineHeight, perRow] = [24, 19, storyScenes().length === 4 ? 2 : 3];
-  const pictures = storyScenes().map((scene) => ({ scene, ...scenePicture(scene, SLIDE) }));
+  const pictures = storyScenes().map((scene) => ({
+    scene,
+    ...scenePicture(scene, hasService() ? SERVICE_SLIDE : SLIDE),
+  }));
   const panelWidth = Math.max(300, ...pictures.map(({ width }) => width)) + margin;
   const width = Math.min(perRow, pictures.length) * panelWidth + margin;
   const parts = [];

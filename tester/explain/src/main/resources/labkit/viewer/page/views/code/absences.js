@@ -4,6 +4,7 @@ import { at } from '../../lib/text.js';
 import {
   callOfStep,
   isSameExecution,
+  lockWaitAt,
   nearestStep,
   siteNumber,
   siteOfStep,
@@ -11,7 +12,7 @@ import {
   trace,
 } from '../../data/code.js';
 import { lastRunOf, obstaclesTo } from '../../data/last-runs.js';
-import { hostName, listSection, quotedSite, remarkItem } from './links.js';
+import { hostName, listSection, quotedSite, quotedStep, remarkItem } from './links.js';
 
 const isOwnCode = (site) => trace.methods[trace.sites[site].method].file >= 0;
 
@@ -26,7 +27,7 @@ export function placeOfAbsence(site, step) {
   return { step: obstacle?.run.step ?? step, absent: site };
 }
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 export function absenceSection({ step, absent }) {
   const { server } = callOfStep(step);
   const last = lastRunOf(absent, server);
@@ -46,12 +47,22 @@ export function absenceSection({ step, absent }) {
   ]);
 }
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
+export function lockSection({ step }) {
+  const wait = lockWaitAt(step);
+  if (!wait) return false;
+  return listSection('code-lock', `The lock is held by ${wait.holder}`, [
+    wait.taken >= 0 && quotedStep({ step: wait.taken }, false, 'It took the lock here'),
+    wait.position >= 0 && quotedStep({ step: wait.position }, false, 'It is now here'),
+  ]);
+}
+
+/** @param {CodePlace} place */
 export function waitSection({ step }) {
   const own = stepsBeside(step).filter((it) => isSameExecution(it, step));
   const wait = own.findLast((it) => siteOfStep(it).enders);
   const isCulprit = trace.starts.some((it) => it.wrong >= 0 && own.includes(it.step));
-  if (wait === undefined || isCulprit) return false;
+  if (wait === undefined || isCulprit || lockWaitAt(step)) return false;
   const isBlocked = own.some((it) => trace.waiting.includes(it));
   const enders = siteOfStep(wait).enders.filter(isOwnCode);
   const lines = Map.groupBy(enders, (it) => `${trace.sites[it].method}:${trace.sites[it].line}`);

@@ -14,16 +14,52 @@ import {
   trace,
 } from '../../data/code.js';
 import { linesAround } from '../../data/lines.js';
-import { codePlace, placeOfStart } from '../../state/place.js';
-import { moveWithin, visit } from '../../state/trail.js';
+import { firstStepFrom, moveWithin, shownExecution, visitCode } from '../../state/execution.js';
+import { currentPlace, cursor } from '../../state/place.js';
 import { placeOfAbsence } from './absences.js';
-import { evidenceParts } from './evidence.js';
+import { evidenceParts, startSection } from './evidence.js';
 import { statePane, toggleRow } from './fields.js';
-import { fileAndLine, isAcrossRestart, methodTitle, whereAndWhen } from './links.js';
+import { fileAndLine, isAcrossRestart, methodTitle, placeLink, whereAndWhen } from './links.js';
 import { fillSharing, saveWithCode } from './sharing.js';
-import { argumentChips, linksInSource, sourceRows } from './source.js';
+import { argumentChips, linksInSource, sourceRows, whyNotRun } from './source.js';
 
+/** The place and the execution of the last frame. */
 let drawnPlace;
+let drawnCode;
+
+/** Why a link has led to this execution. An address has only the key. */
+const NOTES = new Map([
+  ['gap', 'The steps in between are not in this page.'],
+  ['nearest-call', 'This is the nearest such call that this page has.'],
+  ['no-call', 'This page has no call of that method.'],
+  ['no-execution', 'This page has no execution of that line.'],
+  ['other-time', 'This page has no execution of this line at that time, so it shows another one.'],
+  [
+    'last-run',
+    'The text does not say which execution it means, so this is the last one that this page has.',
+  ],
+]);
+
+/** @param {CodePlace} code */
+function notesOn({ step, note, skipped, within }) {
+  const suspect = trace.starts.find((it) => it.reason === 'SUSPECT' && it.step === step);
+  const reason = within === undefined ? NOTES.get(note) : whyNotRun(skipped, within);
+  return [timeNote(step), reason ?? (suspect && `The report says: ${suspect.remark}`)].filter(
+    Boolean,
+  );
+}
+
+/** Says so if a step did not run at the page's moment. */
+function timeNote(step) {
+  if (!trace.isSameRun) {
+    return 'This is a rerun in which waiting threads were woken early, so its times and values differ from the other views.';
+  }
+  const now = at(cursor.micros);
+  if (at(trace.steps[step].micros) === now) return '';
+  return trace.waiting.includes(step) && trace.steps[step].micros < cursor.micros
+    ? `At ${now}, this thread is still waiting here.`
+    : `This is a recorded line near ${now}.`;
+}
 
 const callerOf = (step) => (callOfStep(step).caller >= 0 ? callOfStep(step).caller : undefined);
 
@@ -38,12 +74,12 @@ const MOVES = {
 };
 
 function moveBy(button) {
-  const { step } = codePlace;
-  const target = MOVES[button](step);
+  const step = shownExecution()?.step;
+  const target = step === undefined ? undefined : MOVES[button](step);
   if (target === undefined) return;
-  if (callOfStep(target) !== callOfStep(step)) visit({ step: target });
+  if (callOfStep(target) !== callOfStep(step)) visitCode({ step: target });
   else if (omittedBetween(step, target) === 0) moveWithin(target);
-  else moveWithin(target, 'The steps in between are not in this page.');
+  else moveWithin(target, 'gap');
 }
 
 export const CODE_KEYS = {
@@ -53,12 +89,11 @@ export const CODE_KEYS = {
   ArrowLeft: () => moveBy('code-out'),
   '[': () => moveBy('code-earlier'),
   ']': () => moveBy('code-again'),
-  v: () => visit(placeOfStart(0)),
 };
 
 /** Prefers the current server, then the time between its restarts, and then the past. */
 function visitNearest(...tests) {
-  const { step } = codePlace;
+  const step = shownExecution()?.step ?? Math.max(0, firstStepFrom(cursor.micros) - 1);
   const near = [-1, 1].flatMap((by) => tests.map((test) => nearestStep(step, by, test)));
   const { incarnation } = callOfStep(step);
   const target = [
@@ -66,19 +101,20 @@ function visitNearest(...tests) {
     ...near,
     ...tests.map((test) => trace.steps.findLastIndex((_, it) => test(it))),
   ].find((it) => it >= 0);
-  if (target === undefined) moveWithin(step, 'This page has no call of that method.');
-  else visit({ step: target, note: 'This is the nearest such call that this page has.' });
+  if (target === undefined) moveWithin(step, 'no-call');
+  else visitCode({ step: target, note: 'nearest-call' });
 }
 
 function visitOtherMethod(line) {
-  const { file } = methodOfStep(codePlace.step);
+  const { step: current } = shownExecution();
+  const { file } = methodOfStep(current);
   const site = trace.sites.find(
     (it) => it.line === line && !it.isSilent && trace.methods[it.method].file === file,
   );
-  if (!site || site.method === siteOfStep(codePlace.step).method) return;
-  const { server } = callOfStep(codePlace.step);
+  if (!site || site.method === siteOfStep(current).method) return;
+  const { server } = callOfStep(current);
   if (site.lastRuns.every((it) => it.server !== server)) {
-    visit(placeOfAbsence(trace.sites.indexOf(site), codePlace.step));
+    visitCode(placeOfAbsence(trace.sites.indexOf(site), current));
     return;
   }
   const isInMethod = (step) => siteOfStep(step).method === site.method;
@@ -92,10 +128,10 @@ export function startCode() {
     const toggle = /** @type {Element} */ (target).closest('#code-state [data-path]');
     if (toggle) {
       toggleRow(toggle);
-      patch(element('code-state'), statePane(codePlace));
+      patch(element('code-state'), statePane(shownExecution()));
     } else if (place) {
       element('report').close();
-      visit(JSON.parse(place));
+      visitCode(JSON.parse(place));
     } else if (line && getSelection().isCollapsed) visitOtherMethod(Number(line));
   });
   for (const id of Object.keys(MOVES)) element(id).onclick = () => moveBy(id);
@@ -115,44 +151,78 @@ export function fillCode() {
   );
   element('code-extent').textContent = trace.isSameRun
     ? `The record ends at ${at(trace.endMicros)}.`
-    : 'This is a rerun in which waiting threads were woken early, so its times and values differ from the other views.';
+    : '';
 }
 
 export function drawCode() {
-  if (drawnPlace === codePlace) return;
-  const { step, note, value, field, absent } = codePlace;
+  if (drawnPlace === currentPlace) return;
+  drawnPlace = currentPlace;
+  const code = shownExecution();
+  element('code-clock').textContent = at(cursor.micros);
+  for (const [id, move] of Object.entries(MOVES))
+    setAria(element(id), 'disabled', !code || move(code.step) === undefined);
+  element('code-methods').value = code ? methodOfStep(code.step).name : '';
+  element('code-note').textContent = code ? notesOn(code).join(' ') : '';
+  element('code-state').hidden = !code;
+  if (code) drawExecution(code);
+  else drawNoRecord();
+  announce(`${element('code-title').textContent}. ${element('code-note').textContent}`);
+  drawnCode = code;
+}
+
+/** Leaves the moment as it is, and offers the recorded steps on either side of it. */
+function drawNoRecord() {
+  const { micros } = cursor;
+  const next = firstStepFrom(micros);
+  const reason =
+    micros > trace.endMicros
+      ? `The record ends at ${at(trace.endMicros)}.`
+      : 'Either none of it ran then, or this page did not keep those steps.';
+  const link = (step, label) =>
+    step in trace.steps && placeLink({ step }, {}, `${label}: ${whereAndWhen(step)}`);
+  element('code-title').textContent = `No record of your code near ${at(micros)}`;
+  for (const id of ['code-arguments', 'code-state']) patch(element(id));
+  patch(
+    element('code-source'),
+    html(
+      'div',
+      { id: 'no-record' },
+      html('p', {}, reason),
+      link(next - 1, 'Previous recorded line'),
+      link(next, 'Next recorded line'),
+    ),
+  );
+  patch(element('code-evidence'), startSection());
+}
+
+/** @param {CodePlace} code */
+function drawExecution(code) {
+  const { step, value, field, absent } = code;
   const [source, evidence] = [element('code-source'), element('code-evidence')];
   const isPast = nearestStep(step, 1, (it) => isAcrossRestart(step, it)) !== undefined;
-  const title = `${methodTitle(methodOfStep(step))} (${fileAndLine(step)}) on ${whereAndWhen(step)}${isPast ? ', before a restart' : ''}`;
   const keepsFocus = document.activeElement.closest(
     '#code-tools, #code-path, #code-changes, #code-later, #code-starts',
   );
-  element('code-title').textContent = title;
-  element('code-note').textContent = note ?? '';
-  element('code-methods').value = methodOfStep(step).name;
-  for (const [id, move] of Object.entries(MOVES))
-    setAria(element(id), 'disabled', move(step) === undefined);
-  patch(element('code-arguments'), argumentChips(codePlace));
-  patch(source, sourceRows(codePlace));
-  patch(evidence, evidenceParts(codePlace));
-  patch(element('code-state'), statePane(codePlace));
+  element('code-title').textContent =
+    `${methodTitle(methodOfStep(step))} (${fileAndLine(step)}) on ${whereAndWhen(step)}${isPast ? ', before a restart' : ''}`;
+  patch(element('code-arguments'), argumentChips(code));
+  patch(source, sourceRows(code));
+  patch(evidence, evidenceParts(code));
+  patch(element('code-state'), statePane(code));
   const isSameQuestion =
-    value === drawnPlace?.value && field === drawnPlace?.field && absent === drawnPlace?.absent;
+    value === drawnCode?.value && field === drawnCode?.field && absent === drawnCode?.absent;
   if (!isSameQuestion) evidence.scrollTop = 0;
   const stage =
     trace.starts[0].reason === 'STAGE' && evidence.querySelector('#code-starts [aria-current]');
   if (stage && evidence.firstElementChild.id === 'code-starts') reveal(stage, evidence);
   const change = element('code-state').querySelector('.changed');
-  if (codePlace.expanded !== undefined) element('code-state').scrollTop = 0;
+  if (code.expanded !== undefined) element('code-state').scrollTop = 0;
   else if (change) reveal(change, element('code-state'));
   const row = source.querySelector('.current');
-  if (row && drawnPlace && methodOfStep(drawnPlace.step) === methodOfStep(step))
-    reveal(row, source);
+  if (row && drawnCode && methodOfStep(drawnCode.step) === methodOfStep(step)) reveal(row, source);
   else row?.scrollIntoView({ block: 'center' });
   // From there, Tab leads to the line's values.
   if (!keepsFocus) (row?.querySelector('button') ?? source).focus({ preventScroll: true });
-  announce(`${title}. ${note ?? ''}`);
-  drawnPlace = codePlace;
 }
 
 /** Where the links at a place lead. The benchmark counts clicks with this. */

@@ -12,8 +12,8 @@ import {
   pathOfValue,
   trace,
 } from '../../data/code.js';
-import { placeOfStart } from '../../state/place.js';
-import { absenceSection, waitSection } from './absences.js';
+import { placeOfStart } from '../../state/opening.js';
+import { absenceSection, lockSection, waitSection } from './absences.js';
 import {
   fileAndLine,
   hostOfStep,
@@ -63,18 +63,18 @@ const NOT_KEPT = 'The trail ends here, because this page keeps only some of the 
 const valueInWords = ({ name, text }) =>
   beginning(['', '…', text].includes(name) ? text : `${name} = ${text}`, 90);
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 export const evidenceParts = (place) => [
   place.value !== undefined && pathSection(place),
   place.field !== undefined && fieldSections(place),
   place.absent !== undefined && absenceSection(place),
+  lockSection(place),
   waitSection(place),
-  startSection(place),
+  startSection(place.step),
   callerSection(place),
 ];
 
-/** @param {Place} place */
-function startSection({ step: current }) {
+export function startSection(current = undefined) {
   return listSection(
     'code-starts',
     'Places to start',
@@ -82,7 +82,11 @@ function startSection({ step: current }) {
       reason === 'STAGE' &&
         remark !== '' &&
         remark.split('\n').map((line) => html('li', { class: 'stage' }, oneLine(line))),
-      quotedStep(placeOfStart(i), isSameExecution(step, current), REASONS[reason]),
+      quotedStep(
+        placeOfStart(i),
+        current !== undefined && isSameExecution(step, current),
+        REASONS[reason],
+      ),
     ]),
   );
 }
@@ -113,7 +117,7 @@ function lastChangeItems(value, current) {
   ];
 }
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 function pathSection({ step: current, value, isEntry: isAtEntry }) {
   const path = pathOfValue(value);
   const items = lastChangeItems(value, current);
@@ -147,7 +151,7 @@ function pathSection({ step: current, value, isEntry: isAtEntry }) {
   return listSection('code-path', `Where ${valueInWords(trace.values[value])} came from`, items);
 }
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 function fieldSections({ step: current, field }) {
   const asked = trace.values[field];
   const item = (step, heading) =>

@@ -20,7 +20,7 @@ export function toggleRow(button) {
   choices.set(button.dataset.path, button.getAttribute('aria-expanded') !== 'true');
 }
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 export function statePane({ step, expanded }) {
   const span = momentsOf(step);
   const roots = rootsAt(step, span.after);

@@ -11,11 +11,11 @@ import {
   sourceLine,
   trace,
 } from '../../data/code.js';
-import { statementText } from '../../data/statements.js';
 import { mainRun } from '../../data/run.js';
-import { visit } from '../../state/trail.js';
+import { statementText } from '../../data/statements.js';
+import { visitCode } from '../../state/execution.js';
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 export const placeLink = (place, attributes, ...children) =>
   html('button', { ...attributes, 'data-place': JSON.stringify(place) }, ...children);
 
@@ -25,7 +25,11 @@ export const fileAndLine = (step) =>
   `${fileOfStep(step).name.replace(/.*\//, '')}:${siteOfStep(step).line}`;
 
 export const hostName = (server) => (server < 0 ? 'a client' : 'S' + server);
-export const hostOfStep = (step) => hostName(callOfStep(step).server);
+
+export function hostOfStep(step) {
+  const { server, client } = callOfStep(step);
+  return server < 0 && client >= 0 ? 'C' + client : hostName(server);
+}
 
 export const whereAndWhen = (step) => `${hostOfStep(step)} at ${at(trace.steps[step].micros)}`;
 
@@ -79,7 +83,7 @@ export function codeActions(message) {
   const { id, sentMicros, deliveredMicros } = mainRun.messages;
   const rpc = trace.rpcs.find((it) => it.id === id[message]);
   const action = (label, step, micros) => {
-    if (step >= 0) return { label, run: () => visit({ step }) };
+    if (step >= 0) return { label, run: () => visitCode({ step }) };
     const title =
       micros > trace.endMicros
         ? `The record of your code ends at ${at(trace.endMicros)}.`

@@ -5,12 +5,13 @@ import { beginning, oneLine } from '../../lib/text.js';
 import {
   ABSENT,
   argumentsOf,
-  calleesOf,
   callOfStep,
+  calleesOf,
   fileOfStep,
   isLastOfUnfinishedCall,
   isSameExecution,
   lastChangeOf,
+  lockWaitAt,
   methodOfStep,
   shownValues,
   siteOfStep,
@@ -19,6 +20,7 @@ import {
 } from '../../data/code.js';
 import { linesAround } from '../../data/lines.js';
 import { linesOfFile, statementEnd, statementStart } from '../../data/statements.js';
+import { withStep } from '../../state/execution.js';
 import { hostOfStep, lineOfPlace, methodTitle, placeLink } from './links.js';
 
 const SIGNS = { ARGUMENT: '=', READ: '=', WRITE: '←', RESULT: 'returns' };
@@ -55,7 +57,7 @@ const highlighted = (tokens) =>
       : text,
   );
 
-/** @param {Place} place */
+/** @param {CodePlace} place */
 export function sourceRows(place) {
   const lines = linesAround(place.step);
   const current = lineOfPlace(place);
@@ -135,7 +137,7 @@ function lineWithLinks(place, line, state, text, seen) {
   if (state.steps.length === 0) return skippedLine(place, line, state, text);
   const step = state.steps.at(-1);
   const isCurrent = line === siteOfStep(place.step).line;
-  const target = { ...place, step, note: undefined, isEntry: false, expanded: undefined };
+  const target = withStep(place, step);
   return [
     placeLink(target, { class: 'text', tabindex: '-1' }, text),
     html(
@@ -143,20 +145,22 @@ function lineWithLinks(place, line, state, text, seen) {
       { class: 'values' },
       newsAmong(shownValues(state.steps), seen, isCurrent).map((it) => valueChip(it, place)),
       calleesOf(state.steps).map((callee) => calleeChip(callee, step)),
-      state.loop && iterationLinks(state.loop),
-      isLastOfUnfinishedCall(step) &&
-        html(
-          'small',
-          { class: 'end' },
-          trace.waiting.includes(step) ? 'still waiting here' : 'this call got no further',
-        ),
+      state.loops.map((loop, i) => iterationLinks(loop, i < state.loops.length - 1)),
+      isLastOfUnfinishedCall(step) && html('small', { class: 'end' }, endOfCall(step)),
     ),
   ];
 }
 
+function endOfCall(step) {
+  const wait = lockWaitAt(step);
+  if (wait) return `waiting for a lock that ${wait.holder} holds`;
+  if (trace.waiting.includes(step)) return 'still waiting here';
+  return 'this call got no further';
+}
+
 function skippedLine(place, line, state, text) {
   const { condition, anotherIteration, isWhole } = state;
-  const target = { step: condition ?? place.step, note: whyNotRun(line, state) };
+  const target = { step: condition ?? place.step, skipped: line, within: place.step };
   return [
     placeLink(target, { class: 'text', title: 'Why did this line not run?' }, text),
     html(
@@ -169,7 +173,8 @@ function skippedLine(place, line, state, text) {
   ];
 }
 
-function iterationLinks({ number, count, previous, next }) {
+/** A `while (true)` has no code of its own, so it shares the line of a loop that comes first in it. */
+function iterationLinks({ number, count, previous, next }, isOuter) {
   const link = (step, label, title) =>
     step !== undefined &&
     placeLink({ step }, { class: 'callee', title, 'aria-label': title }, label);
@@ -179,13 +184,18 @@ function iterationLinks({ number, count, previous, next }) {
   return html(
     'small',
     { class: 'loop' },
+    isOuter && 'outer loop: ',
     link(previous, '◂', 'Previous iteration'),
     words,
     link(next, '▸', 'Next iteration'),
   );
 }
 
-function whyNotRun(line, { condition, isWhole, isInLoop }) {
+/** Why a line is not on the path through a step's call; undefined if it is. */
+export function whyNotRun(line, step) {
+  const state = linesAround(step).get(line);
+  if (state?.steps.length !== 0) return undefined;
+  const { condition, isWhole, isInLoop } = state;
   const scope = isInLoop ? 'iteration' : 'call';
   if (condition !== undefined) {
     const reason = `the condition on line ${siteOfStep(condition).line} led elsewhere`;

@@ -3,7 +3,8 @@
 import { element } from '../../lib/dom.js';
 import { oneLine } from '../../lib/text.js';
 import { drawn, lanes, pane } from '../../state/pane.js';
-import { isBeside, panes } from '../../state/panes.js';
+import { panes } from '../../state/panes.js';
+import { isBeside } from '../../state/place.js';
 import { GUTTER, isInPlot, view, xOf } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { AXIS } from './layout.js';

@@ -1,22 +1,16 @@
 // Navigates the timeline: search results, errors, neighbors, and the keys for them.
 
-import { element, setAria } from '../../lib/dom.js';
+import { element } from '../../lib/dom.js';
 import { firstAtLeast, following } from '../../lib/lists.js';
-import { setCursor } from '../../state/cursor.js';
+import { momentAt, setCursor, stopPlaying } from '../../state/cursor.js';
 import { redraw } from '../../state/frames.js';
-import {
-  TYPES,
-  isSame,
-  item,
-  mainItems,
-  messagesFrom,
-  momentOf,
-  spanOf,
-} from '../../state/items.js';
+import { TYPES, isSame, item, mainItems, messagesFrom, spanOf } from '../../state/items.js';
 import { stepCursor } from '../../state/navigation.js';
 import { data, enter, lanes, pane } from '../../state/pane.js';
-import { isBeside, panes, setBeside } from '../../state/panes.js';
-import { findHits, hits, selected, selectedIn } from '../../state/selection.js';
+import { panes } from '../../state/panes.js';
+import { changePlace, currentPlace, cursor, isBeside, selected, visit } from '../../state/place.js';
+import { findHits, hits } from '../../state/pointing.js';
+import { clearSelection } from '../../state/story.js';
 import {
   bringIntoView,
   move,
@@ -95,10 +89,12 @@ function goToMessage() {
   if (after !== undefined) goTo(item('message', after));
 }
 
-/** Selects an item, brings it into view, and puts the time cursor there if it is one moment. */
+/**
+ * Selects an item and brings it into view. The time cursor goes to its start, unless it is within
+ * the item already.
+ */
 export function goTo(one) {
-  const micros = momentOf(one);
-  if (micros !== null) setCursor(micros);
+  stopPlaying();
   choose(one);
   const span = spanOf(one);
   const { fromMicros, toMicros } = span;
@@ -106,6 +102,11 @@ export function goTo(one) {
   const isSeen = isLong
     ? fromMicros < view.toMicros && toMicros > view.fromMicros
     : fromMicros >= view.fromMicros && toMicros <= view.toMicros;
+  const { range } = currentPlace;
+  if (cursor.micros < fromMicros || cursor.micros > toMicros) {
+    const visibleMicros = isSeen ? Math.max(fromMicros, view.fromMicros) : fromMicros;
+    changePlace({ cursor: momentAt(visibleMicros), range });
+  }
   if (!isSeen || one === hits[hit]) bringIntoView(span);
 }
 
@@ -133,20 +134,17 @@ export const TIMELINE_KEYS = {
   '/': () => element('find').focus(),
   Escape: () => {
     if (element('filters').open) element('filters').open = false;
-    else choose(null);
+    else clearSelection();
   },
 };
 
 export function showBeside(isWanted) {
-  setBeside(isWanted);
-  setAria(element('beside'), 'pressed', isBeside);
   enter(panes[0]);
-  if (!isBeside && selected && selectedIn !== pane) choose(null);
+  visit({ isBeside: isWanted && panes.length > 1 });
   if (isBeside) {
     const { atMicros } = data.beside.difference;
     const halfMicros = Math.max(60_000, (view.toMicros - view.fromMicros) / 2);
     setCursor(atMicros);
     show(atMicros - halfMicros / 2, atMicros + halfMicros * 1.5);
   }
-  redraw();
 }

@@ -2,43 +2,37 @@
 
 import { announce, element, html, namedValues, patch } from '../../lib/dom.js';
 import { operationTitle } from '../../data/names.js';
-import { redraw } from '../../state/frames.js';
 import { TYPES } from '../../state/items.js';
 import { playground } from '../../state/mode.js';
-import { data, pane } from '../../state/pane.js';
-import { panes } from '../../state/panes.js';
-import { selected, selectedIn, setSelected } from '../../state/selection.js';
-import { follow, followed } from '../../state/story.js';
+import { enter, pane } from '../../state/pane.js';
+import { panes, selectedPane } from '../../state/panes.js';
+import { followed, selected, visit } from '../../state/place.js';
 import { fieldParts } from '../fields.js';
 import { actionButton } from '../menu.js';
 import { storyParts } from '../story.js';
 import { codeActions } from '../code/links.js';
 import { withLinksAt } from '../code/mentions.js';
-import { fitCanvas } from './timeline.js';
 
+/** The item that the panel has been filled for. */
+let detailed = null;
+
+/** Selects an item of the current pane, or nothing. */
 export function choose(one) {
-  setSelected(one);
-  const operation = pane === panes[0] ? operationOf(one) : -1;
-  if (operation >= 0 || one === null) follow(operation >= 0 ? operation : null);
-  if (one) fillDetails(one, operation >= 0);
-  if (element('details').hidden !== (one === null)) {
-    element('details').hidden = one === null;
-    // Resizes at once, because the caller may scroll to the item next.
-    fitCanvas();
+  visit({ selected: one && { ...one, isInPassingRun: pane !== panes[0] } });
+}
+
+export function drawDetails() {
+  element('details').hidden = selected === null;
+  if (selected && selected !== detailed) {
+    const active = pane;
+    enter(selectedPane());
+    fillDetails(selected, followed !== null);
+    enter(active);
   }
-  redraw();
-}
-
-/** Unlike the other details, a server's fields follow the cursor. */
-export function drawDetailFields() {
-  const isServer = selected?.type === 'role' && selectedIn === panes[0];
+  detailed = selected;
+  // Unlike the other details, a server's fields follow the cursor.
+  const isServer = selected?.type === 'role' && !selected.isInPassingRun;
   patch(element('details-fields'), isServer && fieldParts(selected.server));
-}
-
-/** The operation that an item is or belongs to; -1 if there is none. */
-function operationOf(one) {
-  if (one?.type === 'operation') return one.index;
-  return one?.type === 'message' ? data.messages.operation[one.index] : -1;
 }
 
 function fillDetails(one, hasStory) {

@@ -10,7 +10,7 @@ import {
 } from '../../state/filters.js';
 import { data, drawn, pane } from '../../state/pane.js';
 import { panes } from '../../state/panes.js';
-import { followedAttempts } from '../../state/story.js';
+import { followedAttempts } from '../../state/place.js';
 import { reachingIntoView, view, xOf } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { drawBars } from './bars.js';

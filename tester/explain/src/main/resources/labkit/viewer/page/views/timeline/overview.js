@@ -3,7 +3,7 @@
 import { element } from '../../lib/dom.js';
 import { spanOf } from '../../state/items.js';
 import { data, lanesOf, pane } from '../../state/pane.js';
-import { hits } from '../../state/selection.js';
+import { hits } from '../../state/pointing.js';
 import { GUTTER, view } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { FONT } from './paint.js';

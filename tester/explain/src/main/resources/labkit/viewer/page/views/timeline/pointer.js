@@ -8,9 +8,9 @@ import { redraw } from '../../state/frames.js';
 import { TYPES, item, momentOf, spanOf } from '../../state/items.js';
 import { data, drawn, laneOf, pane } from '../../state/pane.js';
 import { enterAt } from '../../state/panes.js';
-import { pointer } from '../../state/selection.js';
-import { GUTTER, microsAt, move, show, view, xOf, zoom } from '../../state/viewport.js';
-import { goTo } from './controls.js';
+import { selected } from '../../state/place.js';
+import { pointer } from '../../state/pointing.js';
+import { GUTTER, microsAt, move, show, view, zoom } from '../../state/viewport.js';
 import { choose } from './details.js';
 import { clickName } from './groups.js';
 import { labelMicros } from './labels.js';
@@ -92,21 +92,10 @@ function onDown(event) {
 function pointAt(place) {
   if (place.x > view.width || clickName(place)) return;
   stopPlaying();
-  const micros = microsAt(place.x);
   const one = place.y >= AXIS ? itemAt(place.x, place.y) : null;
-  setCursor((one && momentOf(one)) ?? labelMicros(place) ?? micros);
-  if (place.y >= AXIS) select(one, micros);
-}
-
-/** Selects an item. Keeps the clicked time in view when the panel appears. */
-function select(one, micros) {
-  choose(one);
-  // The label at the edge points to a failure out of view: goes there.
-  if (one?.type === 'check') goTo(one);
-  if (xOf(micros) > view.width - 30) {
-    const byMicros = micros - microsAt(view.width - 150);
-    show(view.fromMicros + byMicros, view.toMicros + byMicros);
-  }
+  const micros = (one && momentOf(one)) ?? labelMicros(place) ?? microsAt(place.x);
+  if (place.y >= AXIS && (one || selected)) choose(one);
+  setCursor(Math.round(micros));
 }
 
 function showTip() {

@@ -1,13 +1,13 @@
 // Draws the timeline on its canvas.
 
-import { element } from '../../lib/dom.js';
+import { element, setAria } from '../../lib/dom.js';
 import { at } from '../../lib/text.js';
-import { cursor } from '../../state/cursor.js';
 import { TYPES, isSame, spanOf } from '../../state/items.js';
 import { drawn, enter, lanes, pane, setDrawn, visibleLanes } from '../../state/pane.js';
-import { isBeside, joinLanes, panes, placePanes } from '../../state/panes.js';
-import { pointer, selected, selectedIn } from '../../state/selection.js';
-import { isInPlot, resize, view, xOf } from '../../state/viewport.js';
+import { joinLanes, panes, placePanes, selectedPane } from '../../state/panes.js';
+import { cursor, isBeside, selected } from '../../state/place.js';
+import { pointer } from '../../state/pointing.js';
+import { isInPlot, view, xOf } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { drawAxis, drawBands, drawChecks, drawGround, drawGutter, drawLimits } from './backdrop.js';
 import { drawDifference } from './beside.js';
@@ -38,6 +38,7 @@ import { fillBox, hatching, line, pen, strokeBox, writeLabel } from './paint.js'
 import { drawShard } from './shards.js';
 
 export function drawTimeline() {
+  setAria(element('beside'), 'pressed', isBeside);
   const active = isBeside ? pane : panes[0];
   for (const each of placePanes(view.whole)) {
     enter(each);
@@ -116,7 +117,7 @@ function drawRun() {
 }
 
 function drawSelected() {
-  if (!selected || selectedIn !== pane) return;
+  if (!selected || selectedPane() !== pane) return;
   if (selected.type === 'message') {
     drawSelectedMessage(selected.index);
     return;
@@ -161,7 +162,7 @@ export function fitCanvas() {
   canvas.width = Math.round(width * devicePixelRatio);
   canvas.height = Math.round(height * devicePixelRatio);
   invalidateOverview();
-  resize(width, height);
+  Object.assign(view, { width, whole: height, height });
 }
 
 function drawCursor() {

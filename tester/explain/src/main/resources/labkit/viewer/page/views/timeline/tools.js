@@ -7,10 +7,10 @@ import { groupOf } from '../../data/run.js';
 import { isGroupOpen, markCounts, showServer, shown } from '../../state/filters.js';
 import { redraw } from '../../state/frames.js';
 import { data, lanesOf, pane } from '../../state/pane.js';
-import { isBeside } from '../../state/panes.js';
+import { isBeside } from '../../state/place.js';
+import { clearSelection } from '../../state/story.js';
 import { showStart, showWhole, zoom } from '../../state/viewport.js';
 import { goToError, goToHit, seek, showBeside } from './controls.js';
-import { choose } from './details.js';
 import { showGroup } from './groups.js';
 import { kindColor } from './messages.js';
 import { saveSvg } from './svg.js';
@@ -138,7 +138,7 @@ export function startTools() {
     'previous-error': () => goToError(-1),
     'next-hit': () => goToHit(1),
     'previous-hit': () => goToHit(-1),
-    close: () => choose(null),
+    close: clearSelection,
     beside: () => showBeside(!isBeside),
     svg: saveSvg,
   };

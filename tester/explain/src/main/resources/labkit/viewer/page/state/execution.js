@@ -1,0 +1,107 @@
+// The execution that the Code view shows: the one that the place names, or else one at its moment.
+
+import { firstAtLeast } from '../lib/lists.js';
+import { ABSENT, callOfStep, isStepOf, trace } from '../data/code.js';
+import { problemAt } from '../data/moment.js';
+import { isScript, mainRun } from '../data/run.js';
+import { steps } from '../data/steps.js';
+import { stopPlaying } from './cursor.js';
+import { openingMoment, placeOfStart } from './opening.js';
+import { currentPlace, cursor, changePlace, selectedParties, visit } from './place.js';
+
+/** A step that is farther from a moment says little about it. */
+const NEAR_MICROS = 50_000;
+
+/** These script lines only start something, whose code runs just afterward. */
+const STARTS_WORK = /^(submit|put|get|acquire|release|join|leave|recover|restart) /;
+const START_MICROS = 1000;
+
+/** The first step at or after a time; the number of steps if there is none. */
+export const firstStepFrom = (micros) =>
+  firstAtLeast(trace.steps.length, (i) => trace.steps[i].micros, micros);
+
+function stepsBetween(fromMicros, toMicros) {
+  const first = firstStepFrom(fromMicros);
+  return Array.from({ length: firstStepFrom(toMicros + 1) - first }, (_, i) => first + i);
+}
+
+/** @returns {CodePlace | undefined} undefined if the page has no record near the moment */
+export function shownExecution() {
+  if (currentPlace.code) return currentPlace.code;
+  if (!trace.isSameRun) return placeOfStart(0);
+  const start = startAtCursor();
+  if (start >= 0) return placeOfStart(start);
+  const step = stepAtCursor();
+  return step === undefined ? undefined : { step };
+}
+
+/** The script line at whose end the cursor is, if any. */
+const lineAtCursor = () => (isScript() ? steps[cursor.step] : undefined);
+
+/** The place to start that belongs to the failure or to the script line at the cursor; else -1. */
+function startAtCursor() {
+  const { micros } = cursor;
+  const isWithin = (fromMicros, { step }) =>
+    trace.steps[step].micros >= fromMicros && trace.steps[step].micros <= micros;
+  if (mainRun.verdict.result !== 'PASSED' && micros === openingMoment().micros) {
+    const isWaiting = ({ step }) => trace.waiting.includes(step);
+    return trace.starts.findIndex((it) => isWithin(isWaiting(it) ? 0 : micros - NEAR_MICROS, it));
+  }
+  const line = lineAtCursor();
+  return line && !STARTS_WORK.test(line.text)
+    ? trace.starts.findLastIndex((it) => it.reason === 'STAGE' && isWithin(line.startMicros, it))
+    : -1;
+}
+
+function stepAtCursor() {
+  const micros = Math.floor(cursor.micros);
+  const parties = partiesAtCursor();
+  const line = lineAtCursor();
+  if (line && STARTS_WORK.test(line.text)) {
+    const entry = stepsBetween(line.startMicros, micros + START_MICROS).find(
+      (it) =>
+        trace.steps[it].position === 0 &&
+        callOfStep(it).caller === ABSENT &&
+        isStepOf(it, parties[0]),
+    );
+    if (entry !== undefined) return entry;
+  }
+  const before = stepsBetween(micros - NEAR_MICROS, micros);
+  return [
+    ...parties.map((party) => before.findLast((it) => isStepOf(it, party))),
+    before.at(-1),
+    stepsBetween(micros, micros + NEAR_MICROS)[0],
+  ].find((it) => it !== undefined);
+}
+
+/** The servers and clients that the user is most likely looking at, best first. */
+function partiesAtCursor() {
+  const named = [...(steps[cursor.step]?.text ?? '').matchAll(/\b([SC])(\d+)\b/g)];
+  return [
+    ...named.map(([, kind, it]) => ({ kind: kind === 'S' ? 'SERVER' : 'CLIENT', number: +it })),
+    ...selectedParties,
+    ...(problemAt(cursor)?.servers ?? []).map((number) => ({ kind: 'SERVER', number })),
+  ];
+}
+
+/**
+ * Follows a link to an execution.
+ *
+ * @param {CodePlace} code
+ */
+export function visitCode(code) {
+  stopPlaying();
+  visit({ view: 'code', code });
+}
+
+/**
+ * The same question about another step.
+ *
+ * @param {CodePlace} code
+ */
+export const withStep = ({ value, field, absent }, step) => ({ step, value, field, absent });
+
+/** Moves a little, without lengthening the trail. */
+export function moveWithin(step, note = undefined) {
+  changePlace({ code: { ...withStep(shownExecution(), step), note } });
+}
