@@ -25,6 +25,8 @@ class PageControlsTest extends BrowserTest {
   @BeforeEach
   void openTheRun() throws IOException {
     open(RUN);
+    assertThat(number("page.selected.index")).isEqualTo(GET);
+    press("Escape");
   }
 
   @Test
@@ -74,16 +76,18 @@ class PageControlsTest extends BrowserTest {
     double before = span();
     double y = canvasTop() + 10;
     browser().drag(400, y, 600, y);
-    assertThat(span() / before).isCloseTo(200.0 / (canvasWidth() - 46), within(0.01));
+    assertThat(span() / before).isCloseTo(200.0 / (canvasWidth() - 50), within(0.01));
   }
 
   @Test
   void keepsItsRangeOnResize() {
     double from = from();
+    double to = to();
     browser().resize(900, 600);
     browser().await("document.getElementById('lanes').width === 900");
     browser().frame();
-    assertThat(from()).isCloseTo(from, within(1.0));
+    assertThat(from()).isEqualTo(from);
+    assertThat(to()).isEqualTo(to);
   }
 
   // ---- Filters

@@ -64,10 +64,10 @@ class PageCursorTest extends BrowserTest {
   void clickMovesTheCursorAndUpdatesTheUrl() throws IOException {
     open(run().fail("wrong"));
     browser().click(300, 680);
-    double shown = canvasWidth() - 46;
+    double shown = canvasWidth() - 50;
     double expected =
         number("page.view.fromMicros")
-            + (300 - 46) * number("page.view.toMicros - page.view.fromMicros") / shown;
+            + (300 - 50) * number("page.view.toMicros - page.view.fromMicros") / shown;
     assertThat(number("page.cursor.micros")).isCloseTo(expected, within(2000.0));
     browser().await("location.hash.startsWith('#view=timeline&t=0.2')");
   }

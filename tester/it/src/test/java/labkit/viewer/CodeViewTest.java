@@ -180,7 +180,7 @@ class CodeViewTest extends BrowserTest {
     assertThat(currentLine()).isEqualTo("if (waiter == null) {");
     assertThat(textOf("code-note")).contains("did not run in this call");
     browser().evaluate("history.back()");
-    browser().await(element("code-note") + ".textContent === ''");
+    browser().await(element("code-note") + ".textContent.includes('did not run') === false");
     assertThat(currentLine()).isEqualTo("waiter.complete(reply);");
 
     browser().press("ArrowDown");
@@ -192,6 +192,7 @@ class CodeViewTest extends BrowserTest {
 
     checkPictureShowsNoSolution();
     checkLinksFromOtherViews();
+    RandomWalk.check(browser(), /* seed= */ 3);
     checkSharing();
   }
 
@@ -204,6 +205,51 @@ class CodeViewTest extends BrowserTest {
 
     assertThat(text("document.body.dataset.view")).isEqualTo("code");
     assertThat(currentLine()).isEqualTo(throwing);
+    assertThat(textOf("code-source")).doesNotContain("still waiting here");
+
+    String opening = text("page.code.place.step");
+    browser().clickOn("#sentence .mention");
+    assertThat(text("page.code.place.step")).isEqualTo(opening);
+  }
+
+  @Test
+  void namesTheHolderOfALockThatACallIsWaitingFor() throws Exception {
+    String put = "public PutReply put(PutArgs args) {";
+    String leak =
+        """
+        private final java.util.concurrent.locks.Lock gate = new java.util.concurrent.locks.ReentrantLock();
+          private void keepGate() {
+            gate.lock();
+            java.util.concurrent.locks.LockSupport.park();
+          }
+          private void passGate() {
+            Thread.startVirtualThread(this::keepGate);
+            java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
+            gate.lock(); // blocks
+          }
+          private GetReply doGet(\
+        """;
+    List<Patch> bug =
+        List.of(
+            new Patch("kvraft/KvServer.java", put, put + "\npassGate();"),
+            new Patch("kvraft/KvServer.java", "private GetReply doGet(", leak));
+    replay("held-lock", bug, "SCRIPT=duplicate-put kvraft1");
+
+    assertThat(currentLine()).isEqualTo("gate.lock(); // blocks");
+    assertThat(texts("#code .current .end")).singleElement().asString().contains("for a lock");
+    assertThat(textOf("code-lock")).contains("held by thread-", "KvServer.keepGate");
+  }
+
+  @Test
+  void aPassingScriptOffersTheHandlerOfEachAttemptThatCounted() throws Exception {
+    openPage("passing", List.of(), "VIS_ENABLE=always SCRIPT=duplicate-put kvraft1");
+    press("c");
+
+    // The first Put, the one whose reply is lost, and its retry.
+    assertThat(texts("#code-starts small"))
+        .filteredOn(it -> it.startsWith("KvServer.put,"))
+        .hasSize(3);
+    RandomWalk.check(browser(), /* seed= */ 4);
   }
 
   private static void checkPictureShowsNoSolution() throws IOException {

@@ -80,7 +80,7 @@ class PlaceTest extends BrowserTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "#view=timeline", "#view=code"})
   void openingAPageLeavesItsAddressAlone(String fragment) {
-    browser().open(URI.create(PAGE.toUri() + fragment), WIDTH, HEIGHT);
+    open(fragment);
     awaitPageTimers();
     assertThat(text("location.hash")).isEqualTo(fragment);
   }
@@ -186,6 +186,112 @@ class PlaceTest extends BrowserTest {
     // The address rounds times to whole microseconds.
     assertThat(number("page.view.fromMicros")).as("the start").isCloseTo(fromMicros, within(1.0));
     assertThat(number("page.view.toMicros")).as("the end").isCloseTo(toMicros, within(1.0));
+  }
+
+  @Test
+  void switchingViewsKeepsTheMomentAndTheSelection() {
+    press("Home", "ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
+    String place = placeWithoutView();
+    for (String key : List.of("c", "t", "t", "c", "t")) {
+      press(key);
+      assertThat(placeWithoutView()).as("in the view " + view()).isEqualTo(place);
+    }
+  }
+
+  @Test
+  void aScriptLineLeadsToItsOwnCode() {
+    browser().evaluate("page.goToStep(page.steps.findIndex(({ text }) => text.startsWith('put')))");
+    press("c");
+    assertThat(textOf("code-title")).startsWith("Clerk.put ").contains(" on C0 ");
+
+    press("t", "ArrowLeft", "c");
+    assertThat(textOf("code-title")).startsWith("Raft.").contains(" on S0 ");
+  }
+
+  @Test
+  void theCodeViewSaysWhenItHasNoRecordOfAMoment() {
+    click("go-to-code");
+    double gapMicros =
+        number(
+            """
+            page.code.trace.steps.map(({ micros }) => micros)
+              .find((micros, i, all) => (all[i + 1] ?? Infinity) - micros > 200000) + 100000
+            """);
+    open("#view=code&t=" + gapMicros / 1e6);
+
+    assertThat(textOf("code-title")).startsWith("No record of your code near");
+    assertThat(cursorMicros()).isEqualTo(gapMicros);
+    assertAccessible();
+
+    browser().clickOn("#no-record button");
+    assertThat(cursorMicros()).isEqualTo(gapMicros - 100_000);
+    assertThat(count("#code-source .current")).isEqualTo(1);
+  }
+
+  @Test
+  void backUndoesASelectionAndThenReturnsToTheOpeningPlace() {
+    String opening = placeWithoutView();
+    String story = textOf("story-title");
+    press("Home");
+    awaitPageTimers();
+    press("Escape");
+    assertThat(isHidden("story")).isTrue();
+
+    traverseHistory("back", "cluster");
+    assertThat(isHidden("story")).isFalse();
+    assertThat(textOf("story-title")).isEqualTo(story);
+
+    traverseHistory("back", "cluster");
+    assertThat(placeWithoutView()).isEqualTo(opening);
+  }
+
+  @Test
+  void aShortcutDoesNotChooseAnotherMethod() {
+    click("go-to-code");
+    browser().evaluate(element("code-methods") + ".focus()");
+    String place = placeWithoutView();
+    press("t");
+    assertThat(view()).isEqualTo("cluster");
+    assertThat(placeWithoutView()).isEqualTo(place);
+  }
+
+  @Test
+  void theSelectedItemsLaneIsNeverHidden() {
+    click("show-timeline");
+    press("Escape");
+    toggle("S0");
+    assertThat(height("S0")).isZero();
+    find("requestVote");
+    assertThat(height("S0")).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "#view=nowhere&t=-5&step=999&event=x&from=3&to=1",
+        "#view=timeline&t=1e99&item=operation.999&beside=selected&from=-1e99&to=1e99",
+        "#view=timeline&t=0&item=constructor.0",
+        "#view=timeline&t=0&item=role.0.77"
+      })
+  void ignoresWhatAnAddressGetsWrong(String fragment) {
+    open(fragment);
+    assertThat(isHidden("problem")).isTrue();
+    assertThat(text("page.selected")).isEqualTo("null");
+  }
+
+  @Test
+  void randomClicksAndKeysKeepOnePlace() {
+    RandomWalk.check(browser(), /* seed= */ 1);
+    open("#view=code");
+    RandomWalk.check(browser(), /* seed= */ 2);
+  }
+
+  private static void open(String fragment) {
+    browser().open(URI.create(PAGE.toUri() + fragment), WIDTH, HEIGHT);
+  }
+
+  private static String placeWithoutView() {
+    return text("JSON.stringify({ ...page.place, view: null })");
   }
 
   private static void selectTheLineBeforeTheFailure() {

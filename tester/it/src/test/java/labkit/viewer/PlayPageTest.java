@@ -194,6 +194,7 @@ class PlayPageTest extends BrowserTest {
     Files.writeString(raft, original.replace(anchor, "retur new StartResult(log.lastIndex()"));
     browser()
         .await("document.getElementById('error').textContent.includes('error: not a statement')");
+    assertThat(textOf("result")).isEqualTo("not run");
 
     Files.writeString(raft, original.replace(anchor, "System.exit(3); " + anchor));
     browser().await("document.getElementById('error').textContent.includes('System.exit(3)')");
@@ -202,6 +203,49 @@ class PlayPageTest extends BrowserTest {
         raft, original.replace(anchor, "System.out.println(\"<b>hello\"); " + anchor));
     browser().await("document.getElementById('printed').textContent.endsWith('S0 <b>hello')");
     assertThat(script()).isEqualTo("elect S0\nsubmit S0 x");
+    assertThat(textOf("result")).isEqualTo("passed");
+  }
+
+  @Test
+  void noVerdictOutlastsItsScript() {
+    String isBannerShown = element("verdict") + ".checkVisibility()";
+    runScript("crash S0\nsubmit S0 x");
+    assertThat(text(isBannerShown)).isEqualTo("true");
+
+    click("show-editor");
+    browser().type("\nnonsense");
+    assertThat(textOf("result")).isEqualTo("not run");
+    assertThat(text(isBannerShown)).isEqualTo("false");
+    assertThat(textOf("line-numbers")).isEqualTo("1\n2\n3");
+
+    click("run-now");
+    awaitRun();
+    assertThat(textOf("error")).contains("nonsense");
+    assertThat(textOf("result")).isEqualTo("not run");
+    click("show-steps");
+  }
+
+  @Test
+  void reloadKeepsThePlace() {
+    runScript("elect S0\ncrash S1\nwait 0.2");
+    press("ArrowLeft", "t");
+    browser().await("page.isAddressCurrent()");
+    String place = text("JSON.stringify([page.cursor, page.view, page.place.view])");
+    reload();
+    assertThat(text("JSON.stringify([page.cursor, page.view, page.place.view])")).isEqualTo(place);
+    press("t");
+  }
+
+  @Test
+  void spacePlaysAPresentationUpToItsAnswer() {
+    runScript("# Who leads?\n\nelect S0\n\n# S0 does.");
+    browser().evaluate(element("speed") + ".value = 10");
+    browser().clickOn("#present");
+    press("Home", " ");
+    browser().await(element("caption") + ".textContent.startsWith('Answer')");
+    assertThat(textOf("play")).isEqualTo("Play");
+    assertThat(count(".presenting")).isEqualTo(1);
+    press("f");
   }
 
   /** WSL 2 relays only IPv4 sockets to the browser on Windows. */
@@ -260,6 +304,7 @@ class PlayPageTest extends BrowserTest {
     awaitRun();
     assertThat(text(name)).isEqualTo("figure-8");
 
+    reload();
     click("undo");
     awaitRun();
     assertThat(script()).isEqualTo("elect S2 # mine");

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import labkit.events.OneLine;
 import labkit.explain.code.LockOrigins.LockWait;
 import labkit.explain.code.StartingPlaces.Start;
@@ -47,9 +46,7 @@ public final class CodeTraces {
     if (recording.steps.isEmpty()) {
       return Optional.empty();
     }
-    List<Step> waiting =
-        Stream.concat(symptom.waitingThreads(), symptom.lockWaits.stream().map(LockWait::step))
-            .toList();
+    List<Step> waiting = symptom.blockedThreads().toList();
     List<Start> starts = StartingPlaces.of(recording, symptom, suspects);
     return Optional.of(
         new CodeTraces(recording, starts, waiting)

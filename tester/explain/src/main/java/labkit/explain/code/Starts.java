@@ -68,7 +68,7 @@ record Starts(Recording recording, Symptom symptom) {
 
   private Step followRpc(Step step) {
     return symptom
-        .waitingThreads()
+        .blockedThreads()
         .filter(it -> step.sentRpc != Step.NO_RPC && it.outermostCall().handledRpc == step.sentRpc)
         .findFirst()
         .map(this::followRpc)

@@ -56,6 +56,11 @@ final class Symptom {
     return Stream.concat(stuckThreads.stream(), otherThreads.stream());
   }
 
+  /** The waiting threads, and those that are waiting for a lock. */
+  Stream<Step> blockedThreads() {
+    return Stream.concat(waitingThreads(), lockWaits.stream().map(LockOrigins.LockWait::step));
+  }
+
   boolean isClerksFault() {
     return question
         .subject()

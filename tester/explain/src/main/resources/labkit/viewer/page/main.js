@@ -17,7 +17,15 @@ import { goToStep, stepPosition } from './state/navigation.js';
 import { openingPlace } from './state/opening.js';
 import { drawn, lanes, pane } from './state/pane.js';
 import { panes, startPanes } from './state/panes.js';
-import { changePlace, currentView, cursor, followed, selected, setPlace } from './state/place.js';
+import {
+  changePlace,
+  currentPlace,
+  currentView,
+  cursor,
+  followed,
+  selected,
+  setPlace,
+} from './state/place.js';
 import { followAddress, isAddressCurrent, startTrail } from './state/trail.js';
 import { view, zoom } from './state/viewport.js';
 import { fillHeader, showOutdated } from './views/header.js';
@@ -122,6 +130,9 @@ export const viewer = {
   showOutdated,
   extend: extendWith,
   redraw,
+  get place() {
+    return currentPlace;
+  },
   get cursor() {
     return { ...cursor, position: stepPosition(), isAtEnd: stepPosition() >= finalStep() };
   },

@@ -7,7 +7,15 @@ import { isScript, mainRun } from '../data/run.js';
 import { steps } from '../data/steps.js';
 import { stopPlaying } from './cursor.js';
 import { openingMoment, placeOfStart } from './opening.js';
-import { currentPlace, cursor, changePlace, selectedParties, visit } from './place.js';
+import {
+  changePlace,
+  currentPlace,
+  cursor,
+  followed,
+  selected,
+  selectedParties,
+  visit,
+} from './place.js';
 
 /** A step that is farther from a moment says little about it. */
 const NEAR_MICROS = 50_000;
@@ -57,15 +65,12 @@ function stepAtCursor() {
   const micros = Math.floor(cursor.micros);
   const parties = partiesAtCursor();
   const line = lineAtCursor();
-  if (line && STARTS_WORK.test(line.text)) {
-    const entry = stepsBetween(line.startMicros, micros + START_MICROS).find(
-      (it) =>
-        trace.steps[it].position === 0 &&
-        callOfStep(it).caller === ABSENT &&
-        isStepOf(it, parties[0]),
-    );
-    if (entry !== undefined) return entry;
-  }
+  const { fromMicros } = mainRun.operations[followed] ?? {};
+  let entry;
+  if (line && STARTS_WORK.test(line.text)) entry = entryOf(parties.slice(0, 1), line.startMicros);
+  else if (!line && selected?.type === 'operation' && Math.abs(micros - fromMicros) < START_MICROS)
+    entry = entryOf(selectedParties, fromMicros);
+  if (entry !== undefined) return entry;
   const before = stepsBetween(micros - NEAR_MICROS, micros);
   return [
     ...parties.map((party) => before.findLast((it) => isStepOf(it, party))),
@@ -73,6 +78,15 @@ function stepAtCursor() {
     stepsBetween(micros, micros + NEAR_MICROS)[0],
   ].find((it) => it !== undefined);
 }
+
+/** The step at which the test called into one of these servers or clients, right after a time. */
+const entryOf = (parties, micros) =>
+  stepsBetween(micros, micros + START_MICROS).find(
+    (step) =>
+      trace.steps[step].position === 0 &&
+      callOfStep(step).caller === ABSENT &&
+      parties.some((party) => isStepOf(step, party)),
+  );
 
 /** The servers and clients that the user is most likely looking at, best first. */
 function partiesAtCursor() {

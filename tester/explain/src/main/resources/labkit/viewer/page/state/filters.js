@@ -58,7 +58,7 @@ export function markCounts() {
   return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
 }
 
-const isSelectedParty = (kind, number) =>
+export const isSelectedParty = (kind, number) =>
   selectedParties.some((it) => it.kind === kind && it.number === number);
 
 /** A group's lane can stand in for its servers, except for a message from one to another. */

@@ -35,7 +35,7 @@ export function startPanes(run) {
 export function placePanes(whole) {
   panes[0].height = isBeside ? Math.round(whole * 0.55) : whole;
   if (!isBeside) return [panes[0]];
-  Object.assign(panes[1], { top: panes[0].height, height: Math.floor(whole * 0.45) });
+  Object.assign(panes[1], { top: panes[0].height, height: whole - panes[0].height });
   return panes;
 }
 

@@ -22,9 +22,8 @@ const IDLE_RATE = 400;
 
 export function togglePlaying() {
   if (playback) return stopPlaying();
-  const isAtEnd = stepPosition() >= steps.length - 1;
-  if (isAtEnd && !canRunOn()) goToStep(0);
-  startPlaying(playFrame, isAtEnd && canRunOn());
+  if (stepPosition() >= finalStep() && !canRunOn()) goToStep(0);
+  startPlaying(playFrame, stepPosition() > finalStep());
 }
 
 function playFrame(nowMillis) {

@@ -5,10 +5,10 @@ import { openingRange } from './opening.js';
 import { areSeveralGroups, data } from './pane.js';
 import { SHORTEST_MICROS, changePlace, currentPlace, rangeOf } from './place.js';
 
-export let GUTTER = 46; // pixels at the left, for the names of the lanes
+export let GUTTER = 50; // pixels at the left, for the names of the lanes
 
 export function fitGutter() {
-  GUTTER = areSeveralGroups() ? 62 : 46;
+  GUTTER = areSeveralGroups() ? 62 : 50;
 }
 
 /** The place's range, and sizes. `height` is the current pane's, and `whole` is the canvas's. */

@@ -58,7 +58,7 @@ function timeNote(step) {
   if (at(trace.steps[step].micros) === now) return '';
   return trace.waiting.includes(step) && trace.steps[step].micros < cursor.micros
     ? `At ${now}, this thread is still waiting here.`
-    : `This is a recorded line near ${now}.`;
+    : `This line ran shortly ${trace.steps[step].micros < cursor.micros ? 'before' : 'after'} ${now}.`;
 }
 
 const callerOf = (step) => (callOfStep(step).caller >= 0 ? callOfStep(step).caller : undefined);

@@ -145,7 +145,7 @@ function lineWithLinks(place, line, state, text, seen) {
       { class: 'values' },
       newsAmong(shownValues(state.steps), seen, isCurrent).map((it) => valueChip(it, place)),
       calleesOf(state.steps).map((callee) => calleeChip(callee, step)),
-      state.loops.map((loop, i) => iterationLinks(loop, i < state.loops.length - 1)),
+      state.loops.map((loop, i) => iterationLinks(loop, loopName(i, state.loops.length))),
       isLastOfUnfinishedCall(step) && html('small', { class: 'end' }, endOfCall(step)),
     ),
   ];
@@ -174,7 +174,9 @@ function skippedLine(place, line, state, text) {
 }
 
 /** A `while (true)` has no code of its own, so it shares the line of a loop that comes first in it. */
-function iterationLinks({ number, count, previous, next }, isOuter) {
+const loopName = (i, count) => count > 1 && (i < count - 1 ? 'outer loop: ' : 'this loop: ');
+
+function iterationLinks({ number, count, previous, next }, name) {
   const link = (step, label, title) =>
     step !== undefined &&
     placeLink({ step }, { class: 'callee', title, 'aria-label': title }, label);
@@ -184,7 +186,7 @@ function iterationLinks({ number, count, previous, next }, isOuter) {
   return html(
     'small',
     { class: 'loop' },
-    isOuter && 'outer loop: ',
+    name,
     link(previous, '◂', 'Previous iteration'),
     words,
     link(next, '▸', 'Next iteration'),

@@ -20,6 +20,7 @@ import {
   widthOf,
   write,
   writeLabel,
+  writeOver,
 } from './paint.js';
 
 // ---- The time axis
@@ -126,7 +127,7 @@ export function drawBands() {
     const y = view.stripsY + kinds.indexOf(band.kind) * STRIP;
     fillBox(colors.stripe, x1, y + 1, x2, y + STRIP - 1);
     strokeBox(colors.network, x1 + 0.5, y + 1.5, Math.max(1, x2 - x1 - 1), STRIP - 3);
-    write(band.text, x1 + 5, y + STRIP / 2, x2 - x1 - 8, colors.network);
+    writeOver(band.text, x1 + 5, y + STRIP / 2, x2 - x1 - 8, colors.network, colors.stripe);
     drawn.boxes.push({ ...item('band', i), x1, y1: y, x2, y2: y + STRIP });
   });
 }

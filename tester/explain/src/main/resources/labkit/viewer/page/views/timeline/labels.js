@@ -107,8 +107,8 @@ function freePlace({ x1, x2, y1, y2 }, width, area) {
     [x2 + 3, middle],
     [x1 - 3 - width, middle],
   ];
-  for (let rows = 1; rows < 12; rows++)
-    places.push([left, middle - rows * 17], [left, middle + rows * 17]);
+  for (let rows = 1; rows < 14; rows++)
+    places.push([left, middle - rows * 14], [left, middle + rows * 14]);
   const all = places.map(([x, y]) => ({ x1: x, y1: y - 7, x2: x + width, y2: y + 7 }));
   const inside = all.filter((box) => isInside(box) && box.y1 >= area.y1 && box.y2 <= area.y2);
   return (

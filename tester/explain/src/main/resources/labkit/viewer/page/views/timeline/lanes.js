@@ -31,7 +31,6 @@ import {
   write,
   writeLabel,
   writeOver,
-  writeWhole,
 } from './paint.js';
 
 // ---- Operations
@@ -218,17 +217,12 @@ function drawCutOff(color, x1, y1, x2, y2) {
   pen.setLineDash([]);
 }
 
-// The text leaves out "cut off", since the stripes and the network's line show it. On stripes it has
-// a background.
+// The text leaves out "cut off", since the stripes and the network's line show it.
 function writeRole(phase, x, y, room) {
   const { name, letter } = ROLES[phase.role];
   const font = phase.role === 'LEADER' ? BOLD : FONT;
   const text = firstFitting([name + inTerm(phase), letter + inTerm(phase), letter], room, font);
-  if (!text) return;
-  if (phase.isCutOff || phase.role === 'DOWN') {
-    fillBox(colors[name], x - 2, y - 6, x + widthOf(text, font) + 2, y + 6);
-  }
-  writeWhole(text, x, y, colors['on-' + name], font);
+  if (text) writeOver(text, x, y, room, colors['on-' + name], colors[name], font);
 }
 
 /** Writes the indices wherever there is room before they change again. */

@@ -6,6 +6,7 @@ import {
   isGroupInView,
   isLaneShown,
   isOperationShown,
+  isSelectedParty,
   isShardShown,
   isStepOfShown,
   shown,
@@ -84,7 +85,12 @@ const isWithoutLog = ({ phases }) =>
 // become thin lines, or disappear if a key is selected. Clients that the verdict mentions get their
 // height first.
 function clientHeights(clients, room) {
-  const folded = new Set(clients.filter(waitsOnly).slice(1));
+  const folded = new Set(
+    clients
+      .filter(waitsOnly)
+      .slice(1)
+      .filter((lane) => !isSelectedParty('CLIENT', lane.number)),
+  );
   const heights = heightsOf(
     clients.filter((lane) => !folded.has(lane)),
     room,
@@ -105,7 +111,10 @@ const waitsOnly = (lane) =>
 
 function heightsOf(clients, room) {
   const rest = shown.key === '' ? 4 : 0;
-  const busy = clients.map((lane) => callsNow(lane, isOperationShown) || movesNow(lane));
+  const busy = clients.map(
+    (lane) =>
+      callsNow(lane, isOperationShown) || movesNow(lane) || isSelectedParty('CLIENT', lane.number),
+  );
   for (const height of [26, 22, 18, 15]) {
     const heights = clients.map((lane, i) => (rest > 0 || busy[i] ? height * lane.rows : 0));
     if (sum(heights) <= room) return heights;

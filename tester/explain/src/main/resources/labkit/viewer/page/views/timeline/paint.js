@@ -100,14 +100,23 @@ export function writeWhole(text, x, y, color, font) {
   return width;
 }
 
-/** Like write, but readable over arrows. */
-export function writeOver(text, x, y, room, color) {
-  const fitting = fit(text, room, FONT);
+let pendingTexts = [];
+
+/** Like write, but on a background, and only in flushTexts, so that no arrow strikes it through. */
+export function writeOver(text, x, y, room, color, ground = colors.paper, font = FONT) {
+  const fitting = fit(text, room, font);
   if (fitting === '') return 0;
-  Object.assign(pen, { strokeStyle: colors.paper, lineWidth: 3, lineJoin: 'round' });
-  pen.strokeText(fitting, x, y);
-  pen.lineWidth = 1;
-  return writeWhole(fitting, x, y, color, FONT);
+  const width = widthOf(fitting, font);
+  pendingTexts.push(() => {
+    fillBox(ground, x - 1, y - 5.5, x + width + 1, y + 5.5);
+    writeWhole(fitting, x, y, color, font);
+  });
+  return width;
+}
+
+export function flushTexts() {
+  for (const draw of pendingTexts) draw();
+  pendingTexts = [];
 }
 
 /** Writes a text with a background, readable over anything. */

@@ -97,16 +97,8 @@ class SvgPen extends SvgPath {
     this.fillRect(x, y, width, height, this.outline);
   }
 
-  fillText(text, x, y, paint) {
-    this.add(
-      'text',
-      { x, y, 'font-weight': this.font === BOLD && 'bold', ...paint },
-      oneLine(text),
-    );
-  }
-
-  strokeText(text, x, y) {
-    this.fillText(text, x, y, { ...this.outline, 'stroke-linejoin': 'round' });
+  fillText(text, x, y) {
+    this.add('text', { x, y, 'font-weight': this.font === BOLD && 'bold' }, oneLine(text));
   }
 
   /** The complete SVG document. */

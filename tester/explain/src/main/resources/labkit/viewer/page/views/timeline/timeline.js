@@ -34,7 +34,7 @@ import {
   writeMessages,
 } from './messages.js';
 import { drawOverview, invalidateOverview } from './overview.js';
-import { fillBox, hatching, line, pen, strokeBox, writeLabel } from './paint.js';
+import { fillBox, flushTexts, hatching, line, pen, strokeBox, writeLabel } from './paint.js';
 import { drawShard } from './shards.js';
 
 export function drawTimeline() {
@@ -103,11 +103,13 @@ function drawRun() {
   visibleLanes('client').forEach(drawOperations);
   drawFollowedMessages();
   drawFocusedMessages(focus);
+  flushTexts();
   drawFocused();
   drawWaiting();
   labels.forEach(drawLabel);
   drawn.texts.push(...drawn.taken);
   if (arrows.length <= MAX_TEXTS) writeMessages(arrows);
+  flushTexts();
   drawSelected();
   drawGutter();
   drawCursor();
@@ -155,7 +157,7 @@ let ratio; // devicePixelRatio when the canvas was fitted
 
 export function fitCanvas() {
   const canvas = element('lanes');
-  const { width, height } = canvas.getBoundingClientRect();
+  const { clientWidth: width, clientHeight: height } = canvas;
   if (width === 0) return; // the cluster view is showing
   if (width === view.width && height === view.whole && ratio === devicePixelRatio) return;
   ratio = devicePixelRatio;
