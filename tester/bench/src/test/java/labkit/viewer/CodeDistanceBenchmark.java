@@ -2,6 +2,7 @@ package labkit.viewer;
 
 import com.google.gson.Gson;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,7 +124,8 @@ public final class CodeDistanceBenchmark implements Callable<Integer> {
       return new Distance(-1, 0, 0, 0, 0, false, 0);
     }
     Gson gson = new Gson();
-    browser.open(sample.page(), BrowserTest.WIDTH, BrowserTest.HEIGHT);
+    browser.open(
+        URI.create(sample.page().toUri() + "#view=code"), BrowserTest.WIDTH, BrowserTest.HEIGHT);
     String arguments =
         "(%s, %d, %b)".formatted(gson.toJson(sample.faultyMethods()), MAX_CLICKS, usesStarts);
     return gson.fromJson(browser.evaluate(SEARCH + arguments), Distance.class);

@@ -14,7 +14,7 @@ import java.util.Random;
  */
 final class RandomWalk {
 
-  private static final int STEPS = Integer.getInteger("walk.steps", 8);
+  private static final int STEPS = 8;
   private static final int MAX_GESTURES_PER_STEP = 4;
 
   private static final List<String> VIEW_KEYS = List.of("t", "c");

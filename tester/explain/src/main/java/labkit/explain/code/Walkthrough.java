@@ -81,8 +81,9 @@ public final class Walkthrough {
       case Event.Answered answered when clientRpcs.remove(answered.rpc()) ->
           cause.ifPresent(it -> replies.put(answered.rpc(), it));
       case Event.Lost lost -> addReturn(replies.remove(lost.rpc()));
-      case Event.Arrived arrived when replies.containsKey(arrived.rpc()) ->
-          lastReplies.put(arrived.caller().number(), replies.remove(arrived.rpc()));
+      case Event.Arrived arrived ->
+          Optional.ofNullable(replies.remove(arrived.rpc()))
+              .ifPresent(it -> lastReplies.put(arrived.caller().number(), it));
       case Event.Returned _ ->
           cause.ifPresent(it -> {
             addReturn(lastReplies.remove(it.client));
