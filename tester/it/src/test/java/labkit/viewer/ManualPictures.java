@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
+import labkit.grader.grades.Samples;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 
@@ -154,12 +155,13 @@ final class ManualPictures {
     }
     Files.writeString(
         folder.resolve("plan.json"),
-        """
-        {"name": "labs-3-and-4", "isolation": "none", "audit": "none", "seeds": 3, "parts": [
-          {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 5}]},
-          {"name": "3B", "tests": [{"name": "TestBackup3B", "points": 5}]},
-          {"name": "4B", "tests": [{"name": "TestOnePartition4B", "points": 5}]}]}
-        """);
+        Samples.forTheseTests(
+            """
+            {"name": "labs-3-and-4", "isolation": "none", "audit": "none", "seeds": 3, "parts": [
+              {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 5}]},
+              {"name": "3B", "tests": [{"name": "TestBackup3B", "points": 5}]},
+              {"name": "4B", "tests": [{"name": "TestOnePartition4B", "points": 5}]}]}
+            """));
     ShellCommand.Result printed =
         ShellCommand.run(
             "build/grade run --submissions %1$s/class --plan %1$s/plan.json --out %1$s/marks"

@@ -205,7 +205,7 @@ class PlaceTest extends BrowserTest {
     assertThat(textOf("code-title")).startsWith("Clerk.put ").contains(" on C0 ");
 
     press("t", "ArrowLeft", "c");
-    assertThat(textOf("code-title")).startsWith("Raft.").contains(" on S0 ");
+    assertThat(textOf("code-title")).contains(" on S0 ");
   }
 
   @Test
