@@ -225,7 +225,14 @@ class CodeViewTest extends BrowserTest {
           private void passGate() {
             Thread.startVirtualThread(this::keepGate);
             java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
-            gate.lock(); // blocks
+            int attempts = 0;
+            while (true) {
+              for (int i = 0; i < 2; i++) {
+                if (++attempts == 3) {
+                  gate.lock(); // blocks
+                }
+              }
+            }
           }
           private GetReply doGet(\
         """;
@@ -238,6 +245,21 @@ class CodeViewTest extends BrowserTest {
     assertThat(currentLine()).isEqualTo("gate.lock(); // blocks");
     assertThat(texts("#code .current .end")).singleElement().asString().contains("for a lock");
     assertThat(textOf("code-lock")).contains("held by thread-", "KvServer.keepGate");
+    assertThat(textOf("code-source")).containsPattern("outer loop: .iteration 2 of 2");
+  }
+
+  @Test
+  void marksASubmitThatHangsAndCallsItByItsNameInTheScript() throws Exception {
+    Path script =
+        Files.writeString(
+            folder.resolve("hang.play"), "elect S0\nsubmit S0 lost\nexpect recovery\n");
+    String delivery =
+        "waiter.result.complete(waiter.id == op.id() ? new Done(value) : new WrongLeader());";
+    openPage(
+        "hang", List.of(new Patch("rsm/Rsm.java", delivery, "")), "SCRIPT=" + script + " rsm1");
+
+    assertThat(textOf("finding")).contains("submit(lost) to server 0");
+    assertThat(texts("#calls .wrong")).singleElement().asString().contains("submit(lost)");
   }
 
   @Test
