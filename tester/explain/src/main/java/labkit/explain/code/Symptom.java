@@ -35,6 +35,8 @@ final class Symptom {
   /** The lines behind the locks that other threads have wanted for a long time. */
   List<Lead> heldLocks = List.of();
 
+  List<LockOrigins.LockWait> lockWaits = List.of();
+
   /** Whether the CPU limit ended the rerun, so that the threads are wherever they had got to. */
   boolean isCutOff;
 
@@ -52,6 +54,11 @@ final class Symptom {
 
   Stream<Step> waitingThreads() {
     return Stream.concat(stuckThreads.stream(), otherThreads.stream());
+  }
+
+  /** The waiting threads, and those that are waiting for a lock. */
+  Stream<Step> blockedThreads() {
+    return Stream.concat(waitingThreads(), lockWaits.stream().map(LockOrigins.LockWait::step));
   }
 
   boolean isClerksFault() {

@@ -1,13 +1,13 @@
 // Draws the timeline on its canvas.
 
-import { element } from '../../lib/dom.js';
+import { element, setAria } from '../../lib/dom.js';
 import { at } from '../../lib/text.js';
-import { cursor } from '../../state/cursor.js';
 import { TYPES, isSame, spanOf } from '../../state/items.js';
 import { drawn, enter, lanes, pane, setDrawn, visibleLanes } from '../../state/pane.js';
-import { isBeside, joinLanes, panes, placePanes } from '../../state/panes.js';
-import { pointer, selected, selectedIn } from '../../state/selection.js';
-import { isInPlot, resize, view, xOf } from '../../state/viewport.js';
+import { joinLanes, panes, placePanes, selectedPane } from '../../state/panes.js';
+import { cursor, isBeside, selected } from '../../state/place.js';
+import { pointer } from '../../state/pointing.js';
+import { isInPlot, view, xOf } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { drawAxis, drawBands, drawChecks, drawGround, drawGutter, drawLimits } from './backdrop.js';
 import { drawDifference } from './beside.js';
@@ -34,10 +34,11 @@ import {
   writeMessages,
 } from './messages.js';
 import { drawOverview, invalidateOverview } from './overview.js';
-import { fillBox, hatching, line, pen, strokeBox, writeLabel } from './paint.js';
+import { fillBox, flushTexts, hatching, line, pen, strokeBox, writeLabel } from './paint.js';
 import { drawShard } from './shards.js';
 
 export function drawTimeline() {
+  setAria(element('beside'), 'pressed', isBeside);
   const active = isBeside ? pane : panes[0];
   for (const each of placePanes(view.whole)) {
     enter(each);
@@ -102,11 +103,13 @@ function drawRun() {
   visibleLanes('client').forEach(drawOperations);
   drawFollowedMessages();
   drawFocusedMessages(focus);
+  flushTexts();
   drawFocused();
   drawWaiting();
   labels.forEach(drawLabel);
   drawn.texts.push(...drawn.taken);
   if (arrows.length <= MAX_TEXTS) writeMessages(arrows);
+  flushTexts();
   drawSelected();
   drawGutter();
   drawCursor();
@@ -116,7 +119,7 @@ function drawRun() {
 }
 
 function drawSelected() {
-  if (!selected || selectedIn !== pane) return;
+  if (!selected || selectedPane() !== pane) return;
   if (selected.type === 'message') {
     drawSelectedMessage(selected.index);
     return;
@@ -154,14 +157,14 @@ let ratio; // devicePixelRatio when the canvas was fitted
 
 export function fitCanvas() {
   const canvas = element('lanes');
-  const { width, height } = canvas.getBoundingClientRect();
+  const { clientWidth: width, clientHeight: height } = canvas;
   if (width === 0) return; // the cluster view is showing
   if (width === view.width && height === view.whole && ratio === devicePixelRatio) return;
   ratio = devicePixelRatio;
   canvas.width = Math.round(width * devicePixelRatio);
   canvas.height = Math.round(height * devicePixelRatio);
   invalidateOverview();
-  resize(width, height);
+  Object.assign(view, { width, whole: height, height });
 }
 
 function drawCursor() {
