@@ -69,6 +69,7 @@ public final class Call {
 
   /** All identity hashes are 1 in a simulating JVM, which would make lookups linear. */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return called.operation();
   }

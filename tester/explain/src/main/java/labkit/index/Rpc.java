@@ -152,6 +152,7 @@ public final class Rpc {
 
   /** All identity hashes are 1 in a simulating JVM, which would make lookups linear. */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return Long.hashCode(number());
   }

@@ -289,12 +289,11 @@ class SameGradeOrIncompleteTest {
           new SplittableRandom(seed + Objects.hash(key, run.task().seed(), number));
       LockSupport.parkNanos(random.nextInt(1_000_000)); // lets other threads overtake
       int roll = random.nextInt(100);
-      if (roll == 0) {
-        throw new IllegalStateException("the grader is interrupted");
-      } else if (roll == 1) {
-        machine.stall(TIME_LIMIT);
-      } else if (roll == 2) {
-        isBroken = true;
+      switch (roll) {
+        case 0 -> throw new IllegalStateException("the grader is interrupted");
+        case 1 -> machine.stall(TIME_LIMIT);
+        case 2 -> isBroken = true;
+        default -> {}
       }
       // A crash that recurs, and that spares the reference, would rightly count.
       if (isBroken || (roll >= 90 && number == 1)) {

@@ -356,6 +356,7 @@ final class SimulatedThread extends RunQueue.Entry
 
   /** Overridden because all identity hashes are 1 in this JVM, which would make lookups linear. */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return number;
   }

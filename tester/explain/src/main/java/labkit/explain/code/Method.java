@@ -117,6 +117,7 @@ final class Method {
 
   /** Overridden because all identity hashes are 1 in this JVM. */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return number;
   }

@@ -137,6 +137,7 @@ final class Site {
 
   /** Overridden because all identity hashes are 1 in this JVM. */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return number;
   }

@@ -246,6 +246,7 @@ final class Step {
 
   /** Overridden because all identity hashes are 1 in this JVM. */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return number;
   }

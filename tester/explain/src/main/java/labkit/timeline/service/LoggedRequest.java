@@ -34,6 +34,7 @@ final class LoggedRequest {
    * linear.
    */
   @Override
+  @SuppressWarnings("EqualsHashCode")
   public int hashCode() {
     return entry.position.index;
   }
