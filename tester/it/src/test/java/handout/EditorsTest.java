@@ -1,18 +1,23 @@
 package handout;
 
+import static org.apache.commons.lang3.StringUtils.substringBetween;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 import labkit.MoreOf;
 import labkit.runner.ChildProcess;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,44 +29,139 @@ import ownlab.KitCopy;
 class EditorsTest {
 
   private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
-  private static final Set<String> NOT_ON_CLASS_PATH =
-      Set.of("lib/hooks.jar", "lib/kit-sources.jar", "lib/tests.zip");
-  private static final HandoutCopy HANDOUT = HandoutCopy.shared("4").copy("editors");
+  private static final HandoutCopy HANDOUT =
+      HandoutCopy.shared("4").copy("editors").withJvmCaches();
 
-  // IntelliJ IDEA takes its configuration from pom.xml, so Maven stands in for it.
+  private static final String JACOCO = "org.jacoco:jacoco-maven-plugin:0.8.16";
+  private static final String PASSING = "rsm.RsmTest#TestBasic4A";
+  private static final String FAILING = "kvraft.KvRaftTest#TestBasic4B";
+  private static final String SCRIPT = "rsm.ScriptTest#TestScriptLostOffice4A";
+  private static final String EXPLORATION = "rsm.ScriptTest#TestExploreCalls4A";
+
+  /** What make prints for the failing test, from its start to its verdict. */
+  private static List<String> report = List.of();
+
+  /** Part 4A is solved, and 4B lacks its clerk. */
+  @BeforeAll
+  static void runMake() throws IOException {
+    HANDOUT
+        .withReference()
+        .withSource(
+            "kvraft/Clerk.java", Files.readString(Path.of("src/skeleton/java/kvraft/Clerk.java")));
+    report =
+        HANDOUT.run("make SIM=1 SEED=1 RUN=\"-run '^TestBasic4B$'\" kvraft1").out().stream()
+            .takeWhile(line -> !line.equals("FAIL"))
+            .toList();
+    assertThat(report)
+        .anyMatch(line -> line.contains("Clerk.java:"))
+        .anyMatch(line -> line.contains(".html"));
+  }
+
+  /** Uses an installed Maven if there is one, which spares the wrapper its download. */
+  private static HandoutCopy.Output maven(String arguments) {
+    return HANDOUT.run("\"$(command -v mvn || echo ./mvnw)\" -B -ntp " + arguments);
+  }
+
   @Test
-  void mavenRunsATest() throws IOException {
-    String maven =
-        "maven() { if command -v mvn; then mvn \"$@\"; else sh '%s' \"$@\"; fi; }; maven"
-            .formatted(Path.of("mvnw").toAbsolutePath());
+  void mavenSimulatesEveryKindOfTestWithoutWarnings() {
     HandoutCopy.Output output =
-        HANDOUT.withReference().run(maven + " -B test -Dtest='RsmTest#TestBasic4A'");
-    assertThat(output.out()).anyMatch(line -> line.contains("Tests run: 1, Failures: 0"));
+        maven("test -Dtest=" + String.join(",", PASSING, SCRIPT, EXPLORATION));
+
+    assertThat(output.text())
+        .contains(
+            "=== RUN   TestBasic4A",
+            "--- PASS: TestScriptLostOffice4A",
+            "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0")
+        .containsPattern("TestExploreCalls4A +\\d+")
+        .doesNotContain("WARNING");
     assertThat(output.status()).isZero();
   }
 
   @Test
-  @MoreOf("mavenRunsATest")
-  void vsCodeImportsAHandoutWithAllLibraries() throws Exception {
-    assumeLanguageServer();
-    Path project = HANDOUT.folder().toRealPath();
+  void realTimeIsOneSettingAwayAndJacocoRecordsIt() {
+    HandoutCopy.Output output =
+        maven("-Preal-time %s:prepare-agent test %1$s:report -Dtest=%s".formatted(JACOCO, PASSING));
 
-    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, project, settingsIn(project))) {
-      String classPath =
-          String.valueOf(
-              server.execute(
-                  "java.project.getClasspaths",
-                  project.toUri().toString(),
-                  "{\"scope\":\"test\"}"));
-      assertThat(HANDOUT.files())
-          .filteredOn(file ->
-              file.startsWith("lib")
-                  && !file.startsWith("lib/given-tests")
-                  && !NOT_ON_CLASS_PATH.contains(file.toString()))
-          .hasSizeGreaterThan(10)
-          .allMatch(file -> classPath.contains(file.toString()));
-    }
+    assertThat(output.text())
+        .contains("... Passed", "Tests run: 1, Failures: 0")
+        .doesNotContain("=== RUN", "WARNING");
+    assertThat(HANDOUT.folder().resolve("target/site/jacoco/jacoco.csv"))
+        .content()
+        .containsPattern(",rsm,Rsm,\\d+,[1-9]");
   }
+
+  /**
+   * IntelliJ IDEA takes the class path from Maven, and the JVM's options from Surefire's argLine.
+   */
+  @Test
+  void intelliJStopsAtABreakpointAndPrintsMakesReport() throws Exception {
+    maven("test-compile dependency:build-classpath -Dmdep.outputFile=target/jars");
+    Path target = HANDOUT.folder().resolve("target").toAbsolutePath();
+    List<String> classPath =
+        new ArrayList<>(List.of(target + "/test-classes", target + "/classes"));
+    classPath.addAll(List.of(Files.readString(target.resolve("jars")).split(File.pathSeparator)));
+    String pom = Files.readString(HANDOUT.folder().resolve("build/pom.xml"));
+    String options =
+        substringBetween(pom, "<argLine>", "<")
+            .replace("${simulator.args}", substringBetween(pom, "<simulator.args>", "<"))
+            .replace("@{argLine}", "-ea");
+
+    assertDebugs(new EditorLaunch(HANDOUT, List.of(options.split(" ")), classPath), Duration.ZERO);
+  }
+
+  private static void assertDebugs(EditorLaunch launch, Duration hold) throws Exception {
+    EditorLaunch.Session session = launch.debug(hold, PASSING, FAILING);
+
+    assertThat(session.stoppedIn()).as("%s", session.lines()).isEqualTo("submit");
+    assertThat(session.lines())
+        .contains("TestBasic4A() SUCCESSFUL")
+        .containsSequence(report)
+        .endsWith(report.getLast(), "TestBasic4B() FAILED");
+  }
+
+  @Test
+  void aSolutionCannotCompileAgainstTheKitsLibraries() throws IOException {
+    HandoutCopy handout =
+        HandoutCopy.shared("4")
+            .copy("editors-libraries")
+            .withSource(
+                "rsm/Uses.java",
+                "package rsm; class Uses { com.google.gson.Gson a; org.apache.commons.lang3.Range<?> b; }");
+
+    assertThat(maven("-f '%s' compile".formatted(handout.folder().toAbsolutePath())).text())
+        .contains("com.google.gson does not exist", "org.apache.commons.lang3 does not exist");
+  }
+
+  /** The language server compiles with Eclipse's compiler, whose classes would run differently. */
+  @Test
+  @MoreOf("intelliJStopsAtABreakpointAndPrintsMakesReport")
+  void vsCodeHoldsABreakpointForAMinuteAndPrintsMakesReport() throws Exception {
+    assumeLanguageServer();
+    HandoutCopy handout = HANDOUT.copy("vs-code");
+    handout.run("rm -rf target");
+    Path project = handout.folder().toRealPath();
+    Map<String, Object> settings = settingsIn(project);
+    Gson gson = new Gson();
+    ClassPaths found;
+    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, project, settings)) {
+      assertThat(server.errors()).isEmpty();
+      Object reply =
+          server.execute(
+              "java.project.getClasspaths", project.toUri().toString(), "{\"scope\":\"test\"}");
+      found = gson.fromJson(gson.toJson(reply), ClassPaths.class);
+    }
+    List<String> options =
+        Stream.of(gson.fromJson(gson.toJson(settings.get("java.test.config")), TestConfig[].class))
+            .filter(config -> config.name.equals(settings.get("java.test.defaultConfig")))
+            .flatMap(config -> config.vmArgs.stream())
+            .toList();
+
+    assertDebugs(new EditorLaunch(handout, options, found.classpaths), Duration.ofSeconds(65));
+  }
+
+  private record ClassPaths(List<String> classpaths) {}
+
+  private record TestConfig(String name, List<String> vmArgs) {}
 
   @Test
   @MoreOf("EffectivePomTest.everyModuleCompilesWithPlainJavac")

@@ -182,6 +182,13 @@ public record HandoutCopy(Path folder) {
     return this;
   }
 
+  /** Adds or replaces a file in src/test/java. */
+  HandoutCopy withTest(String file, String text) throws IOException {
+    Files.writeString(
+        FileTree.withParents(folder.resolve(CURRENT.testSources()).resolve(file)), text);
+    return this;
+  }
+
   Path zip() {
     return folder.resolveSibling("raft-labs.zip");
   }

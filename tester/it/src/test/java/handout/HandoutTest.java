@@ -57,7 +57,7 @@ class HandoutTest {
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(skeleton);
     }
     assertThat(handout.files().stream().filter(file -> file.startsWith("src")))
-        .filteredOn(file -> !file.endsWith("EditorMain.java"))
+        .filteredOn(file -> !file.endsWith("ExampleTest.java"))
         .hasSize(unchanged.size() + skeletons.size());
   }
 
@@ -71,18 +71,19 @@ class HandoutTest {
 
   @Test
   void hasTheCompiledKitWithItsSourcesAndWithoutTheInstructorsTools() throws IOException {
-    List<String> sources = jarEntries("kit-sources.jar");
+    List<String> sources = entriesOf("lib/kit-sources.jar");
     assertThat(sources).contains("labkit/runner/Main.java", "labrpc/ClientEnd.java");
-    List<String> classes = jarEntries("kit.jar");
+    List<String> classes = entriesOf("lib/kit.jar");
     assertThat(classes).contains("labkit/runner/Main.class", "raft/ApplyMsg.class");
-    assertThat(classes)
+    List<String> api = entriesOf("build/api.jar");
+    assertThat(api)
         .as("what an editor shows for the API")
         .contains(
             "api-sources/labrpc/ClientEnd.java",
             "api-sources/codec/Codec.java",
             "api-sources/trace/Trace.java",
             "api-sources/labkit/cluster/LabTest.java");
-    for (String entry : Stream.concat(sources.stream(), classes.stream()).toList()) {
+    for (String entry : Stream.of(sources, classes, api).flatMap(List::stream).toList()) {
       assertThat(entry)
           .doesNotStartWith("labkit/course/")
           .doesNotStartWith("labkit/handout/")
@@ -99,8 +100,8 @@ class HandoutTest {
     }
   }
 
-  private static List<String> jarEntries(String jar) throws IOException {
-    try (JarFile file = new JarFile(HandoutCopy.shared().folder().resolve("lib", jar).toFile())) {
+  private static List<String> entriesOf(String jar) throws IOException {
+    try (JarFile file = new JarFile(HandoutCopy.shared().folder().resolve(jar).toFile())) {
       return file.stream().map(ZipEntry::getName).toList();
     }
   }
@@ -138,13 +139,23 @@ class HandoutTest {
   }
 
   @Test
+  void everyHandoutHasTheSamePomAndAnExampleForEachOfItsLabs() {
+    assertThat(HandoutCopy.shared().folder().resolve("pom.xml"))
+        .hasSameBinaryContentAs(HandoutCopy.shared("4").folder().resolve("pom.xml"));
+    assertThat(HandoutCopy.shared("4").files())
+        .filteredOn(file -> file.endsWith("ExampleTest.java"))
+        .containsExactly(Path.of("src/test/java/kvraft/ExampleTest.java"));
+  }
+
+  @Test
   void hasNoUnexpectedFiles() {
     String expected =
         """
         README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
+        mvnw .mvn/wrapper/maven-wrapper.properties build/api.jar build/editor.args build/pom.xml
         .checksums .gitattributes .gitignore .github/workflows/ci.yml
         .devcontainer/devcontainer.json
-        .run/attach-to-make.run.xml .run/simulated-test.run.xml
+        .run/attach-to-make.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab-tests build/labs
         build/plan.json build/sim.args build/usage

@@ -89,7 +89,9 @@ class SkeletonTest {
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {
     HandoutCopy.Output output =
-        HandoutCopy.shared("1 2 3 4 5").copy("skeleton").run("make SIM=1 SEED=1 " + lab);
+        HandoutCopy.shared("1 2 3 4 5")
+            .copy("skeleton")
+            .run("make SIM=1 SEED=1 RUN='-skip ExampleTest' " + lab);
 
     Map<String, List<String>> tests = linesByTest(output.out());
     assertThat(tests.keySet()).containsExactlyInAnyOrderElementsOf(testsOf(testClass));

@@ -34,7 +34,9 @@ import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.runner.Variable;
 import labkit.simulator.rewriting.RewrittenClassCache;
+import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
+import labkit.workers.Jvm;
 
 /**
  * Runs a lab's tests, or another command: {@code [VARIABLES] TARGET [FLAGS]}, as described in
@@ -316,9 +318,17 @@ public final class LabCommand {
     return target.equals("all") || (target.equals("test") && KitJar.isInHandout());
   }
 
-  /** For programs that load a lab's classes themselves, such as benchmarks. */
+  /**
+   * For programs that load a lab's classes themselves, such as benchmarks. An editor's JVM names no
+   * lab, and gets one class path for all of them, without the kit.
+   */
   private int printClassPath(List<String> names) throws IOException, SolutionRejectedException {
     RewrittenClassCache.ensureCached(); // the callers go on to start many simulators
+    if (names.isEmpty()) {
+      SolutionBuild build = SolutionBuild.ofAllLabs(variables.values(), project);
+      build.compile();
+      System.out.println(Jvm.classPath(build.classPath()));
+    }
     for (String name : names) {
       Lab lab = chooser.find(name).orElseThrow(() -> new UsageException("Unknown lab " + name));
       System.out.println(

@@ -29,8 +29,8 @@ public record TargetFolder(ProjectLayout project) {
           // Running the labs
           "jdk,*.aot,aot.log,recording,simulated.classes,test-times.properties,files,history",
           "words.txt,words-[0-9]*.txt,run-[0-9]*.json,check-[0-9]*,hs_err_pid*.log,.*.tmp,.DS_Store",
-          // Maven in a handout
-          "classes,test-classes,generated-*sources,maven-*,surefire*,simulated-test,raft-labs-1.jar",
+          // Maven and editors in a handout
+          "classes,test-classes,editor,generated-*sources,maven-*,surefire*,simulated-test,raft-labs-1.jar",
           // Building the kit and grading
           "modules,kit.*,hooks.jar,solution.jars,env.log,javadoc,staging-[0-9]*",
           "box,grader,grade.jsa",

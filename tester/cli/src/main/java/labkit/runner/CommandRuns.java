@@ -62,11 +62,7 @@ abstract sealed class CommandRuns implements RunSource, RunShutdown.Stopper
 
   /** Starts the first worker. */
   void boot() {
-    if (flags.workers().isInThisProcess()) {
-      first.bootInThisProcess(program);
-    } else {
-      first.boot(program);
-    }
+    first.boot(program);
   }
 
   /** Call this once the tests have been compiled. */

@@ -75,7 +75,7 @@ final class FailureSimulator implements AutoCloseable {
     }
   }
 
-  /** Not if the runner was started directly, as editors and scripts do, or is being debugged. */
+  /** Not if the runner was started directly, as scripts do, or is being debugged. */
   private boolean isAvailable() {
     Launch launch = flags.launch;
     return !flags.sim

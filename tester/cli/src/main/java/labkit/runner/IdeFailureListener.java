@@ -24,8 +24,8 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prints the kit's failure report when an IDE runs a lab test directly through JUnit. JUnit finds
- * this listener in META-INF/services; the kit's runner disables that lookup.
+ * Prints the kit's failure report when JUnit itself runs a lab test, in real time. JUnit finds this
+ * listener in META-INF/services; the kit's runner disables that lookup.
  */
 public final class IdeFailureListener implements TestExecutionListener {
 
@@ -44,7 +44,9 @@ public final class IdeFailureListener implements TestExecutionListener {
 
   @Override
   public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
-    if (!identifier.isTest() || result.getStatus() != TestExecutionResult.Status.FAILED) {
+    if (!identifier.isTest()
+        || result.getStatus() != TestExecutionResult.Status.FAILED
+        || result.getThrowable().orElse(null) instanceof EditorExtension.ReportedFailure) {
       return;
     }
     RunEvidence evidence = RunEvidence.collect();

@@ -26,7 +26,7 @@ public record Launch(
     List<String> workerOptions,
     Machine machine) {
 
-  /** For a runner that was started directly, as editors do. */
+  /** For a runner that was started directly, rather than by make. */
   static final Launch DIRECT =
       of(ProjectLayout.CURRENT, System.getProperty("java.class.path"), List.of());
 

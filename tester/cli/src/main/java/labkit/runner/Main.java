@@ -12,8 +12,7 @@ import labkit.workers.Worker;
 
 /**
  * Runs the tests of one class: {@code labkit.runner.Main rsm.RsmTest [flags]}. The tests run in
- * worker processes, so a solution cannot tamper with the report. Only an IDE's simulated run stays
- * in this process, for the debugger.
+ * worker processes, so a solution cannot tamper with the report.
  *
  * <p>Exits with 0 if all tests passed, 1 if one failed or none ran, 2 for a usage error or timeout,
  * and 128 + n after signal n.

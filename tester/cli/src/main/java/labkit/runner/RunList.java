@@ -24,7 +24,7 @@ record RunList(List<SeededTest> tests, int repetitions) {
       if (flags.seeds == null) {
         tests.add(new SeededTest(test.name(), new SeedRange(flags.seed, flags.seed)));
       } else if (test.disabledReason() == null) {
-        Suite.selectedSeeds(flags, flags.seeds, test.name())
+        Suite.selectedSeeds(flags, flags.seeds, test)
             .forEach(seeds -> tests.add(new SeededTest(test.name(), seeds)));
       }
     }

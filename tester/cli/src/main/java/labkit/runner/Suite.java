@@ -17,6 +17,7 @@ import labkit.TestName;
 import labkit.execution.TestMethod;
 import labkit.files.WithheldTests;
 import labkit.script.ScriptFile;
+import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
@@ -42,8 +43,19 @@ record Suite(
     ProjectLayout project = flags.launch.project();
     Suite suite = of(flags, all, GivenPackages.usedBy(project, flags.variables).keySet());
     List<String> notes =
-        Stream.concat(suite.notes.stream(), suite.editedScriptNotes(project)).toList();
+        Stream.of(
+                suite.notes.stream(), suite.editedScriptNotes(project), suite.realTimeNotes(flags))
+            .flatMap(it -> it)
+            .toList();
     return new Suite(suite.testClass, all, suite.selected, notes);
+  }
+
+  private Stream<String> realTimeNotes(Flags flags) {
+    return selected.stream()
+        .filter(_ -> flags.sim)
+        .flatMap(test -> test.whyNotSimulated().stream())
+        .distinct()
+        .map("note: %s, so JUnit runs the test once, outside this simulation"::formatted);
   }
 
   /**
@@ -68,8 +80,7 @@ record Suite(
    * that the student wrote.
    */
   static Suite of(Flags flags, List<TestMethod> all, Set<String> providedPackages) {
-    List<TestMethod> matching =
-        all.stream().filter(test -> isSelected(flags, test.name())).toList();
+    List<TestMethod> matching = all.stream().filter(test -> isSelected(flags, test)).toList();
     if (!flags.runFilter.toString().isEmpty()) {
       return new Suite(flags.testClass, all, matching, List.of());
     }
@@ -94,27 +105,41 @@ record Suite(
             .formatted(omitted.size(), String.join(" and ", packages)));
   }
 
-  private static boolean isSelected(Flags flags, String name) {
+  private static boolean isSelected(Flags flags, TestMethod test) {
+    String name = test.name();
     return (!Lab.isScriptClass(flags.testClass)
             || flags.explore == TestName.of(name).isExploration())
-        && flags.runFilter.matches(name)
-        && !flags.skipFilter.matchesAllSeeds(name)
-        && (flags.seeds == null || !selectedSeeds(flags, flags.seeds, name).isEmpty());
+        && flags.runFilter.matches(nameFor(flags.runFilter, test))
+        && !flags.skipFilter.matchesAllSeeds(nameFor(flags.skipFilter, test))
+        && (flags.seeds == null || !selectedSeeds(flags, flags.seeds, test).isEmpty());
+  }
+
+  /** A pattern can also select a student's own test by its class, or by its method alone. */
+  private static String nameFor(TestSelection pattern, TestMethod test) {
+    return Stream.ofNullable(test.own())
+        .map(TestMethod.Own::qualifiedName)
+        .flatMap(name -> Stream.of(name, StringUtils.substringAfterLast(name, ".")))
+        .filter(pattern::matches)
+        .findFirst()
+        .orElse(test.name());
   }
 
   /** The seeds in {@code range} that {@code -run} and {@code -skip} select for a test. */
-  static List<SeedRange> selectedSeeds(Flags flags, SeedRange range, String test) {
+  static List<SeedRange> selectedSeeds(Flags flags, SeedRange range, TestMethod test) {
+    String name = nameFor(flags.runFilter, test);
     List<SeedRange> selected =
-        flags.runFilter.matchesAllSeeds(test)
+        flags.runFilter.matchesAllSeeds(name)
             ? List.of(range)
-            : flags.runFilter.seeds(test).stream()
+            : flags.runFilter.seeds(name).stream()
                 .filter(range::contains)
                 .map(seed -> new SeedRange(seed, seed))
                 .toList();
-    for (long skipped : flags.skipFilter.seeds(test)) {
+    for (long skipped : flags.skipFilter.seeds(nameFor(flags.skipFilter, test))) {
       selected = selected.stream().flatMap(seeds -> seeds.without(skipped).stream()).toList();
     }
-    return selected;
+    return test.whyNotSimulated().isEmpty()
+        ? selected
+        : selected.stream().limit(1).map(it -> new SeedRange(it.first(), it.first())).toList();
   }
 
   /** The message when no test matches, with a guess at what the user meant. */

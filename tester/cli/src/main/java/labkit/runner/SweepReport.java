@@ -25,9 +25,7 @@ final class SweepReport extends PerTestReport {
   @Override
   long runCount(TestMethod test) {
     SeedRange seeds = Objects.requireNonNull(flags.seeds);
-    return Suite.selectedSeeds(flags, seeds, test.name()).stream()
-        .mapToLong(SeedRange::count)
-        .sum();
+    return Suite.selectedSeeds(flags, seeds, test).stream().mapToLong(SeedRange::count).sum();
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.files.SourceText;
+import labkit.solution.OwnTests;
 
 /**
  * Guesses the names of a lab's tests from the text of their sources, because a student's other labs
@@ -21,9 +22,10 @@ public final class TestNames {
 
   private TestNames() {}
 
-  /** Follows the included classes and superclasses that are in the test class's package. */
+  /** Follows the included classes and superclasses that are in each test class's package. */
   public static Stream<String> guess(Lab lab) {
     List<Path> files = new ArrayList<>(List.of(lab.project().testSource(lab.testClass())));
+    files.addAll(OwnTests.sources(lab));
     List<String> names = new ArrayList<>();
     for (int i = 0; i < files.size(); i++) {
       Path file = files.get(i);

@@ -7,7 +7,6 @@ import labkit.engine.MemoryBudget;
 import labkit.engine.Program;
 import labkit.engine.WorkerJvm;
 import labkit.engine.WorkerJvm.Role;
-import labkit.simulator.Simulation;
 import labkit.verdict.WorkerSetup;
 
 /** How many workers the flags call for on a machine, and what they run. */
@@ -28,7 +27,7 @@ record WorkerPlan(Flags flags, Machine machine) {
       return program(flags.workerSetup(), WorkerJvm.of(Role.SIDE_BY_SIDE).withHeap(heapMb));
     }
     WorkerJvm jvm = WorkerJvm.of(Role.ALONE).plus(flags.launch.workerOptions());
-    boolean isDebugged = flags.launch.isWorkerDebugged() || isInThisProcess();
+    boolean isDebugged = flags.launch.isWorkerDebugged();
     return program(flags.workerSetup(), isDebugged ? jvm.debugged() : jvm);
   }
 
@@ -39,11 +38,6 @@ record WorkerPlan(Flags flags, Machine machine) {
 
   private Program program(WorkerSetup setup, WorkerJvm jvm) {
     return new Program(flags.launch.classPath(), setup, jvm);
-  }
-
-  /** Whether an IDE started this JVM with the simulator's options, for its debugger's sake. */
-  boolean isInThisProcess() {
-    return flags.sim && !flags.isSweep() && Simulation.isAvailable();
   }
 
   MemoryBudget memory() {

@@ -20,7 +20,7 @@ class StartOrderTest {
           new TestMethod("raft", "TestA", null),
           new TestMethod("raft", "TestB", null),
           new TestMethod("raft", "TestFigure83C", null),
-          new TestMethod("raft", "TestSpeed", null, true));
+          new TestMethod("raft", "TestSpeed", null, true, null));
 
   @TempDir private Path folder;
 

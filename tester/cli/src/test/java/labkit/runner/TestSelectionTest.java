@@ -39,7 +39,7 @@ class TestSelectionTest {
   void selectsSeedsOfATest(String flag, String seeds) {
     Flags flags = Flags.parse("some.Tests", "-seeds=1-5", flag);
 
-    assertThat(Suite.selectedSeeds(flags, ALL, "TestX"))
+    assertThat(Suite.selectedSeeds(flags, ALL, new TestMethod("", "TestX", null)))
         .extracting(range -> range.first() + "-" + range.last())
         .isEqualTo(seeds.isEmpty() ? List.of() : List.of(seeds.split(" ")));
   }

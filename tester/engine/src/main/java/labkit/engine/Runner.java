@@ -20,7 +20,6 @@ import labkit.execution.TestMethod;
 import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.Isolation;
 import labkit.sandbox.Sandbox;
-import labkit.workers.InProcessWorker;
 import labkit.workers.Jit;
 import labkit.workers.Worker;
 import labkit.workers.Worker.NotStartedException;
@@ -136,11 +135,6 @@ public final class Runner implements Closeable {
   /** Lets a worker's JVM boot while the program is still being compiled. */
   public void boot(Program program) {
     main.boot(program, starter);
-  }
-
-  /** Makes the next runs in this JVM, so that an editor's debugger sees them. */
-  public void bootInThisProcess(Program program) {
-    main.boot(program, (_, _, _) -> new InProcessWorker());
   }
 
   /** The program's tests, in run order. */

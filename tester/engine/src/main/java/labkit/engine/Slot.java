@@ -11,7 +11,6 @@ import labkit.execution.Failure;
 import labkit.sandbox.MachineException;
 import labkit.sandbox.Sandbox;
 import labkit.verdict.TaskResult;
-import labkit.workers.InProcessWorker;
 import labkit.workers.Jit;
 import labkit.workers.Worker;
 import labkit.workers.Worker.NotStartedException;
@@ -230,7 +229,7 @@ final class Slot {
     started = null;
     worker = null;
     try {
-      if (old != null && !(old.process instanceof InProcessWorker)) {
+      if (old != null) {
         old.sandbox.terminate(old.process);
       }
     } catch (IOException e) {

@@ -28,7 +28,6 @@ public final class JUnitTestExecutor implements TestExecutor {
 
   public JUnitTestExecutor(Class<?> testClass) {
     this.testClass = testClass;
-    BackgroundMonitors.install();
   }
 
   // Disables class path scanning, which is slow and could make a run depend on unrelated jars.
@@ -49,10 +48,11 @@ public final class JUnitTestExecutor implements TestExecutor {
     long startNanos = System.nanoTime();
     Collector collector = new Collector();
     try {
+      LoadedTest found = TestFinder.findByName(test, testClass).orElseThrow();
       launcher.execute(
           LauncherDiscoveryRequestBuilder.request()
-              .selectors(selector(TestFinder.findByName(test, testClass).orElseThrow()))
-              .filters(onlyMethod(test))
+              .selectors(selector(found))
+              .filters(onlyMethod(found.method().getName()))
               .enableImplicitConfigurationParameters(false)
               .configurationParameters(settings.asParameters())
               .build(),
@@ -63,9 +63,14 @@ public final class JUnitTestExecutor implements TestExecutor {
     return collector.outcome(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  /** A {@code @Nested} test is selected through its outer class, and then filtered by name. */
+  @Override
+  public boolean isOwn(String test) {
+    return TestFinder.isOwn(test, testClass);
+  }
+
+  /** A nested or overloaded test is selected through its class, and then filtered by name. */
   private static DiscoverySelector selector(LoadedTest test) {
-    return test.method().getDeclaringClass().isAssignableFrom(test.owner())
+    return !test.isNested() && !test.isOwn()
         ? DiscoverySelectors.selectMethod(test.owner(), test.method())
         : DiscoverySelectors.selectClass(test.owner());
   }

@@ -1,6 +1,10 @@
 package labkit.execution;
 
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +58,15 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private final Map<EventLog, Replay> replays = new WeakHashMap<>();
 
   private record Replay(String test, RunSettings settings, SimulationOptions options, long hash) {}
+
+  /** The {@code @BeforeEach} and {@code @AfterEach} methods by class, which each seed needs. */
+  private final Map<Class<?>, Lifecycle> lifecycles = new HashMap<>();
+
+  private record Lifecycle(List<Method> before, List<Method> after) {}
+
+  // The student's own tests have their own static state, so that they cannot change a lab's runs.
+  private @Nullable StaticState labState;
+  private @Nullable StaticState ownState;
 
   private boolean isPrepared;
   private @Nullable Throwable initializationFailure;
@@ -120,6 +133,27 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   @Override
+  public boolean isOwn(String test) {
+    return TestFinder.isOwn(test, testClass);
+  }
+
+  @Override
+  public Optional<TestExecutor> fallbackFor(String test) {
+    LoadedTest own = TestFinder.findByName(test, testClass).filter(LoadedTest::isOwn).orElse(null);
+    if (own == null || own.describe().disabledReason() != null) {
+      return Optional.empty();
+    }
+    if (own.needsJUnit()) {
+      prepare(); // or that test would change the order in which classes are initialized
+      return Optional.of(new JUnitTestExecutor(testClass));
+    }
+    return SimulationLimits.refusalOf(own)
+        .map(why ->
+            (_, _) ->
+                Execution.notRun(/* skipReason= */ null, FailureText.withoutStack(why, null)));
+  }
+
+  @Override
   public ScriptFile withPart(ScriptFile script) {
     return TestFinder.load(testClass).stream()
         .filter(test -> script.part() == null && test.plays(script))
@@ -140,19 +174,31 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
     isPrepared = true;
     try {
-      Simulation.prepare(
-          Stream.concat(TestFinder.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
-              .map(Class::getName)
-              .toArray(String[]::new));
+      labState = initialize(TestFinder.withIncluded(testClass));
+      List<Class<?>> ownClasses =
+          TestFinder.load(testClass).stream()
+              .filter(test -> test.isOwn() && !test.needsJUnit())
+              .<Class<?>>map(LoadedTest::owner)
+              .distinct()
+              .toList();
+      ownState = ownClasses.isEmpty() ? null : initialize(ownClasses);
     } catch (Throwable e) {
       initializationFailure = e;
     }
   }
 
+  private static StaticState initialize(Collection<Class<?>> testClasses) {
+    Simulation.prepare(
+        Stream.concat(testClasses.stream(), Stream.of(SimulatedTest.class))
+            .map(Class::getName)
+            .toArray(String[]::new));
+    return Simulation.staticState().orElseThrow();
+  }
+
   /** The static fields that each run resets; empty if the test classes fail to initialize. */
   public Optional<StaticState> staticState() {
     prepare();
-    return Simulation.staticState().filter(_ -> canRerun());
+    return Optional.ofNullable(labState).filter(_ -> canRerun());
   }
 
   /** False until the test classes have been initialized, and for good if that failed. */
@@ -199,7 +245,17 @@ public final class SimulatedTestExecutor implements TestExecutor {
     Optional<ScriptFile> script =
         settings.script().map(this::withPart).or(() -> bundledScript(test));
     scriptHasPause = script.filter(SimulatedTestExecutor::hasPause).isPresent();
-    return () -> SimulatedTest.run(type.getName(), test, settings.with(script));
+    boolean isOwn = isOwn(test);
+    Optional.ofNullable(isOwn ? ownState : labState).ifPresent(Simulation::switchTo);
+    String method = isOwn ? test.substring(test.lastIndexOf('.') + 1) : test;
+    Lifecycle around =
+        lifecycles.computeIfAbsent(
+            type,
+            _ ->
+                new Lifecycle(SimulationLimits.beforeEach(type), SimulationLimits.afterEach(type)));
+    return () ->
+        SimulatedTest.run(
+            type.getName(), method, settings.with(script), around.before, around.after);
   }
 
   private Execution simulate(Class<?> type, String test, RunSettings settings) {

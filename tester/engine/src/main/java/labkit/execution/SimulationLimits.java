@@ -11,43 +11,110 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.cluster.LabTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Tags;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
  * Finds the JUnit features in a test class that simulation does not support. Simulated tests run
- * without JUnit, so such a class is refused; otherwise it could fail in real time and pass when
- * simulated.
+ * without JUnit, so a lab with such a class is refused; otherwise it could fail in real time and
+ * pass when simulated. A student's own tests are judged one at a time.
  */
 public final class SimulationLimits {
 
   private static final String JUNIT = "org.junit.jupiter.";
   private static final String USE_REAL_TIME =
       ": only plain @Test methods can be simulated; run this class in real time";
+
+  /** The tag of {@code @SimulatedTest}, whose tests start a simulator of their own. */
+  private static final String SIMULATED_ELSEWHERE = "simulated-test";
+
   private static final Set<Class<? extends Annotation>> SUPPORTED =
-      Set.of(Test.class, Disabled.class, DisplayName.class, Tag.class, Tags.class, LabTest.class);
+      Set.of(
+          Test.class,
+          BeforeEach.class,
+          AfterEach.class,
+          Disabled.class,
+          DisplayName.class,
+          Tag.class,
+          Tags.class,
+          LabTest.class);
 
   private SimulationLimits() {}
 
   /** The first reason why a class, or one whose tests it includes, cannot be simulated. */
   public static Optional<String> firstObstacle(Class<?> testClass) {
-    List<LoadedTest> tests = TestFinder.load(testClass);
+    List<LoadedTest> tests = TestFinder.load(testClass).stream().filter(it -> !it.isOwn()).toList();
     return TestFinder.withIncluded(testClass).stream()
-        .flatMap(
-            type -> Stream.concat(unsupportedAnnotations(type), unsupportedParameters(type, tests)))
+        .flatMap(type ->
+            Stream.concat(
+                unsupportedAnnotations(type, _ -> true), unsupportedParameters(type, tests)))
         .findFirst()
         .map(problem -> problem + USE_REAL_TIME)
         .or(() -> duplicateName(tests));
   }
 
-  private static Stream<String> unsupportedAnnotations(Class<?> testClass) {
+  /**
+   * Why a student's own test is left to JUnit, in real time. That is no option for a cluster test,
+   * which needs a JVM without the simulator for it; see {@link #refusalOf}.
+   */
+  static Optional<String> whyLeftToJUnit(LoadedTest test) {
+    boolean isSimulatedElsewhere =
+        AnnotationSupport.findRepeatableAnnotations(test.method(), Tag.class).stream()
+            .anyMatch(tag -> tag.value().equals(SIMULATED_ELSEWHERE));
+    if (isSimulatedElsewhere) {
+      return Optional.of("@SimulatedTest chooses its own seeds");
+    }
+    return obstacleOf(test).filter(_ -> LabTest.Extension.annotationOf(test.owner()).isEmpty());
+  }
+
+  /** Why one of a student's own tests cannot be simulated. This does not affect the others. */
+  static Optional<String> refusalOf(LoadedTest test) {
+    return obstacleOf(test).map(problem -> problem + USE_REAL_TIME);
+  }
+
+  private static Optional<String> obstacleOf(LoadedTest test) {
+    if (test.isNested()) {
+      return Optional.of(nameOf(test.method().getDeclaringClass()) + " has @Nested");
+    }
+    Predicate<AnnotatedElement> isRelevant =
+        element ->
+            switch (element) {
+              case Method method -> method.equals(test.method()) || !ClassOutline.isTest(method);
+              case Class<?> type -> type.isAssignableFrom(test.owner());
+              default -> true;
+            };
+    return Stream.concat(
+            unsupportedAnnotations(test.owner(), isRelevant),
+            unsupportedParameters(test.owner(), List.of(test)))
+        .findFirst();
+  }
+
+  /** The methods with {@code @BeforeEach}, in the order in which JUnit calls them. */
+  static List<Method> beforeEach(Class<?> type) {
+    return AnnotationSupport.findAnnotatedMethods(
+        type, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN);
+  }
+
+  static List<Method> afterEach(Class<?> type) {
+    return AnnotationSupport.findAnnotatedMethods(
+        type, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP);
+  }
+
+  private static Stream<String> unsupportedAnnotations(
+      Class<?> testClass, Predicate<AnnotatedElement> isRelevant) {
     return TestFinder.hierarchy(testClass)
         .flatMap(SimulationLimits::elements)
+        .filter(isRelevant)
         .flatMap(element ->
             collectUnsupported(element, new LinkedHashSet<>()).stream()
                 .filter(type -> type.getName().startsWith(JUNIT))
@@ -84,9 +151,10 @@ public final class SimulationLimits {
                 .allMatch(constructor -> constructor.getParameterCount() > 0);
     return needsArguments
         ? Stream.of("the constructor of " + type.getName() + " has parameters")
-        : tests.stream()
-            .filter(test -> test.getParameterCount() > 0)
-            .map(test -> nameOf(test) + " has parameters");
+        : Stream.of(tests, beforeEach(type), afterEach(type))
+            .flatMap(List::stream)
+            .filter(method -> method.getParameterCount() > 0)
+            .map(method -> nameOf(method) + " has parameters");
   }
 
   /** Reports two tests with the same name. Tests are looked up by name, so only one would run. */

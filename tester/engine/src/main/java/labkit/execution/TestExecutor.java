@@ -1,5 +1,6 @@
 package labkit.execution;
 
+import java.util.Optional;
 import labkit.cluster.RunSettings;
 import labkit.script.ScriptFile;
 
@@ -7,6 +8,16 @@ import labkit.script.ScriptFile;
 public interface TestExecutor {
 
   Execution execute(String test, RunSettings settings);
+
+  /** Whether the student has added this test, so that the rules for graded runs do not apply. */
+  default boolean isOwn(String test) {
+    return false;
+  }
+
+  /** For a student's own test that cannot be simulated: runs it in real time, or says why not. */
+  default Optional<TestExecutor> fallbackFor(String test) {
+    return Optional.empty();
+  }
 
   /**
    * Gives a copy of a bundled script the part of the test that plays it, so that both are judged

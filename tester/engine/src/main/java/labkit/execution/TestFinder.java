@@ -1,7 +1,9 @@
 package labkit.execution;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,13 +17,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.TestName;
+import labkit.usercode.OwnTestList;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Decides which tests a class has, and in what order, for both make and the grader.
  *
  * <p>A class's tests are the inherited ones and then its own, each in source order. The tests of
  * the classes in its {@code @LabTest(with = ...)} follow, depth first. Tests in {@code @Nested}
- * classes precede them all, sorted by name.
+ * classes precede them all, sorted by name. A student's own tests come last; see {@link
+ * OwnTestList}.
  */
 public final class TestFinder {
 
@@ -34,11 +39,16 @@ public final class TestFinder {
   private TestFinder() {}
 
   private static List<LoadedTest> find(Class<?> root) {
+    List<LoadedTest> ofLab = testsIn(withIncluded(root));
+    return Stream.concat(ofLab.stream(), ownTests(root, ofLab).stream()).toList();
+  }
+
+  private static List<LoadedTest> testsIn(Collection<Class<?>> owners) {
     List<LoadedTest> nested = new ArrayList<>();
     List<LoadedTest> outer = new ArrayList<>();
     Function<Class<?>, Stream<Class<?>>> nestedClassesOf =
         type -> hierarchy(type).flatMap(it -> ClassOutline.of(it).nested().stream());
-    for (Class<?> owner : withIncluded(root)) {
+    for (Class<?> owner : owners) {
       for (Class<?> type : reachable(owner, nestedClassesOf)) {
         testsOf(type)
             .map(method -> new LoadedTest(owner, method))
@@ -47,6 +57,57 @@ public final class TestFinder {
     }
     nested.sort(Comparator.comparing(LoadedTest::name));
     return Stream.concat(nested.stream(), outer.stream()).toList();
+  }
+
+  /** Tests are run by name, so one whose name is taken goes by {@code Class.method}. */
+  private static List<LoadedTest> ownTests(Class<?> root, List<LoadedTest> ofLab) {
+    Set<Class<?>> included = withIncluded(root);
+    List<LoadedTest> found =
+        OwnTestList.read(root.getName()).stream()
+            .map(name -> ReflectionSupport.tryToLoadClass(name, root.getClassLoader()))
+            .map(type -> type.getOrThrow(IllegalStateException::new))
+            .filter(type -> !included.contains(type) && isRunnable(type))
+            .flatMap(type -> testsIn(List.of(type)).stream())
+            .toList();
+    Map<String, LoadedTest> byName = new LinkedHashMap<>();
+    for (LoadedTest test : found) {
+      String qualified =
+          test.owner()
+                  .getName()
+                  .replaceFirst("^" + root.getPackageName() + "\\.", "")
+                  .replace('$', '.')
+              + "."
+              + test.name();
+      boolean isTaken =
+          Stream.concat(ofLab.stream(), found.stream())
+              .anyMatch(it -> it.name().equals(test.name()) && !it.owner().equals(test.owner()));
+      String name = isTaken ? qualified : test.name();
+      TestMethod.Own own =
+          new TestMethod.Own(qualified, SimulationLimits.whyLeftToJUnit(test).orElse(null));
+      // Tests of one class that share a name count as one, which JUnit runs together.
+      byName.merge(
+          name,
+          new LoadedTest(test.owner(), test.method(), root.getPackageName(), name, own),
+          (first, _) ->
+              new LoadedTest(
+                  first.owner(),
+                  first.method(),
+                  first.packageName(),
+                  name,
+                  new TestMethod.Own(
+                      qualified,
+                      "several methods of " + first.owner().getName() + " have this name")));
+    }
+    return List.copyOf(byName.values());
+  }
+
+  /** Whether JUnit could run a class by itself. It runs inner classes through their outer class. */
+  private static boolean isRunnable(Class<?> type) {
+    int modifiers = type.getModifiers();
+    return !Modifier.isAbstract(modifiers)
+        && !Modifier.isPrivate(modifiers)
+        && (type.getEnclosingClass() == null
+            || (type.isMemberClass() && Modifier.isStatic(modifiers)));
   }
 
   /** As in JUnit, a method that overrides a test is a test only if it is annotated itself. */
@@ -101,6 +162,22 @@ public final class TestFinder {
     return load(testClass).stream().filter(test -> test.name().equals(name)).findFirst();
   }
 
+  /** The test that JUnit would run as this method of this class, if it is among the lab's. */
+  public static Optional<TestMethod> findByMethod(
+      Class<?> owner, Method method, Class<?> testClass) {
+    return load(testClass).stream()
+        .filter(test -> test.method().getName().equals(method.getName()))
+        .filter(
+            test -> test.owner().equals(owner) || (test.isNested() && test.method().equals(method)))
+        .findFirst()
+        .map(LoadedTest::describe);
+  }
+
+  /** Whether the student has added the test with this name. */
+  static boolean isOwn(String name, Class<?> testClass) {
+    return findByName(name, testClass).filter(LoadedTest::isOwn).isPresent();
+  }
+
   /** A class and the classes that its {@code @LabTest(with = ...)} includes, transitively. */
   public static Set<Class<?>> withIncluded(Class<?> testClass) {
     return TestFinder.<Class<?>>reachable(testClass, it -> ClassOutline.of(it).included().stream());
@@ -112,6 +189,7 @@ public final class TestFinder {
    */
   public static List<TestMethod> forSimulation(Class<?> testClass) {
     return load(testClass).stream()
+        .filter(test -> !test.isOwn() || test.isRecognized())
         .filter(test -> !test.isExploration() || Lab.isScriptClass(testClass.getName()))
         .map(LoadedTest::describe)
         .toList();

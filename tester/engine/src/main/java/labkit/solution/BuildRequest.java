@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,6 +38,9 @@ record BuildRequest(
   private static final String RAFT = "raft";
   private static final Path RAFT_FILE = Path.of(RAFT, "Raft.java");
 
+  /** The jars that pom.xml depends on. In the kit's repository, the launcher scripts set it. */
+  private static final String LIBS_OF_POM = "LIBS_OF_POM";
+
   private static final int MAX_SEARCH_DEPTH = 6;
 
   /** The characters that a path must not contain. Windows paths need backslashes and colons. */
@@ -47,7 +51,7 @@ record BuildRequest(
     libraries = List.copyOf(libraries);
   }
 
-  /** Like {@link #from}, but the default solution is the lab's. */
+  /** Like {@link #from}, but with the lab's default solution and a student's own dependencies. */
   static BuildRequest forLab(Lab lab, Map<String, String> variables)
       throws SolutionRejectedException {
     Map<String, String> chosen = new HashMap<>(variables);
@@ -55,6 +59,9 @@ record BuildRequest(
       chosen.remove("SOLUTION", ProjectLayout.DEFAULT_SOLUTION); // as replay commands do
       chosen.putIfAbsent("SOLUTION", lab.defaultSolution().toString());
     }
+    List<String> jars = new ArrayList<>(entries(variables, LIBS_OF_POM));
+    PomLibraries.of(lab.project()).forEach(jar -> jars.add(jar.toString()));
+    chosen.put(LIBS_OF_POM, String.join(File.pathSeparator, jars));
     return from(lab.project(), chosen);
   }
 
@@ -140,8 +147,7 @@ record BuildRequest(
               + " is not a jar file; separate multiple jars with colons, as in LIBS=a.jar:b.jar");
       libraries.add(jar);
     }
-    // The launcher scripts set this variable to the jars that pom.xml depends on.
-    entries(variables, "LIBS_OF_POM").forEach(name -> libraries.add(Path.of(name)));
+    entries(variables, LIBS_OF_POM).forEach(name -> libraries.add(Path.of(name)));
     libraries.addAll(KitJar.addedLibraries());
     return List.copyOf(libraries);
   }

@@ -37,7 +37,7 @@ public final class InputFiles {
     List<Path> roots = new ArrayList<>(project.testSourceRoots());
     roots.add(Path.of(variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION)));
     lab.separateSolution().ifPresent(roots::add);
-    List<Path> jars = new ArrayList<>();
+    List<Path> jars = new ArrayList<>(List.of(project.root().resolve("pom.xml")));
     for (String name : List.of("RAFT", "LIBS")) {
       BuildRequest.entries(variables, name).stream()
           .filter(entry -> !entry.isBlank())

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import labkit.Adaptations;
 import labkit.GivenPackages;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.files.CacheFolder;
 import labkit.files.FileChecksum;
 import labkit.files.FileTree;
@@ -50,8 +52,13 @@ public final class SolutionBuild {
   /** The cache entry: a file named after the fingerprint that contains the class folder's name. */
   private final Path indexFile;
 
-  /** The arguments of {@link #of}, kept for rebuilding. */
-  private record Spec(Map<String, String> variables, Lab lab, Path cacheFolder) {}
+  /**
+   * What to build, kept for rebuilding.
+   *
+   * @param lab decides which of the solution's packages are compiled
+   * @param tested the labs whose tests are compiled
+   */
+  private record Spec(Map<String, String> variables, Lab lab, List<Lab> tested, Path cacheFolder) {}
 
   /** Uses the requested class folder if there is one, and otherwise a cached or new one. */
   private SolutionBuild(Spec spec, Optional<Path> requestedFolder)
@@ -73,7 +80,20 @@ public final class SolutionBuild {
    */
   public static SolutionBuild of(Map<String, String> variables, Lab lab, Path cacheFolder)
       throws SolutionRejectedException, IOException {
-    return new SolutionBuild(new Spec(variables, lab, cacheFolder), Optional.empty());
+    return new SolutionBuild(new Spec(variables, lab, List.of(lab), cacheFolder), Optional.empty());
+  }
+
+  /** The same for all labs at once, since an editor may run any of their tests in one JVM. */
+  public static SolutionBuild ofAllLabs(Map<String, String> variables, ProjectLayout project)
+      throws SolutionRejectedException, IOException {
+    List<Lab> labs = Lab.all(project);
+    Lab all =
+        new Lab(
+            project, "all", "", labs.getFirst().testClass(), Lab.packagesOf(labs), Set.of(), "");
+    List<Lab> tested = new ArrayList<>(labs);
+    labs.forEach(lab -> lab.withScriptTestClass().ifPresent(tested::add));
+    Path folder = project.target().resolve("editor");
+    return new SolutionBuild(new Spec(variables, all, tested, folder), Optional.empty());
   }
 
   /** Prepares to rebuild the current sources into a new folder. */
@@ -246,9 +266,17 @@ public final class SolutionBuild {
     }
 
     private void compileTestsInto(Path folder) throws SolutionRejectedException, IOException {
-      List<Path> tests = List.of(request.project().testSource(spec.lab.testClass()));
-      new Compilation(request.project(), List.of(), tests, classPath(), Compilation.FLAGS)
+      Set<Path> tests = new LinkedHashSet<>();
+      for (Lab lab : spec.tested) {
+        tests.add(request.project().testSource(lab.testClass()));
+        tests.addAll(OwnTests.sources(lab));
+      }
+      new Compilation(
+              request.project(), List.of(), List.copyOf(tests), classPath(), Compilation.FLAGS)
           .compileOrThrow(folder);
+      for (Lab lab : spec.tested) {
+        OwnTests.writeList(lab, folder);
+      }
       // A student may have added tests and helpers.
       TaskInstrumenter.instrumentFolder(folder, classPath());
     }

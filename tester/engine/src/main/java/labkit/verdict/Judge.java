@@ -16,6 +16,7 @@ import labkit.script.ScriptFile;
 import labkit.verdict.Verdict.Ground;
 import labkit.verdict.WorkerSetup.MonitorMode;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 
 /** Runs a task and decides whether it has failed. Nothing else in a worker decides that. */
 public final class Judge {
@@ -99,9 +100,9 @@ public final class Judge {
     return part != null && TestName.requiresPersistence(part);
   }
 
-  /** Exempts a user's script, which is not graded, and may well end before the first RPC. */
+  /** Exempts a user's script or test, which is not graded, and may well send no RPC. */
   private Optional<Failure> checkVacuous(Task task, Execution outcome) {
-    if (setup.script(task).isPresent()) {
+    if (setup.script(task).isPresent() || executor.isOwn(task.test())) {
       return Optional.empty();
     }
     return outcome
@@ -113,14 +114,18 @@ public final class Judge {
   private Execution execute(Task task) {
     RunSettings settings = setup.settings(task, setup.tracesForVerdict(task));
     Execution outcome = executor.execute(task.test(), settings);
-
+    boolean isOwn = executor.isOwn(task.test());
+    if (isOwn && outcome.failure() instanceof TestAbortedException assumption) {
+      outcome =
+          outcome.withFailure(null).skippedIf(Optional.of(String.valueOf(assumption.getMessage())));
+    }
     outcome =
         outcome.skippedIf(
             outcome
                 .log()
                 .flatMap(log -> log.details().skipReason())
                 .map(reason ->
-                    settings.script().isPresent()
+                    settings.script().isPresent() || isOwn
                         ? reason
                         : VacuousRuns.describeSkip(task.name(), reason)));
     // Undo what the test may have left: an interrupt is not meant for the next test, and a locale

@@ -219,6 +219,12 @@ public record WorkerSetup(
         List.of());
   }
 
+  /** For a student's own test that cannot be simulated. */
+  public WorkerSetup inRealTime() {
+    return new WorkerSetup(
+        testClass, monitorMode, tracing, topics, artifacts, processes, null, scripts);
+  }
+
   /** Runs and judges the tests in the same way, but records no more than a sweep does. */
   public WorkerSetup resultsOnly() {
     return withoutReports(Tracing.FOR_VERDICTS, Set.of(), Objects.requireNonNull(simulation).runs);

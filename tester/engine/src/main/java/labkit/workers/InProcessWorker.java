@@ -1,67 +1,111 @@
 package labkit.workers;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
-import java.util.concurrent.locks.LockSupport;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import labkit.Adaptations;
+import labkit.execution.Failure;
+import labkit.execution.FailureText;
+import labkit.simulator.Simulation;
+import labkit.simulator.Watchdog;
+import labkit.verdict.EarlyFailure;
+import labkit.verdict.Task;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WorkerSetup;
+import labkit.workers.Worker.RefusedException;
+import org.jspecify.annotations.Nullable;
 
-/** Poses as a JVM that runs tests, but uses a thread, so that an IDE's debugger sees the tests. */
-public final class InProcessWorker extends Process {
+/**
+ * Simulates tasks as a worker process would, but in this JVM, so that an editor's debugger sees
+ * them. A JVM may have only one, and only one thread may use it at a time.
+ */
+public final class InProcessWorker {
 
-  private final Pipe requests = Pipe.open();
-  private final Pipe messages = Pipe.open();
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  public InProcessWorker() throws IOException {
-    Thread.ofPlatform().daemon().name("worker").start(this::serve);
+  /** Polled, because contention for a lock would disturb the simulated threads that add to it. */
+  private final Queue<WorkerMessage> messages = new ConcurrentLinkedQueue<>();
+
+  private @Nullable WorkerSetup setup;
+  private volatile @Nullable TaskRunner runner;
+  private volatile boolean isStuck;
+
+  /** Initializes the tests' classes. Call this before anything else can initialize one of them. */
+  public void load(WorkerSetup newSetup) throws RefusedException {
+    if (isStuck) {
+      throw new RefusedException("not run, because an earlier test has left the simulator stuck");
+    }
+    if (newSetup.equals(setup)) {
+      return;
+    }
+    Adaptations _ = Adaptations.current(); // simulated threads cannot read files
+    runner = WorkerMain.newRunner(newSetup, messages::add);
+    if (setup == null) {
+      Watchdog.start(
+          Duration.ofMillis(Objects.requireNonNull(newSetup.simulation()).hangTimeoutMillis()),
+          hang -> abort(FailureText.ofFatalError(String.valueOf(hang.getMessage()), hang)));
+    }
+    setup = newSetup;
+    runner().staticState();
   }
 
-  private void serve() {
+  /** Runs one of the loaded tests. The listener is called on this thread. */
+  public TaskResult run(Task task, Worker.Listener listener) throws InterruptedException {
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     try {
-      WorkerMain.serve(
-          Channels.newInputStream(requests.source()),
-          Channels.newOutputStream(messages.sink()),
-          _ -> parkForever());
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException(e);
+      runner().installHandlers();
+      // A thread of its own, which can be abandoned if the simulation hangs.
+      Thread.ofPlatform().daemon().name("worker").start(() -> serve(task));
+      return awaitResult(listener);
+    } catch (InterruptedException e) {
+      isStuck = true;
+      throw e;
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+      Thread.setDefaultUncaughtExceptionHandler(handler);
     }
   }
 
-  /** Takes the place of exiting, since this JVM has yet to print the worker's last message. */
-  private static void parkForever() {
+  private void serve(Task task) {
+    try {
+      messages.add(new WorkerMessage.Finished(runner().run(task, List::of)));
+    } catch (RuntimeException | Error e) { // otherwise the caller would wait forever
+      abort(FailureText.ofFatalError("internal error in the lab kit: " + e, e));
+    }
+  }
+
+  private TaskResult awaitResult(Worker.Listener listener) throws InterruptedException {
     while (true) {
-      LockSupport.park();
+      switch (messages.poll()) {
+        case null -> Thread.sleep(POLL_INTERVAL);
+        case WorkerMessage.Finished(TaskResult result) -> {
+          return result;
+        }
+        case WorkerMessage.Printed(String line) -> listener.printed(line);
+        case WorkerMessage.FailedOutsideTests(Failure failure) ->
+            listener.failedOutsideTests(failure);
+        case WorkerMessage.Failed(EarlyFailure failure) -> listener.failed(failure);
+        case WorkerMessage.Slow(Worker.SlowRun run) -> listener.slowRun(run);
+        default -> {} // progress, which only a terminal shows
+      }
     }
   }
 
-  @Override
-  public OutputStream getOutputStream() {
-    return Channels.newOutputStream(requests.sink());
+  private void abort(Failure reason) {
+    isStuck = true;
+    Worker.Stop stop = new Worker.Stop(reason, /* wantsThreadDump= */ false);
+    messages.add(
+        new WorkerMessage.Finished(
+            Simulation.whileHalted(() -> runner().abort(stop, messages::add))));
   }
 
-  @Override
-  public InputStream getInputStream() {
-    return Channels.newInputStream(messages.source());
-  }
-
-  @Override
-  public InputStream getErrorStream() {
-    return InputStream.nullInputStream();
-  }
-
-  @Override
-  public int waitFor() {
-    throw new IllegalStateException("this process cannot wait for its own end");
-  }
-
-  @Override
-  public int exitValue() {
-    throw new IllegalThreadStateException("it runs");
-  }
-
-  @Override
-  public void destroy() {
-    // The worker is a daemon thread, so it ends with this JVM.
+  private TaskRunner runner() {
+    return Objects.requireNonNull(runner);
   }
 }

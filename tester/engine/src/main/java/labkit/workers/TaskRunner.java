@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskRunner {
 
-  private record Running(Task task, long startNanos, Explanation explanation) {
+  private record Running(Task task, long startNanos, Judge judge, Explanation explanation) {
 
     /** Such as {@code TestBasic4A (1.20s)}. */
     @Override
@@ -59,7 +59,6 @@ final class TaskRunner {
   private final WorkerSetup setup;
   private final TestExecutor executor;
   private final Consumer<WorkerMessage> toParent;
-  private final Judge judge;
   private final Explanations explanations;
   private final OutputCapture output = new OutputCapture(this::print);
 
@@ -75,7 +74,6 @@ final class TaskRunner {
     this.setup = setup;
     this.executor = executor;
     this.toParent = toParent;
-    judge = new Judge(setup, executor, output::flush);
     this.explanations = explanations;
   }
 
@@ -83,8 +81,9 @@ final class TaskRunner {
   void installHandlers() {
     captureOutput();
     Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
-      if (running != null) {
-        judge.onUncaughtException(thrown);
+      Running run = running;
+      if (run != null) {
+        run.judge.onUncaughtException(thrown);
       } else {
         toParent.accept(new WorkerMessage.FailedOutsideTests(FailureText.of(thrown)));
       }
@@ -146,11 +145,14 @@ final class TaskRunner {
     RecordedRun.forget(); // in case this test records nothing
     captureOutput(); // again: an earlier test may have replaced the streams
     output.resetLimit();
+    Optional<TestExecutor> fallback = executor.fallbackFor(task.test());
+    WorkerSetup runSetup = fallback.isPresent() ? setup.inRealTime() : setup;
+    Judge judge = new Judge(runSetup, fallback.orElse(executor), output::flush);
     CpuOverload overload = setup.simulation() == null ? new CpuOverload() : null;
     Explanation explanation =
-        explanations.begin(setup, task, new ParentsProgress(this::print, toParent));
+        explanations.begin(runSetup, task, new ParentsProgress(this::print, toParent));
     hasFailed = false;
-    running = new Running(task, System.nanoTime(), explanation);
+    running = new Running(task, System.nanoTime(), judge, explanation);
     Verdict verdict = cost.during(() -> judge.judge(task));
     hasFailed = verdict.failure() != null;
     if (hasFailed) {

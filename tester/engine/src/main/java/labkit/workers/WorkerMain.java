@@ -16,8 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import labkit.Adaptations;
+import labkit.execution.BackgroundMonitors;
 import labkit.execution.Failure;
 import labkit.execution.FailureText;
 import labkit.execution.JUnitTestExecutor;
@@ -74,21 +76,13 @@ public final class WorkerMain implements ExitDetector.Listener {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     InputStream requests = new FileInputStream(FileDescriptor.in);
     WorkerPreloader.runUntilReadable(requests);
-    serve(requests, new FileOutputStream(FileDescriptor.out), Runtime.getRuntime()::halt);
-  }
-
-  /**
-   * Reads the prefix for its output lines and then the setup, and serves until it exits.
-   *
-   * @param exit ends the worker with a status, and never returns
-   */
-  static void serve(InputStream from, OutputStream to, IntConsumer exit)
-      throws IOException, InterruptedException {
-    BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
+    BoundedLineReader in = new BoundedLineReader(requests, MAX_REQUEST_BYTES);
     String linePrefix = in.readLine();
     String setup = in.readLine();
     if (linePrefix != null && setup != null) {
-      new WorkerMain(in, to, linePrefix, exit).serve(GSON.fromJson(setup, WorkerSetup.class));
+      new WorkerMain(
+              in, new FileOutputStream(FileDescriptor.out), linePrefix, Runtime.getRuntime()::halt)
+          .serve(GSON.fromJson(setup, WorkerSetup.class));
     }
   }
 
@@ -116,6 +110,11 @@ public final class WorkerMain implements ExitDetector.Listener {
   }
 
   private void load(WorkerSetup setup) throws RefusedException {
+    runner = newRunner(setup, this::sendMessage);
+  }
+
+  static TaskRunner newRunner(WorkerSetup setup, Consumer<WorkerMessage> toParent)
+      throws RefusedException {
     Explanations explanations = Explanations.load();
     Optional<String> refusal = explanations.prepare(setup);
     if (refusal.isPresent()) {
@@ -123,9 +122,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
     Class<?> testClass = testClass(setup);
     requireScriptsSupported(setup, testClass);
-    runner =
-        new TaskRunner(
-            setup, executor(testClass, setup.simulation()), explanations, this::sendMessage);
+    return new TaskRunner(setup, executor(testClass, setup.simulation()), explanations, toParent);
   }
 
   private TaskRunner runner() {
@@ -181,6 +178,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   private static TestExecutor executor(Class<?> testClass, @Nullable SimulationSetup simulation)
       throws RefusedException {
     if (simulation == null) {
+      BackgroundMonitors.install();
       return new JUnitTestExecutor(testClass);
     }
     if (!Simulation.isAvailable()) {

@@ -91,7 +91,8 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
     log.details().attach(Lead[].class, () -> Optional.of(leads));
     Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
     if (wanted.contains(Product.CODE_TRACE)) {
-      boolean lacksLines = wanted.contains(Product.SUSPECT_LINES) && answer.leads().isEmpty();
+      boolean lacksLines =
+          log.hasServers() && wanted.contains(Product.SUSPECT_LINES) && answer.leads().isEmpty();
       answer
           .problem()
           .or(() -> Optional.of(NO_LINES).filter(_ -> lacksLines && report.failure().isPresent()))

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -22,11 +24,14 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.KitJar;
+import labkit.KitModule;
 import labkit.ProjectLayout;
+import labkit.files.FileTree;
 import labkit.files.TesterSources;
 import labkit.packaging.Archive;
 import labkit.packaging.ThirdPartyNotices;
 import labkit.solution.KitFiles;
+import org.apache.commons.io.FilenameUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /** The {@code lib} folder of the students' starter project: the kit, its sources and libraries. */
@@ -56,9 +61,33 @@ final class HandoutLibraries {
           entry("opentest4j", "org.opentest4j"),
           entry("picocli", "info.picocli"));
 
+  /** The libraries that the contracts and the labs' tests import, with their Maven scopes. */
+  private static final Map<String, String> SCOPE_BY_ARTIFACT =
+      Map.of(
+          "apiguardian-api", "provided",
+          "jspecify", "provided",
+          "commons-lang3", "test",
+          "junit-jupiter", "test",
+          "junit-platform-launcher", "test");
+
   /**
-   * A pom cannot attach sources to a jar in {@code lib}, but VS Code finds them inside the jar.
-   * They have their own folder, because the jar is also on the source path of the labs' tests.
+   * What editors and Maven compile against. With kit.jar, javac would follow its manifest, and
+   * accept code that uses Gson or Commons although the grader refuses it.
+   */
+  private static final String API_JAR = "build/api.jar";
+
+  private static final Set<KitModule> API_MODULES =
+      EnumSet.of(
+          KitModule.API,
+          KitModule.CORE,
+          KitModule.CHECKER,
+          KitModule.SIMULATOR,
+          KitModule.HARNESS,
+          KitModule.JUNIT);
+
+  /**
+   * A pom cannot attach sources to a local jar, but VS Code finds them inside it. They have their
+   * own folder, where javac does not look for them.
    */
   private static final String API_SOURCES = "api-sources/";
 
@@ -72,8 +101,8 @@ final class HandoutLibraries {
   private final Predicate<Path> isPublishedScript;
   private final List<Path> libraries;
 
-  /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
-  private final List<Path> kitJars = new ArrayList<>();
+  /** The handout's own jars that the pom depends on, by relative path. */
+  private final List<String> localJars = new ArrayList<>(List.of(API_JAR));
 
   /** The kit's jar will include only the published scripts and {@link EarlierFiles} changes. */
   HandoutLibraries(ProjectLayout project, Path folder, Predicate<Path> isPublishedScript)
@@ -81,7 +110,6 @@ final class HandoutLibraries {
     this.project = project;
     this.folder = folder;
     this.isPublishedScript = isPublishedScript;
-    kitJars.add(folder.resolve("kit.jar"));
     libraries =
         KitJar.classPath().stream()
             .filter(it -> GROUP_BY_ARTIFACT.containsKey(artifact(it)))
@@ -112,16 +140,17 @@ final class HandoutLibraries {
     Archive.write(folder.resolve("hooks.jar"), Archive.read(hooks, _ -> true));
     Map<String, byte[]> sources = readSources();
     Archive.write(folder.resolve("kit-sources.jar"), sources);
-    writeKit(sources);
-    for (String name : precompiled) {
+    writeKit();
+    writeApi(sources);
+    for (String name : new TreeSet<>(precompiled)) {
       Path jar = folder.resolve(project.givenJar(name).getFileName());
       Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
-      kitJars.add(jar);
+      localJars.add("lib/" + jar.getFileName());
     }
   }
 
   /** Writes the kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
-  private void writeKit(Map<String, byte[]> sources) throws IOException {
+  private void writeKit() throws IOException {
     Map<String, byte[]> entries = Archive.read(KitJar.path(), this::isForStudents);
     Manifest manifest = new Manifest(new ByteArrayInputStream(entries.get(JarFile.MANIFEST_NAME)));
     String names =
@@ -132,12 +161,20 @@ final class HandoutLibraries {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     manifest.write(text);
     entries.put(JarFile.MANIFEST_NAME, text.toByteArray());
+    Archive.write(folder.resolve("kit.jar"), entries);
+  }
+
+  private void writeApi(Map<String, byte[]> sources) throws IOException {
+    Map<String, byte[]> entries =
+        Archive.read(
+            KitJar.path(),
+            name -> name.endsWith(".class") && API_MODULES.contains(KitModule.ofEntry(name)));
     sources.forEach((name, bytes) -> {
       if (!name.startsWith("labkit/") || PUBLIC_API.matcher(new String(bytes, UTF_8)).find()) {
         entries.put(API_SOURCES + name, bytes);
       }
     });
-    Archive.write(folder.resolve("kit.jar"), entries);
+    Archive.write(FileTree.withParents(folder.resolveSibling(API_JAR)), entries);
   }
 
   private boolean isForStudents(String name) {
@@ -167,16 +204,22 @@ final class HandoutLibraries {
     }
   }
 
-  /** The pom's dependencies, which point into {@code lib} so that Maven downloads nothing. */
+  /** The parent pom's dependencies. The libraries have the same versions as those in lib. */
   String dependencies() {
     StringBuilder xml = new StringBuilder();
     for (Path jar : libraries) {
-      String version = jar.getName(jar.getNameCount() - 2).toString();
-      xml.append(dependency(group(jar), artifact(jar), version, jar));
+      String scope = SCOPE_BY_ARTIFACT.get(artifact(jar));
+      if (scope != null) {
+        String version = jar.getName(jar.getNameCount() - 2).toString();
+        xml.append(dependency(group(jar), artifact(jar), version, "<scope>" + scope + "</scope>"));
+      }
     }
-    for (Path jar : kitJars) {
-      String name = jar.getFileName().toString().replace(".jar", "");
-      xml.append(dependency("raftlab", name, "1", jar));
+    for (String jar : localJars) {
+      // An editor may also import the parent pom itself, whose base directory is build.
+      String location =
+          "<scope>system</scope>\n      <systemPath>${maven.multiModuleProjectDirectory}/%s</systemPath>";
+      xml.append(
+          dependency("raftlab", FilenameUtils.getBaseName(jar), "1", location.formatted(jar)));
     }
     return xml.toString();
   }
@@ -185,16 +228,15 @@ final class HandoutLibraries {
     return Objects.requireNonNull(GROUP_BY_ARTIFACT.get(artifact(jar)));
   }
 
-  private static String dependency(String group, String artifact, String version, Path jar) {
+  private static String dependency(String group, String artifact, String version, String scope) {
     return """
         <dependency>
           <groupId>%s</groupId>
           <artifactId>%s</artifactId>
           <version>%s</version>
-          <scope>system</scope>
-          <systemPath>${project.basedir}/lib/%s</systemPath>
+          %s
         </dependency>
     """
-        .formatted(group, artifact, version, jar.getFileName());
+        .formatted(group, artifact, version, scope);
   }
 }

@@ -50,7 +50,7 @@ final class HandoutWriter {
   /** Files that every handout includes, besides the students' pages. */
   private static final String COPIED_FILES =
       """
-      LICENSE lab
+      LICENSE lab mvnw .mvn/wrapper/maven-wrapper.properties
       build/allowed build/jdk build/jvm.args build/kit-files
       docs/authors/models.md docs/authors/simulated-test.md
       """;
@@ -161,8 +161,14 @@ final class HandoutWriter {
   private List<Path> templateFiles() throws IOException {
     return filesIn(TEMPLATES).stream()
         .map(TEMPLATES::relativize)
-        .filter(file -> !pages.isOmitted(file))
+        .filter(file -> !pages.isOmitted(file) && !isOtherLabsExample(file))
         .toList();
+  }
+
+  private boolean isOtherLabsExample(Path file) {
+    Path tests = ProjectLayout.CURRENT.testSources();
+    return file.startsWith(tests)
+        && !studentPackages.contains(KitFiles.labPackageOf(tests.relativize(file)));
   }
 
   private void adaptLinks() throws IOException {

@@ -50,9 +50,12 @@ record LabTexts(
         "@commands", String.join("\n", commands()),
         // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
-        "@test-classes",
-            String.join("\", \"", labs.stream().map(Lab::testClass).distinct().toList()),
-        "@first-test-class", labs.getFirst().testClass());
+        // As under make, the tests of a precompiled package run only if they are asked for.
+        "@given-tests",
+            precompiled.stream()
+                .sorted()
+                .map("            <exclude>%s/**</exclude>\n"::formatted)
+                .collect(Collectors.joining()));
   }
 
   /** Rewrites the table of each lab's packages in the page on the submission policy. */

@@ -14,11 +14,11 @@ class SimulationLimitsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LifecycleOfInterface, Checks.check .*@AfterEach",
+    "LifecycleOfInterface, Checks.check .*parameters",
     "InheritsRepetition, Repeats.TestTwice .*@RepeatedTest",
     "InheritsParameterized, Parameterized.TestEach .*@ParameterizedTest",
     "InheritsNested, Inner .*@Nested",
-    "ComposedAnnotation, setUp .*@BeforeEach",
+    "ComposedAnnotation, setUp .*@BeforeAll",
     "MethodParameter, TestInformed .*parameters",
     "ConstructorParameter, ConstructorParameter .*parameters",
     "SameNameTwice, SameNameTwice .*Shared .*TestShared",

@@ -24,7 +24,7 @@ record JvmCommand(List<String> options, String classPath) {
 
   /** System properties that are not passed on, because the simulator's JVM has its own values. */
   static final String FIXED_PROPERTIES =
-      "java\\.class\\.path|user\\.(country|extensions|language|region|script|timezone|variant)"
+      "java\\.(class\\.path|system\\.class\\.loader)|user\\.(country|extensions|language|region|script|timezone|variant)"
           + "(\\.display|\\.format)?";
 
   /**

@@ -139,6 +139,11 @@ public final class Simulation {
     preparedStaticState = state;
   }
 
+  /** Makes later runs reset an earlier {@link #prepare}'s classes instead of the latest one's. */
+  public static void switchTo(StaticState earlier) {
+    preparedStaticState = earlier;
+  }
+
   /** The static fields of the prepared classes, which each run resets; empty before prepare(). */
   public static Optional<StaticState> staticState() {
     return Optional.ofNullable(preparedStaticState);

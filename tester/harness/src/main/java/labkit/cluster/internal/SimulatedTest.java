@@ -3,6 +3,7 @@ package labkit.cluster.internal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import labkit.TestName;
 import labkit.cluster.LabTest;
@@ -20,17 +21,34 @@ public final class SimulatedTest {
    * own, so the one named TestScript runs it.
    */
   public static void run(String className, String test, RunSettings settings) throws Throwable {
+    run(className, test, settings, List.of(), List.of());
+  }
+
+  /** The same, between the class's {@code @BeforeEach} and {@code @AfterEach} methods. */
+  public static void run(
+      String className,
+      String test,
+      RunSettings settings,
+      List<Method> beforeEach,
+      List<Method> afterEach)
+      throws Throwable {
     Class<?> testClass = Class.forName(className);
     Constructor<?> constructor = testClass.getDeclaredConstructor();
     constructor.setAccessible(true);
     Method method = method(testClass, test, settings.script().isPresent());
-    method.setAccessible(true);
     Object instance = constructor.newInstance();
+    for (Method setUp : beforeEach) {
+      invoke(setUp, instance);
+    }
     TestRun.execute(
         className,
         test,
         settings.withTimeLimitOf(testClass),
         LabTest.Extension.withAssumptionsOf(testClass, () -> invoke(method, instance)));
+    // A failed run needs no cleanup, because the rest of the simulation never runs again.
+    for (Method tearDown : afterEach) {
+      invoke(tearDown, instance);
+    }
   }
 
   private static Method method(Class<?> testClass, String test, boolean runsScript)
@@ -60,6 +78,7 @@ public final class SimulatedTest {
   }
 
   private static void invoke(Method method, Object instance) throws Throwable {
+    method.setAccessible(true);
     try {
       method.invoke(instance);
     } catch (InvocationTargetException e) {

@@ -10,14 +10,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import labkit.EditorClassLoader;
 import labkit.KitJar;
 
 /**
  * Decides which jars belong to the solution, and are therefore simulated along with it.
  *
  * <p>Normally the kit's libraries precede kit.jar on the class path, and every other jar is the
- * solution's. In a handout (the project that students get), an IDE may reorder the class path, so
- * the libraries named in kit.jar's manifest count as the kit's too.
+ * solution's. An editor that runs a handout's tests adds jars of its own, so its {@link
+ * EditorClassLoader} lists the solution's.
  *
  * <p>In the kit's own repository, an IDE uses class directories instead of kit.jar and adds jars of
  * its own. There, the solution's jars are those that the build lists in {@code solution.jars}.
@@ -67,6 +68,10 @@ final class SolutionJars {
 
   boolean contains(Path jar) {
     Path path = realPath(jar);
+    String inEditor = System.getProperty(EditorClassLoader.SOLUTION_PROPERTY);
+    if (inEditor != null) {
+      return paths(inEditor.lines()).contains(path);
+    }
     return isKitJarOnClassPath ? !kitJars.contains(path) : listedSolutionJars.contains(path);
   }
 

@@ -1,0 +1,206 @@
+package labkit.runner;
+
+import java.io.IOException;
+import java.io.Serial;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.EditorClassLoader;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.TestName;
+import labkit.execution.TestFinder;
+import labkit.execution.TestMethod;
+import labkit.runner.RunList.Run;
+import labkit.simulator.Simulation;
+import labkit.usercode.Standalone;
+import labkit.verdict.TaskResult;
+import labkit.workers.InProcessWorker;
+import labkit.workers.Worker;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Simulates the tests that an editor or Maven runs in a handout, and prints the report that make
+ * would. JUnit only chooses the tests and shows their results. The handout's build/editor.args
+ * turns this extension on, and it does nothing in a JVM that lacks the simulator.
+ */
+public final class EditorExtension implements BeforeAllCallback, InvocationInterceptor {
+
+  /** The make variables that also work as environment variables or system properties here. */
+  private static final List<Variable> VARIABLES =
+      List.of(
+          Variable.SEED,
+          Variable.ONLY,
+          Variable.FAULTS,
+          Variable.TRACE,
+          Variable.VIS_ENABLE,
+          Variable.FIELD,
+          Variable.STOP);
+
+  /** Fixed, so that debugging a test repeats the run that has just failed. */
+  private static final String DEFAULT_SEED = "1";
+
+  private static final InProcessWorker WORKER = new InProcessWorker();
+
+  /** A failure whose report has been printed. */
+  static final class ReportedFailure extends AssertionError {
+
+    @Serial private static final long serialVersionUID = 1;
+
+    ReportedFailure(String message) {
+      super(message);
+      setStackTrace(new StackTraceElement[0]); // this thread has only waited for the simulation
+    }
+  }
+
+  /** A test, and the lab whose make target runs it. */
+  private record Located(Lab lab, TestMethod test) {
+
+    Flags flags() {
+      List<String> arguments = new ArrayList<>(List.of(lab.testClass(), "-target", lab.name()));
+      boolean isExploration =
+          Lab.isScriptClass(lab.testClass()) && TestName.of(test.name()).isExploration();
+      arguments.add(isExploration ? "-explore" : "-sim");
+      // An exploration chooses its own seeds and faults.
+      return Flags.parse(isExploration ? Map.of() : variables(), arguments, Launch.DIRECT);
+    }
+  }
+
+  /** Lets the simulator initialize the classes, before JUnit creates an instance of the test. */
+  @Override
+  public void beforeAll(ExtensionContext context) throws IOException, Worker.RefusedException {
+    Class<?> type = context.getRequiredTestClass();
+    for (Method method :
+        ReflectionSupport.findMethods(type, _ -> true, HierarchyTraversalMode.TOP_DOWN)) {
+      Optional<Located> found = locate(type, method);
+      if (found.isPresent()) {
+        WORKER.load(found.get().flags().workerSetup());
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void interceptTestMethod(
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    Optional<Located> simulated = simulated(context);
+    if (simulated.isEmpty()) {
+      invocation.proceed();
+      return;
+    }
+    invocation.skip();
+    simulate(simulated.get());
+  }
+
+  @Override
+  public void interceptTestTemplateMethod(
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    interceptTestMethod(invocation, call, context);
+  }
+
+  /** The simulation calls the lifecycle methods itself, on its own instance of the test. */
+  @Override
+  public void interceptBeforeEachMethod(
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    if (simulated(context).isPresent()) {
+      invocation.skip();
+    } else {
+      invocation.proceed();
+    }
+  }
+
+  @Override
+  public void interceptAfterEachMethod(
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws Throwable {
+    interceptBeforeEachMethod(invocation, call, context);
+  }
+
+  private static Optional<Located> simulated(ExtensionContext context) throws IOException {
+    return locate(context.getRequiredTestClass(), context.getRequiredTestMethod())
+        .filter(it -> it.test.whyNotSimulated().isEmpty());
+  }
+
+  /** Empty if this JVM does not simulate, or if no lab has the test. */
+  private static Optional<Located> locate(Class<?> type, Method method) throws IOException {
+    if (System.getProperty(EditorClassLoader.SOLUTION_PROPERTY) == null
+        || Standalone.isOn()
+        || !Simulation.isAvailable()) {
+      return Optional.empty();
+    }
+    List<Lab> labs = Lab.all(ProjectLayout.CURRENT);
+    boolean isExploration =
+        Lab.isScriptClass(type.getName()) && TestName.of(method.getName()).isExploration();
+    return Stream.concat(
+            labs.stream().filter(_ -> !isExploration),
+            labs.stream().flatMap(lab -> lab.withScriptTestClass().stream()))
+        // A torture target also includes the tests of the labs below it.
+        .sorted(Comparator.comparing(lab -> !type.getName().startsWith(lab.testPackage() + ".")))
+        .flatMap(lab ->
+            ReflectionSupport.tryToLoadClass(lab.testClass())
+                .toOptional()
+                .flatMap(root -> TestFinder.findByMethod(type, method, root))
+                .map(test -> new Located(lab, test))
+                .stream())
+        .findFirst();
+  }
+
+  private static Map<String, String> variables() {
+    Map<String, String> values = new HashMap<>(Map.of(Variable.SEED.name(), DEFAULT_SEED));
+    for (Variable variable : VARIABLES) {
+      String value = System.getProperty(variable.name(), System.getenv(variable.name()));
+      if (value != null && !value.isBlank()) {
+        values.put(variable.name(), value);
+      }
+    }
+    return values;
+  }
+
+  private static void simulate(Located located)
+      throws Worker.RefusedException, InterruptedException {
+    Flags flags = located.flags();
+    List<TestMethod> tests = List.of(located.test);
+    Run run = new Run(located.test.name(), flags.explore ? 1 : flags.seed);
+    Reporter reporter =
+        Reporter.of(flags, new Console(System.out, flags.packageName(), Console.Format.TEXT));
+    TaskResult result;
+    synchronized (WORKER) { // JUnit may run tests in parallel
+      WORKER.load(flags.workerSetup());
+      reporter.commandStarted(new Suite(flags.testClass, tests, tests, List.of()));
+      reporter.runStarted(run);
+      result =
+          WORKER.run(
+              new Requests(flags, tests).of(flags.workers().program(), run).task(), reporter);
+      reporter.runEnded(run, result);
+    }
+    switch (result.kind()) {
+      case PASSED -> {}
+      case SKIPPED -> throw new TestAbortedException(result.skipReason());
+      case UNDECIDED ->
+          throw new TestAbortedException("undecided: " + result.whyUndecided().orElseThrow());
+      case FAILED, WORKER_EXITED -> throw new ReportedFailure(result.requireFailure().reason());
+    }
+  }
+}
