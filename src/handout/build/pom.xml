@@ -27,7 +27,7 @@
         <plugin>
           <!-- Make uses it to find the dependencies in your pom.xml. -->
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.12.0</version>
+          <version>3.11.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

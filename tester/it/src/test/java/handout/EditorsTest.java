@@ -41,19 +41,21 @@ class EditorsTest {
   /** What make prints for the failing test, from its start to its verdict. */
   private static List<String> report = List.of();
 
-  /** Part 4A is solved, and 4B lacks its clerk. */
+  /** The server throws partway through a run, so the report has a time and suspect lines. */
   @BeforeAll
   static void runMake() throws IOException {
+    String server = Files.readString(Path.of("src/main/java/kvraft/KvServer.java"));
     HANDOUT
         .withReference()
         .withSource(
-            "kvraft/Clerk.java", Files.readString(Path.of("src/skeleton/java/kvraft/Clerk.java")));
+            "kvraft/KvServer.java",
+            server.replace("version + 1)", "version + 1 + 0 / (5 - version))"));
     report =
         HANDOUT.run("make SIM=1 SEED=1 RUN=\"-run '^TestBasic4B$'\" kvraft1").out().stream()
             .takeWhile(line -> !line.equals("FAIL"))
             .toList();
     assertThat(report)
-        .anyMatch(line -> line.contains("Clerk.java:"))
+        .anyMatch(line -> line.contains("KvServer.java:"))
         .anyMatch(line -> line.contains(".html"));
   }
 

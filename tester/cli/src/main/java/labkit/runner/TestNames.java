@@ -16,7 +16,7 @@ import labkit.solution.OwnTests;
  */
 public final class TestNames {
 
-  private static final Pattern TEST = Pattern.compile("@Test\\b[^{;]*?\\bvoid (\\w+)");
+  private static final Pattern TEST = Pattern.compile("@[\\w.]*Test\\b[^{;]*?\\bvoid (\\w+)");
   private static final Pattern RELATED_CLASS =
       Pattern.compile("\\w+(?=\\.class)|(?<=extends )\\w+");
 
