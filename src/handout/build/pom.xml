@@ -17,6 +17,20 @@
     <simulator.args>@build/sim.args</simulator.args>
   </properties>
 
+  <repositories>
+    <repository>
+      <!-- The kit's API and any precompiled packages. A mirror in ~/.m2/settings.xml must leave it out: use external:* -->
+      <id>handout</id>
+      <url>file:${project.basedir}/build/repository</url>
+      <releases>
+        <checksumPolicy>ignore</checksumPolicy>
+      </releases>
+      <snapshots>
+        <enabled>false</enabled>
+      </snapshots>
+    </repository>
+  </repositories>
+
   <!-- What the code compiles against. The tests run with the jars in lib/, as they do under make. -->
   <dependencies>
 @libraries  </dependencies>

@@ -61,7 +61,9 @@ class EditorsTest {
 
   /** Uses an installed Maven if there is one, which spares the wrapper its download. */
   private static HandoutCopy.Output maven(String arguments) {
-    return HANDOUT.run("\"$(command -v mvn || echo ./mvnw)\" -B -ntp " + arguments);
+    // Some mirrors refuse the request for Central's list of prefixes, which Maven then warns about.
+    String options = "-B -ntp -Daether.remoteRepositoryFilter.prefixes=false ";
+    return HANDOUT.run("\"$(command -v mvn || echo ./mvnw)\" " + options + arguments);
   }
 
   @Test

@@ -75,7 +75,13 @@ class HandoutTest {
     assertThat(sources).contains("labkit/runner/Main.java", "labrpc/ClientEnd.java");
     List<String> classes = entriesOf("lib/kit.jar");
     assertThat(classes).contains("labkit/runner/Main.class", "raft/ApplyMsg.class");
-    List<String> api = entriesOf("build/api.jar");
+    List<String> api =
+        entriesOf(
+            HandoutCopy.shared().files().stream()
+                .map(Path::toString)
+                .filter(file -> file.matches("build/repository/.*/api-.*jar"))
+                .findFirst()
+                .orElseThrow());
     assertThat(api)
         .as("what an editor shows for the API")
         .contains(
@@ -152,12 +158,13 @@ class HandoutTest {
     String expected =
         """
         README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
-        mvnw .mvn/wrapper/maven-wrapper.properties build/api.jar build/editor.args build/pom.xml
+        mvnw .mvn/wrapper/maven-wrapper.properties build/editor.args build/pom.xml
         .checksums .gitattributes .gitignore .github/workflows/ci.yml
         .devcontainer/devcontainer.json
         .run/attach-to-make.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab-tests build/labs
+        build/repository/raftlab/api/api.jar build/repository/raftlab/api/api.pom
         build/plan.json build/sim.args build/usage
         docs/lab3.md docs/lab4.md docs/authors/models.md docs/authors/simulated-test.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar lib/tests.zip
@@ -172,6 +179,7 @@ class HandoutTest {
         .filteredOn(file -> !file.startsWith("src") && !file.startsWith("scripts"))
         .filteredOn(file -> !file.startsWith("docs/pictures") && !file.startsWith("docs/students"))
         .map(file -> file.toString().replaceFirst("-[0-9.]+jar$", ".jar"))
+        .map(file -> file.replaceAll("[-/]\\p{XDigit}{12}", ""))
         .containsExactlyInAnyOrder(expected.split("\\s+"));
   }
 

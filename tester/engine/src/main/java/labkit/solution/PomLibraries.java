@@ -83,7 +83,7 @@ final class PomLibraries {
         List.of(
             "-B",
             "dependency:build-classpath",
-            "-DexcludeScope=system",
+            "-DexcludeGroupIds=raftlab",
             "-Dmdep.outputFile=" + list));
     ProcessBuilder maven = new ProcessBuilder(command);
     maven.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -9,14 +9,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -26,12 +24,11 @@ import java.util.stream.Collectors;
 import labkit.KitJar;
 import labkit.KitModule;
 import labkit.ProjectLayout;
-import labkit.files.FileTree;
+import labkit.files.Sha256;
 import labkit.files.TesterSources;
 import labkit.packaging.Archive;
 import labkit.packaging.ThirdPartyNotices;
 import labkit.solution.KitFiles;
-import org.apache.commons.io.FilenameUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /** The {@code lib} folder of the students' starter project: the kit, its sources and libraries. */
@@ -70,11 +67,10 @@ final class HandoutLibraries {
           "junit-jupiter", "test",
           "junit-platform-launcher", "test");
 
-  /**
-   * What editors and Maven compile against. With kit.jar, javac would follow its manifest, and
-   * accept code that uses Gson or Commons although the grader refuses it.
-   */
-  private static final String API_JAR = "build/api.jar";
+  /** Maven has deprecated dependencies on a plain file, so the handout has a small repository. */
+  private static final String REPOSITORY = "build/repository/raftlab";
+
+  private static final int VERSION_LENGTH = 12;
 
   private static final Set<KitModule> API_MODULES =
       EnumSet.of(
@@ -86,8 +82,8 @@ final class HandoutLibraries {
           KitModule.JUNIT);
 
   /**
-   * A pom cannot attach sources to a local jar, but VS Code finds them inside it. They have their
-   * own folder, where javac does not look for them.
+   * VS Code finds the API's sources inside its jar. They have their own folder, where javac does
+   * not look for them.
    */
   private static final String API_SOURCES = "api-sources/";
 
@@ -101,8 +97,8 @@ final class HandoutLibraries {
   private final Predicate<Path> isPublishedScript;
   private final List<Path> libraries;
 
-  /** The handout's own jars that the pom depends on, by relative path. */
-  private final List<String> localJars = new ArrayList<>(List.of(API_JAR));
+  /** The versions of the artifacts in {@link #REPOSITORY}. */
+  private final Map<String, String> versionByArtifact = new TreeMap<>();
 
   /** The kit's jar will include only the published scripts and {@link EarlierFiles} changes. */
   HandoutLibraries(ProjectLayout project, Path folder, Predicate<Path> isPublishedScript)
@@ -142,10 +138,10 @@ final class HandoutLibraries {
     Archive.write(folder.resolve("kit-sources.jar"), sources);
     writeKit();
     writeApi(sources);
-    for (String name : new TreeSet<>(precompiled)) {
+    for (String name : precompiled) {
       Path jar = folder.resolve(project.givenJar(name).getFileName());
       Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
-      localJars.add("lib/" + jar.getFileName());
+      publish(name, Archive.read(jar, _ -> true));
     }
   }
 
@@ -164,6 +160,10 @@ final class HandoutLibraries {
     Archive.write(folder.resolve("kit.jar"), entries);
   }
 
+  /**
+   * Writes what editors and Maven compile against. With kit.jar, javac would follow its manifest,
+   * and accept code that uses Gson or Commons although the grader refuses it.
+   */
   private void writeApi(Map<String, byte[]> sources) throws IOException {
     Map<String, byte[]> entries =
         Archive.read(
@@ -174,7 +174,30 @@ final class HandoutLibraries {
         entries.put(API_SOURCES + name, bytes);
       }
     });
-    Archive.write(FileTree.withParents(folder.resolveSibling(API_JAR)), entries);
+    publish("api", entries);
+  }
+
+  /** The version is a hash, because Maven keeps a copy of each version and never looks again. */
+  private void publish(String artifact, Map<String, byte[]> entries) throws IOException {
+    Sha256 hash = new Sha256();
+    new TreeMap<>(entries).forEach(hash::addFile);
+    String version = hash.hex().substring(0, VERSION_LENGTH);
+    Path directory =
+        Files.createDirectories(folder.resolveSibling(REPOSITORY).resolve(artifact, version));
+    String name = artifact + "-" + version;
+    Archive.write(directory.resolve(name + ".jar"), entries);
+    Files.writeString(
+        directory.resolve(name + ".pom"),
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>raftlab</groupId>
+          <artifactId>%s</artifactId>
+          <version>%s</version>
+        </project>
+        """
+            .formatted(artifact, version));
+    versionByArtifact.put(artifact, version);
   }
 
   private boolean isForStudents(String name) {
@@ -211,16 +234,11 @@ final class HandoutLibraries {
       String scope = SCOPE_BY_ARTIFACT.get(artifact(jar));
       if (scope != null) {
         String version = jar.getName(jar.getNameCount() - 2).toString();
-        xml.append(dependency(group(jar), artifact(jar), version, "<scope>" + scope + "</scope>"));
+        xml.append(dependency(group(jar), artifact(jar), version, scope));
       }
     }
-    for (String jar : localJars) {
-      // An editor may also import the parent pom itself, whose base directory is build.
-      String location =
-          "<scope>system</scope>\n      <systemPath>${maven.multiModuleProjectDirectory}/%s</systemPath>";
-      xml.append(
-          dependency("raftlab", FilenameUtils.getBaseName(jar), "1", location.formatted(jar)));
-    }
+    versionByArtifact.forEach(
+        (artifact, version) -> xml.append(dependency("raftlab", artifact, version, "provided")));
     return xml.toString();
   }
 
@@ -234,7 +252,7 @@ final class HandoutLibraries {
           <groupId>%s</groupId>
           <artifactId>%s</artifactId>
           <version>%s</version>
-          %s
+          <scope>%s</scope>
         </dependency>
     """
         .formatted(group, artifact, version, scope);
