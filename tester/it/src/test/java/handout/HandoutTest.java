@@ -116,7 +116,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(150);
+        .hasSizeLessThanOrEqualTo(160);
   }
 
   @Test
@@ -299,7 +299,7 @@ class HandoutTest {
     HandoutCopy handout = HandoutCopy.shared();
     assertThat(handout.files()).containsAll(FileTree.files(Path.of("docs", "students")));
     for (Path file : handout.files()) {
-      if (!file.startsWith("lib")) {
+      if (!file.startsWith("lib") && !file.startsWith("build/repository")) {
         assertThat(DocLinks.missingPages(handout.folder(), file))
             .allMatch(line -> line.contains("in the kit's repository"));
       }

@@ -14,7 +14,6 @@ import labkit.ProjectLayout;
 import labkit.files.CacheFolder;
 import labkit.files.Sha256;
 import labkit.files.SourceText;
-import org.apache.commons.lang3.SystemUtils;
 
 /**
  * The dependencies that a student has added to a handout's pom.xml. Maven runs only if there are
@@ -72,7 +71,7 @@ final class PomLibraries {
   private static void runMaven(Path list, Path log) throws IOException {
     List<String> command =
         new ArrayList<>(
-            SystemUtils.IS_OS_WINDOWS
+            File.separatorChar != '/'
                 ? List.of("mvn.cmd")
                 : List.of(
                     "sh",
