@@ -9,8 +9,9 @@ import labkit.labs.kvraft.RecordedClerk;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster test to copy. {@code make kvraft1} runs every test that you add to this package, and
- * none of them affects your points. See docs/students/own-tests.md.
+ * A cluster test to copy. Edit the copy, because an update may replace this file. {@code make
+ * kvraft1} runs every test that you add to this package, and none of them affects your points. See
+ * docs/students/own-tests.md.
  */
 @LabTest
 class ExampleTest {

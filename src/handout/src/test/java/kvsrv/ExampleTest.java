@@ -9,8 +9,9 @@ import labkit.labs.kvsrv.StoreCluster;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster test to copy. {@code make kvsrv1} runs every test that you add to this package, and
- * none of them affects your points. See docs/students/own-tests.md.
+ * A cluster test to copy. Edit the copy, because an update may replace this file. {@code make
+ * kvsrv1} runs every test that you add to this package, and none of them affects your points. See
+ * docs/students/own-tests.md.
  */
 @LabTest
 class ExampleTest {

@@ -6,8 +6,9 @@ import labkit.labs.shardkv.ShardSteps;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster test to copy. {@code make shardkv} runs every test that you add to this package, and
- * none of them affects your points. See docs/students/own-tests.md.
+ * A cluster test to copy. Edit the copy, because an update may replace this file. {@code make
+ * shardkv} runs every test that you add to this package, and none of them affects your points. See
+ * docs/students/own-tests.md.
  */
 @LabTest
 class ExampleTest extends AbstractShardTest {

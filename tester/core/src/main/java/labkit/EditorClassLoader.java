@@ -45,7 +45,9 @@ public final class EditorClassLoader extends URLClassLoader {
 
   /** The JVM calls this for each {@code -javaagent}. */
   void appendToClassPathForInstrumentation(String jar) {
-    isCoverageRecorded |= new File(jar).getName().contains("jacoco");
+    if (new File(jar).getName().contains("jacoco")) {
+      isCoverageRecorded = true;
+    }
     add(jar);
   }
 

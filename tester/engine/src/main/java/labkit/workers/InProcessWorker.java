@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import labkit.Adaptations;
@@ -11,6 +12,7 @@ import labkit.execution.Failure;
 import labkit.execution.FailureText;
 import labkit.simulator.Simulation;
 import labkit.simulator.Watchdog;
+import labkit.simulator.rewriting.StaticState;
 import labkit.verdict.EarlyFailure;
 import labkit.verdict.Task;
 import labkit.verdict.TaskResult;
@@ -49,7 +51,7 @@ public final class InProcessWorker {
           hang -> abort(FailureText.ofFatalError(String.valueOf(hang.getMessage()), hang)));
     }
     setup = newSetup;
-    runner().staticState();
+    Optional<StaticState> _ = runner().staticState();
   }
 
   /** Runs one of the loaded tests. The listener is called on this thread. */

@@ -53,6 +53,8 @@ record LabTexts(
         // As under make, the tests of a precompiled package run only if they are asked for.
         "@given-tests",
             precompiled.stream()
+                .filter(
+                    name -> labs.stream().noneMatch(lab -> lab.studentPackages().contains(name)))
                 .sorted()
                 .map("            <exclude>%s/**</exclude>\n"::formatted)
                 .collect(Collectors.joining()));

@@ -17,8 +17,10 @@ import labkit.KitJar;
  * Decides which jars belong to the solution, and are therefore simulated along with it.
  *
  * <p>Normally the kit's libraries precede kit.jar on the class path, and every other jar is the
- * solution's. An editor that runs a handout's tests adds jars of its own, so its {@link
- * EditorClassLoader} lists the solution's.
+ * solution's. In a handout, the libraries in kit.jar's manifest are the kit's wherever they are.
+ *
+ * <p>An editor that runs a handout's tests adds jars of its own, so its {@link EditorClassLoader}
+ * lists the solution's.
  *
  * <p>In the kit's own repository, an IDE uses class directories instead of kit.jar and adds jars of
  * its own. There, the solution's jars are those that the build lists in {@code solution.jars}.
