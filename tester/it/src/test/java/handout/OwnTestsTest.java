@@ -77,6 +77,35 @@ class OwnTestsTest {
             }
             """)
         .withTest(
+            "kvraft/StandaloneTest.java",
+            """
+            package kvraft;
+
+            import labkit.cluster.*;
+
+            public class StandaloneTest {
+              public record Ping(int number) {}
+              public record Box(Object value) {}
+
+              public static class Echo {
+                static { codec.Codec.register(Ping.class); } // runs on the first server's thread
+                public Box echo(Box box) { return box; }
+              }
+
+              @labkit.junit.SimulatedTest(seeds = 2)
+              void registersForEveryServer() throws Exception {
+                var cluster =
+                    new Cluster(2, Cluster.Net.RELIABLE, (_, _, _) -> ServerFactory.Replica.of(new Echo()));
+                cluster.servers().startAll();
+                cluster.begin("echo");
+                for (var end : cluster.makeClerkEnds(0).ends()) {
+                  end.call("Echo.echo", new Box(new Ping(1)), Box.class).orElseThrow();
+                }
+                cluster.end();
+              }
+            }
+            """)
+        .withTest(
             "util/UtilTest.java",
             """
             package util;
@@ -108,6 +137,7 @@ class OwnTestsTest {
             "SKIP: assumes",
             "FAIL: each",
             "FAIL: twice",
+            "PASS: registersForEveryServer",
             "FAIL: readsAnotherValue",
             "PASS: needsOnlyLab4B");
     assertThat(output.text())

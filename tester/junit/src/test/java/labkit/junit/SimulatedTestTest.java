@@ -114,13 +114,6 @@ class SimulatedTestTest {
   }
 
   @Test
-  void aTypeRegisteredInAStaticBlockCountsForEveryServer() {
-    Launch launch = Launch.of("Clusters");
-    assertThat(launch.thrown()).isEmpty();
-    assertThat(launch.results()).hasSize(1);
-  }
-
-  @Test
   void runsInheritedAndNestedLifecycleMethodsInOrder() {
     Launch launch = Launch.of("Lifecycle$Derived");
     assertThat(launch.thrown()).isEmpty();
