@@ -116,7 +116,7 @@ record Suite(
 
   /** A pattern can also select a student's own test by its class, or by its method alone. */
   private static String nameFor(TestSelection pattern, TestMethod test) {
-    return Stream.ofNullable(test.own())
+    return Optional.ofNullable(test.own()).stream()
         .map(TestMethod.Own::qualifiedName)
         .flatMap(name -> Stream.of(name, StringUtils.substringAfterLast(name, ".")))
         .filter(pattern::matches)

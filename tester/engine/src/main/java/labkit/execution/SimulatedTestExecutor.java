@@ -122,8 +122,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
             .or(() -> LoadedTest.disabledReason(type))
             .orElse(null);
     prepare();
-    if (skipReason != null || initializationFailure != null) {
-      return Execution.notRun(skipReason, skipReason == null ? initializationFailure : null);
+    // The student's own classes are initialized last, and cannot stop the lab's tests.
+    Throwable failure = labState == null ? initializationFailure : null;
+    if (skipReason != null || failure != null) {
+      return Execution.notRun(skipReason, skipReason == null ? failure : null);
     }
     try {
       return simulate(type, test, settings);
@@ -143,14 +145,14 @@ public final class SimulatedTestExecutor implements TestExecutor {
     if (own == null || own.describe().disabledReason() != null) {
       return Optional.empty();
     }
+    prepare(); // first, or this test could change the order in which classes are initialized
     if (own.needsJUnit()) {
-      prepare(); // or that test would change the order in which classes are initialized
       return Optional.of(new JUnitTestExecutor(testClass));
     }
     return SimulationLimits.refusalOf(own)
-        .map(why ->
-            (_, _) ->
-                Execution.notRun(/* skipReason= */ null, FailureText.withoutStack(why, null)));
+        .<Throwable>map(why -> FailureText.withoutStack(why, null))
+        .or(() -> Optional.ofNullable(initializationFailure))
+        .map(failure -> (_, _) -> Execution.notRun(/* skipReason= */ null, failure));
   }
 
   @Override
@@ -201,9 +203,9 @@ public final class SimulatedTestExecutor implements TestExecutor {
     return Optional.ofNullable(labState).filter(_ -> canRerun());
   }
 
-  /** False until the test classes have been initialized, and for good if that failed. */
+  /** False until the lab's test classes have been initialized, and for good if that failed. */
   public boolean canRerun() {
-    return isPrepared && initializationFailure == null;
+    return labState != null;
   }
 
   /** Silently reruns a test with different options. Call this after {@link #execute}. */

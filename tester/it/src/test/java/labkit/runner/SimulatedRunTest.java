@@ -246,7 +246,7 @@ class SimulatedRunTest {
     Child child = Child.startSimulated(HasLifecycleMethod.class, seeds);
 
     assertThat(child.err())
-        .contains("fixtures.HasLifecycleMethod.setUp", "@BeforeEach")
+        .contains("fixtures.HasLifecycleMethod.setUp", "@BeforeAll")
         .hasLineCount(1);
     child.assertExitsWith(2).isEmpty();
   }
