@@ -9,7 +9,6 @@ import labkit.engine.MemoryBudget;
 import labkit.engine.Program;
 import labkit.engine.WorkerJvm;
 import labkit.engine.WorkerJvm.Role;
-import labkit.simulator.Simulation;
 import labkit.verdict.WorkerSetup;
 
 /** How many workers the flags call for on a machine, and what they run. */
@@ -30,7 +29,7 @@ record WorkerPlan(Flags flags, Machine machine) {
       return program(flags.workerSetup(), WorkerJvm.of(Role.SIDE_BY_SIDE).withHeap(heapMb));
     }
     WorkerJvm jvm = WorkerJvm.of(Role.ALONE).plus(flags.launch.workerOptions());
-    boolean isDebugged = flags.launch.isWorkerDebugged() || isInThisProcess();
+    boolean isDebugged = flags.launch.isWorkerDebugged();
     return program(flags.workerSetup(), isDebugged ? jvm.debugged() : jvm);
   }
 
@@ -45,11 +44,6 @@ record WorkerPlan(Flags flags, Machine machine) {
       options.add(CoverageReport.workerOption(flags.launch.project()));
     }
     return new Program(flags.launch.classPath(), setup, jvm.plus(options));
-  }
-
-  /** Whether an IDE started this JVM with the simulator's options, for its debugger's sake. */
-  boolean isInThisProcess() {
-    return flags.sim && !flags.isSweep() && Simulation.isAvailable();
   }
 
   MemoryBudget memory() {

@@ -11,7 +11,6 @@ import labkit.execution.Failure;
 import labkit.sandbox.MachineException;
 import labkit.sandbox.Sandbox;
 import labkit.verdict.TaskResult;
-import labkit.workers.InProcessWorker;
 import labkit.workers.Jit;
 import labkit.workers.Worker;
 import labkit.workers.Worker.NotStartedException;
@@ -232,7 +231,7 @@ final class Slot {
     Optional<Worker> connected = worker();
     started = null;
     worker = null;
-    if (old == null || old.process instanceof InProcessWorker) {
+    if (old == null) {
       return;
     }
     if (!old.sandbox.isolates()) {

@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import labkit.Adaptations;
+import labkit.execution.BackgroundMonitors;
 import labkit.execution.Failure;
 import labkit.execution.FailureText;
 import labkit.execution.JUnitTestExecutor;
@@ -58,15 +59,13 @@ public final class WorkerMain implements ExitDetector.Listener {
   private final BoundedLineReader in;
   private final OutputStream out;
   private final String linePrefix;
-  private final IntConsumer exit;
   private final BlockingQueue<Worker.Request> requests = new LinkedBlockingQueue<>();
   private volatile @Nullable TaskRunner runner;
 
   /** Once set, only {@link #abort} may send messages. Guarded by this. */
   private boolean isEnding;
 
-  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix, IntConsumer exit) {
-    this.exit = exit;
+  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix) {
     this.in = in;
     this.out = out;
     this.linePrefix = linePrefix;
@@ -75,21 +74,12 @@ public final class WorkerMain implements ExitDetector.Listener {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     InputStream requests = new FileInputStream(FileDescriptor.in);
     WorkerPreloader.runUntilReadable(requests);
-    serve(requests, new FileOutputStream(FileDescriptor.out), ExitDetector::exitUnnoticed);
-  }
-
-  /**
-   * Reads the prefix for its output lines and then the setup, and serves until it exits.
-   *
-   * @param exit ends the worker with a status, and never returns
-   */
-  static void serve(InputStream from, OutputStream to, IntConsumer exit)
-      throws IOException, InterruptedException {
-    BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
+    BoundedLineReader in = new BoundedLineReader(requests, MAX_REQUEST_BYTES);
     String linePrefix = in.readLine();
     String setup = in.readLine();
     if (linePrefix != null && setup != null) {
-      new WorkerMain(in, to, linePrefix, exit).serve(GSON.fromJson(setup, WorkerSetup.class));
+      new WorkerMain(in, new FileOutputStream(FileDescriptor.out), linePrefix)
+          .serve(GSON.fromJson(setup, WorkerSetup.class));
     }
   }
 
@@ -113,11 +103,16 @@ public final class WorkerMain implements ExitDetector.Listener {
       serveRequests();
     } catch (RefusedException e) {
       sendMessage(new WorkerMessage.Refused(String.valueOf(e.getMessage())));
-      exit.accept(0);
+      ExitDetector.exitUnnoticed(0);
     }
   }
 
   private void load(WorkerSetup setup) throws RefusedException {
+    runner = newRunner(setup, this::sendMessage);
+  }
+
+  static TaskRunner newRunner(WorkerSetup setup, Consumer<WorkerMessage> toParent)
+      throws RefusedException {
     Explanations explanations = Explanations.load();
     Optional<String> refusal = explanations.prepare(setup);
     if (refusal.isPresent()) {
@@ -126,9 +121,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     Class<?> testClass = testClass(setup);
     requireScriptsSupported(setup, testClass);
     DebugLogging.showFor(setup.topics());
-    runner =
-        new TaskRunner(
-            setup, executor(testClass, setup.simulation()), explanations, this::sendMessage);
+    return new TaskRunner(setup, executor(testClass, setup.simulation()), explanations, toParent);
   }
 
   private TaskRunner runner() {
@@ -185,6 +178,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   private static TestExecutor executor(Class<?> testClass, @Nullable SimulationSetup simulation)
       throws RefusedException {
     if (simulation == null) {
+      BackgroundMonitors.install();
       return new JUnitTestExecutor(testClass);
     }
     if (!Simulation.isAvailable()) {
@@ -249,7 +243,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     } catch (IOException _) {
       // The parent has exited.
     }
-    exit.accept(0);
+    ExitDetector.exitUnnoticed(0);
   }
 
   private void sendKeepAlives() {
@@ -286,7 +280,7 @@ public final class WorkerMain implements ExitDetector.Listener {
       out.write((linePrefix + json + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
     } catch (IOException _) { // the parent has exited
-      exit.accept(EXIT_ABORTED);
+      ExitDetector.exitUnnoticed(EXIT_ABORTED);
     }
   }
 
@@ -326,7 +320,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     CoverageRecorder.save();
     synchronized (this) {
       send(new WorkerMessage.Finished(result).toJson(usage()));
-      exit.accept(EXIT_ABORTED);
+      ExitDetector.exitUnnoticed(EXIT_ABORTED);
     }
   }
 }

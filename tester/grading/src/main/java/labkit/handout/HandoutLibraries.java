@@ -9,7 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +22,9 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.KitJar;
+import labkit.KitModule;
 import labkit.ProjectLayout;
+import labkit.files.Sha256;
 import labkit.files.TesterSources;
 import labkit.packaging.Archive;
 import labkit.packaging.ThirdPartyNotices;
@@ -61,9 +63,32 @@ final class HandoutLibraries {
           entry("org.jacoco.report", "org.jacoco"),
           entry("picocli", "info.picocli"));
 
+  /** The libraries that the contracts and the labs' tests import, with their Maven scopes. */
+  private static final Map<String, String> SCOPE_BY_ARTIFACT =
+      Map.of(
+          "apiguardian-api", "provided",
+          "jspecify", "provided",
+          "commons-lang3", "test",
+          "junit-jupiter", "test",
+          "junit-platform-launcher", "test");
+
+  /** Maven has deprecated dependencies on a plain file, so the handout has a small repository. */
+  private static final String REPOSITORY = "build/repository/raftlab";
+
+  private static final int VERSION_LENGTH = 12;
+
+  private static final Set<KitModule> API_MODULES =
+      EnumSet.of(
+          KitModule.API,
+          KitModule.CORE,
+          KitModule.CHECKER,
+          KitModule.SIMULATOR,
+          KitModule.HARNESS,
+          KitModule.JUNIT);
+
   /**
-   * A pom cannot attach sources to a jar in {@code lib}, but VS Code finds them inside the jar.
-   * They have their own folder, because the jar is also on the source path of the labs' tests.
+   * VS Code finds the API's sources inside its jar. They have their own folder, where javac does
+   * not look for them.
    */
   private static final String API_SOURCES = "api-sources/";
 
@@ -77,8 +102,8 @@ final class HandoutLibraries {
   private final Predicate<Path> isPublishedScript;
   private final List<Path> libraries;
 
-  /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
-  private final List<Path> kitJars = new ArrayList<>();
+  /** The versions of the artifacts in {@link #REPOSITORY}. */
+  private final Map<String, String> versionByArtifact = new TreeMap<>();
 
   /** The kit's jar will include only the published scripts and {@link EarlierFiles} changes. */
   HandoutLibraries(ProjectLayout project, Path folder, Predicate<Path> isPublishedScript)
@@ -86,7 +111,6 @@ final class HandoutLibraries {
     this.project = project;
     this.folder = folder;
     this.isPublishedScript = isPublishedScript;
-    kitJars.add(folder.resolve("kit.jar"));
     libraries =
         KitJar.classPath().stream()
             .filter(it -> GROUP_BY_ARTIFACT.containsKey(artifact(it)))
@@ -117,16 +141,17 @@ final class HandoutLibraries {
     Archive.write(folder.resolve("hooks.jar"), Archive.read(hooks, _ -> true));
     Map<String, byte[]> sources = readSources();
     Archive.write(folder.resolve("kit-sources.jar"), sources);
-    writeKit(sources);
+    writeKit();
+    writeApi(sources);
     for (String name : precompiled) {
       Path jar = folder.resolve(project.givenJar(name).getFileName());
       Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
-      kitJars.add(jar);
+      publish(name, Archive.read(jar, _ -> true));
     }
   }
 
   /** Writes the kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
-  private void writeKit(Map<String, byte[]> sources) throws IOException {
+  private void writeKit() throws IOException {
     Map<String, byte[]> entries = Archive.read(KitJar.path(), this::isForStudents);
     Manifest manifest = new Manifest(new ByteArrayInputStream(entries.get(JarFile.MANIFEST_NAME)));
     String names =
@@ -137,12 +162,47 @@ final class HandoutLibraries {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     manifest.write(text);
     entries.put(JarFile.MANIFEST_NAME, text.toByteArray());
+    Archive.write(folder.resolve("kit.jar"), entries);
+  }
+
+  /**
+   * Writes what editors and Maven compile against. With kit.jar, javac would follow its manifest,
+   * and accept code that uses Gson or Commons although the grader refuses it.
+   */
+  private void writeApi(Map<String, byte[]> sources) throws IOException {
+    Map<String, byte[]> entries =
+        Archive.read(
+            KitJar.path(),
+            name -> name.endsWith(".class") && API_MODULES.contains(KitModule.ofEntry(name)));
     sources.forEach((name, bytes) -> {
       if (!name.startsWith("labkit/") || PUBLIC_API.matcher(new String(bytes, UTF_8)).find()) {
         entries.put(API_SOURCES + name, bytes);
       }
     });
-    Archive.write(folder.resolve("kit.jar"), entries);
+    publish("api", entries);
+  }
+
+  /** The version is a hash, because Maven keeps a copy of each version and never looks again. */
+  private void publish(String artifact, Map<String, byte[]> entries) throws IOException {
+    Sha256 hash = new Sha256();
+    new TreeMap<>(entries).forEach(hash::addFile);
+    String version = hash.hex().substring(0, VERSION_LENGTH);
+    Path directory =
+        Files.createDirectories(folder.resolveSibling(REPOSITORY).resolve(artifact, version));
+    String name = artifact + "-" + version;
+    Archive.write(directory.resolve(name + ".jar"), entries);
+    Files.writeString(
+        directory.resolve(name + ".pom"),
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>raftlab</groupId>
+          <artifactId>%s</artifactId>
+          <version>%s</version>
+        </project>
+        """
+            .formatted(artifact, version));
+    versionByArtifact.put(artifact, version);
   }
 
   private boolean isForStudents(String name) {
@@ -172,17 +232,18 @@ final class HandoutLibraries {
     }
   }
 
-  /** The pom's dependencies, which point into {@code lib} so that Maven downloads nothing. */
+  /** The parent pom's dependencies. The libraries have the same versions as those in lib. */
   String dependencies() {
     StringBuilder xml = new StringBuilder();
     for (Path jar : libraries) {
-      String version = jar.getName(jar.getNameCount() - 2).toString();
-      xml.append(dependency(group(jar), artifact(jar), version, jar));
+      String scope = SCOPE_BY_ARTIFACT.get(artifact(jar));
+      if (scope != null) {
+        String version = jar.getName(jar.getNameCount() - 2).toString();
+        xml.append(dependency(group(jar), artifact(jar), version, scope));
+      }
     }
-    for (Path jar : kitJars) {
-      String name = jar.getFileName().toString().replace(".jar", "");
-      xml.append(dependency("raftlab", name, "1", jar));
-    }
+    versionByArtifact.forEach(
+        (artifact, version) -> xml.append(dependency("raftlab", artifact, version, "provided")));
     return xml.toString();
   }
 
@@ -190,16 +251,15 @@ final class HandoutLibraries {
     return Objects.requireNonNull(GROUP_BY_ARTIFACT.get(artifact(jar)));
   }
 
-  private static String dependency(String group, String artifact, String version, Path jar) {
+  private static String dependency(String group, String artifact, String version, String scope) {
     return """
         <dependency>
           <groupId>%s</groupId>
           <artifactId>%s</artifactId>
           <version>%s</version>
-          <scope>system</scope>
-          <systemPath>${project.basedir}/lib/%s</systemPath>
+          <scope>%s</scope>
         </dependency>
     """
-        .formatted(group, artifact, version, jar.getFileName());
+        .formatted(group, artifact, version, scope);
   }
 }
