@@ -19,7 +19,7 @@
 
   <repositories>
     <repository>
-      <!-- The kit's API and any precompiled packages. A mirror in ~/.m2/settings.xml must leave it out: use external:* -->
+      <!-- The kit's API and any precompiled packages, for an editor that ignores .mvn/maven.config. -->
       <id>handout</id>
       <url>file:${project.basedir}/build/repository</url>
       <releases>

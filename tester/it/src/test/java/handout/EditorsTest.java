@@ -94,6 +94,23 @@ class EditorsTest {
         .containsPattern(",rsm,Rsm,\\d+,[1-9]");
   }
 
+  @Test
+  void mavenFindsTheApiDespiteAMirror(@TempDir Path mirror) throws IOException {
+    Path settings =
+        Files.writeString(
+            mirror.resolve("settings.xml"),
+            """
+            <settings><mirrors><mirror>
+              <id>campus</id><mirrorOf>handout</mirrorOf><url>%s</url>
+            </mirror></mirrors></settings>
+            """
+                .formatted(mirror.toUri()));
+
+    HandoutCopy.Output output = maven("-gs '%s' dependency:build-classpath".formatted(settings));
+
+    assertThat(output.text()).contains("repository/raftlab/api/", "BUILD SUCCESS");
+  }
+
   /**
    * IntelliJ IDEA takes the class path from Maven, and the JVM's options from Surefire's argLine.
    */

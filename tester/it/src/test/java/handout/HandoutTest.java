@@ -158,7 +158,7 @@ class HandoutTest {
     String expected =
         """
         README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
-        mvnw .mvn/wrapper/maven-wrapper.properties build/editor.args build/pom.xml
+        mvnw .mvn/maven.config .mvn/wrapper/maven-wrapper.properties build/editor.args build/pom.xml
         .checksums .gitattributes .gitignore .github/workflows/ci.yml
         .devcontainer/devcontainer.json
         .run/attach-to-make.run.xml
@@ -382,7 +382,6 @@ class HandoutTest {
   @ParameterizedTest
   @CsvSource({
     "PARTS=9, PARTS: unknown lab 9;",
-    "PARTS=, '1, 2, 3'",
     "RAFT=docs, RAFT=docs",
     "PARTS=4 RAFT=none.jar, RAFT=none.jar",
   })

@@ -65,10 +65,11 @@ final class ExplorationReport extends PerTestReport {
     if (done.result.isFailure()) {
       Failure failure = done.result.requireFailure();
       String earlier = firstTestByFailure.putIfAbsent(failure.groupingKey(), test);
-      body =
+      Report first =
           earlier == null || flags.json
-              ? body.plus(failure.report())
-              : body.plus(Role.NOTE, 0, "its first failure looks like " + earlier + "'s");
+              ? failure.report()
+              : Report.of(Role.NOTE, 0, "its first failure looks like " + earlier + "'s");
+      body = first.plus(body);
     }
     String title = String.format(Locale.ROOT, "%s  %s  %.1f s", name, coverage, done.seconds);
     return Report.of(Role.COVERAGE, 0, title).plus(body.indented(Report.INDENT));

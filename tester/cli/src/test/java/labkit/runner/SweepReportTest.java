@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.events.Report;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.runner.RunList.Run;
@@ -163,6 +164,20 @@ class SweepReportTest {
   private static String actionAndTest(JsonObject event) {
     String action = event.get("Action").getAsString();
     return event.has("Test") ? action + " " + event.get("Test").getAsString() : action;
+  }
+
+  @Test
+  void anExplorationsFailureComesBeforeItsNotes() {
+    var exploration = new ExplorationReport(flags, new Console(out, "some", Console.Format.TEXT));
+    List<TestMethod> tests = List.of(new TestMethod("some", "TestX", null));
+    var notes = new TaskResult.Details(Report.of(Report.Role.NOTE, 0, "note: slow"), null);
+
+    exploration.commandStarted(new Suite("some.Tests", tests, tests, List.of()));
+    exploration.runStarted(new Run("TestX", 1));
+    exploration.runEnded(new Run("TestX", 1), failed("wrong").withDetails(notes));
+    exploration.commandEnded();
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("wrong", "note: slow");
   }
 
   private void begin(String... tests) {
