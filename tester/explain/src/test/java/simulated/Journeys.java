@@ -70,6 +70,15 @@ public final class Journeys {
     arrive(field);
   }
 
+  private void arriveAfterSwitch(int selector) {
+    long chosen =
+        switch (selector) {
+          case 0 -> produce();
+          default -> decoy();
+        };
+    arrive(chosen);
+  }
+
   private synchronized void arriveAfterNotifying() {
     notifyAll();
     arrive(field);
@@ -102,6 +111,7 @@ public final class Journeys {
     Pair pair = new Pair(value, decoy());
     switch (route) {
       case "field" -> arrive(field);
+      case "switch" -> arriveAfterSwitch(0);
       case "notify" -> arriveAfterNotifying();
       case "volatile" -> arriveOvertaken();
       case "increment" -> arrive(field++);

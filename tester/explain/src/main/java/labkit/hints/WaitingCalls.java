@@ -258,7 +258,7 @@ final class WaitingCalls {
             Evidence.of(ViolationKind.CLIENT_STUCK, call.called.client(), cause)
                 .since(call.start.nanos())
                 .because(
-                    "it can reach S%d, and has waited %s",
+                    "the client can reach the leader, S%d, and has waited %s",
                     leader, seconds(nanos - call.start.nanos())));
     return tried.isEmpty()
         ? holdup

@@ -125,6 +125,7 @@ final class Activation extends StateRecorder.Frame {
           parent != null && caller != null
               ? caller.call.incarnation
               : recorder.incarnationOf(server);
+      step.call.self = parent != null && caller != null ? caller.call.self : null;
       step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
     } else if (!recorder.state.isOver) {
       step.follow(current);

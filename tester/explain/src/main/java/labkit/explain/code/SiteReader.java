@@ -121,9 +121,11 @@ final class SiteReader {
 
   private void startSite(int start, int offset, int line, boolean hasOperand) {
     // A statement may span lines, and its first is the one to show.
-    // After a jump, though, the code above is another case of the expression, and has not run.
+    // If a jump leads here, though, the code above is another case, which need not have run.
     int firstLine =
-        hasOperand && fallsThrough(method.sites.getLast().code.getLast())
+        hasOperand
+                && !targets.contains(offset)
+                && fallsThrough(method.sites.getLast().code.getLast())
             ? Math.min(line, method.sites.getLast().line)
             : line;
     Site site = new Site(program.sites.size(), method, start, firstLine);

@@ -114,6 +114,12 @@ class CodeTraceTest {
     assertThat(lineOf(trace, "arrived")).isEqualTo(trace.sites().getFirst().line() + 1);
   }
 
+  @Test
+  void storesASwitchExpressionsValueAfterItsLastCaseRatherThanInIt() {
+    CodeTrace trace = record("switch", Set.of(Product.CODE_TRACE));
+    assertThat(lineOf(trace, "chosen")).isEqualTo(lineOf(trace, "selector") + 4);
+  }
+
   private static int lineOf(CodeTrace trace, String name) {
     CodeTrace.Value first =
         trace.values().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();

@@ -69,7 +69,7 @@ export function waitSection({ step }) {
   const items = [...lines.values()].map(([site]) => enderItem(site, wait, isBlocked));
   if (items.length === 0 && !isBlocked) return false;
   const title = isBlocked
-    ? `Waiting since ${at(trace.steps[wait].micros)}. These lines could end the wait`
+    ? `Waiting since ${at(trace.steps[startOf(wait)].micros)}. These lines could end the wait`
     : 'Lines that can end this wait';
   return listSection(
     'code-enders',
@@ -77,6 +77,10 @@ export function waitSection({ step }) {
     items.length > 0 ? items : [remarkItem('None of yours: only a timeout or precompiled code.')],
   );
 }
+
+/** A site that has waited goes on as another step. */
+const startOf = (wait) =>
+  stepsBeside(wait).find((it) => isSameExecution(it, wait) && siteNumber(it) === siteNumber(wait));
 
 function enderItem(site, wait, isBlocked) {
   const { server } = callOfStep(wait);
@@ -87,7 +91,7 @@ function enderItem(site, wait, isBlocked) {
   }
   const end = stepsBeside(wait).find((it) => it > wait) ?? wait;
   if (isBlocked || last.micros < trace.steps[end].micros) {
-    const order = last.micros < trace.steps[wait].micros ? 'before' : 'after';
+    const order = last.micros < trace.steps[startOf(wait)].micros ? 'before' : 'after';
     const heading = `Last ran at ${at(last.micros)}, ${order} this wait began`;
     return quotedSite(site, last.step, heading, { absent: isBlocked ? site : undefined });
   }
@@ -95,6 +99,6 @@ function enderItem(site, wait, isBlocked) {
   const heading =
     near === undefined
       ? `Last ran at ${at(last.micros)}, after this wait`
-      : `Ran at ${at(trace.steps[near].micros)}, ${near < wait ? 'before' : 'during'} this wait`;
+      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? 'before' : 'during'} this wait`;
   return quotedSite(site, near ?? last.step, heading);
 }

@@ -33,7 +33,7 @@ const REASONS = {
   EXCEPTION: 'An exception or a failed check came from here',
   FAILED_CALL: 'The call that the failure names',
   WAITING_CALL: 'The call that the failure names is waiting here',
-  RETRY: 'The call that the failure names last decided here to go on',
+  RETRY: 'Where the stuck call last chose to keep going',
   WRONG_EVENT: 'The step that the report calls wrong',
   NAMED_EVENT: 'The step that the report describes',
   LAST_CALL: 'The test failed right after this call',
