@@ -46,15 +46,16 @@ class ThirdPartyNoticesTest {
   }
 
   @Test
-  void reportsAJarThatHasNoEntryOrNoLicenseText() throws IOException {
+  void reportsAJarThatHasNoEntry() throws IOException {
     List<Path> jars =
         List.of(
             jar("other-1.0.jar", "META-INF/LICENSE", "Its own terms"),
             jar("junit-jupiter-5.0.jar", "A.class", ""));
 
-    assertThat(ThirdPartyNotices.write(jars, folder))
-        .containsExactly("junit-jupiter-5.0.jar", "other-1.0.jar");
+    assertThat(ThirdPartyNotices.write(jars, folder)).containsExactly("other-1.0.jar");
 
-    assertThat(folder.resolve(ThirdPartyNotices.NAME)).content().contains("Its own terms");
+    assertThat(folder.resolve(ThirdPartyNotices.NAME))
+        .content()
+        .contains("Its own terms", "Eclipse Public License");
   }
 }
