@@ -192,7 +192,7 @@ class OwnTestsTest {
   }
 
   @Test
-  void findsADependencyInTheStudentsPom() throws IOException {
+  void simulatesATestThatUsesDependenciesFromTheStudentsPom() throws IOException {
     HandoutCopy handout =
         HandoutCopy.shared("4")
             .copy("own-dependency")
@@ -204,7 +204,15 @@ class OwnTestsTest {
 
                 class CsvTest {
                   @org.junit.jupiter.api.Test
-                  void formats() { System.out.println(org.apache.commons.csv.CSVFormat.TDF.format(1, 2)); }
+                  void formats() {
+                    String row = org.apache.commons.csv.CSVFormat.DEFAULT.format(1, 2);
+                    org.assertj.core.api.Assertions.assertThat(row).as("the row").isNotEqualTo("1,2");
+                  }
+                }
+
+                class MockTest {
+                  @org.junit.jupiter.api.Test
+                  void mocks() { org.mockito.Mockito.mock(raft.RaftPeer.class).kill(); }
                 }
                 """);
     String dependency =
@@ -213,14 +221,25 @@ class OwnTestsTest {
           <groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId>
           <version>1.14.1</version><scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId><artifactId>assertj-core</artifactId>
+          <version>3.27.7</version><scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.mockito</groupId><artifactId>mockito-core</artifactId>
+          <version>5.25.0</version><scope>test</scope>
+        </dependency>
         """;
     Path pom = handout.folder().resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replace("</dependencies>", dependency + "</dependencies>"));
 
-    Output output = handout.run("make RUN='-run CsvTest' rsm1");
+    Output output = handout.run("make SEEDS=1-1 RUN='-run CsvTest|MockTest' rsm1");
 
-    assertThat(output.out()).as(output.text()).contains("1\t2", "PASS");
+    assertThat(output.text())
+        .containsPattern("CsvTest.java:\\d+: \\[the row] Expecting .* not to be equal to")
+        .containsPattern("mocks .* 1 passed")
+        .doesNotContain("static initialization");
   }
 
   @ParameterizedTest

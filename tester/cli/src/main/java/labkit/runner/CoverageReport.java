@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import labkit.ProjectLayout;
 import labkit.events.OneLine;
 import labkit.files.FileTree;
@@ -60,6 +61,12 @@ public final class CoverageReport {
    */
   private record Place(
       ISourceFileCoverage file, int first, int last, int instructions, String quote) {
+    /** One other line may lead to the throw, such as a {@code catch}. */
+    boolean onlyThrows(Set<Integer> throwing) {
+      return throwing.contains(last)
+          && IntStream.range(first, last).filter(it -> !throwing.contains(it)).count() <= 1;
+    }
+
     @Override
     public String toString() {
       String lines = first == last ? String.valueOf(first) : first + "-" + last;
@@ -117,9 +124,7 @@ public final class CoverageReport {
           throwing.addAll(throwingLines(classFile(classes, type.getName())));
         }
       }
-      placesIn(file, sources).stream()
-          .filter(it -> !throwing.contains(it.last))
-          .forEach(places::add);
+      placesIn(file, sources).stream().filter(it -> !it.onlyThrows(throwing)).forEach(places::add);
     }
     FileTree.delete(scratch);
     places.sort(

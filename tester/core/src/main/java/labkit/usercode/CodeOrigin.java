@@ -14,7 +14,7 @@ import java.util.Set;
 public enum CodeOrigin {
   JDK,
 
-  /** A library that the kit uses. */
+  /** A library that the kit uses, or one for logging or testing. */
   LIBRARY,
 
   /** Kit code that observes a run from outside, and is not simulated. */
@@ -69,8 +69,8 @@ public enum CodeOrigin {
           "tools.jackson.");
 
   /**
-   * Test libraries, which stay unsimulated even in standalone mode: a {@code @SimulatedTest} in any
-   * project, rather than a lab run.
+   * Test libraries, which are never simulated, not even in standalone mode, which runs any
+   * project's {@code @SimulatedTest}.
    */
   private static final List<String> TEST_TOOLS =
       List.of(
@@ -158,7 +158,12 @@ public enum CodeOrigin {
     return Standalone.isOn()
         ? isInAny(TEST_TOOLS, className)
             || (Standalone.hasLabHarness() && isInAny(HARNESS_LIBRARIES, className))
-        : isInAny(LIBRARIES, className);
+        : isInAny(LIBRARIES, className) || isNeverSimulated(className);
+  }
+
+  /** Whether a lab run leaves a library as it is, even if the solution's own jar has it. */
+  public static boolean isNeverSimulated(String className) {
+    return isLogging(className) || isInAny(TEST_TOOLS, className);
   }
 
   public static boolean isLogging(String className) {

@@ -96,11 +96,11 @@ public final class FailureText {
     Report message =
         messageLines(INDENT, (place.isEmpty() ? "" : place + ": ") + message(failed).strip())
             .plus(guess);
-    // For the summary, join a two-line message (statement and reason); otherwise use line 1.
+    // The summary has one line. Two are a statement and its reason, and more are one sentence.
     List<String> parts = message(failed).strip().lines().map(String::strip).toList();
     return new Failure(
         Kind.ASSERTION,
-        parts.size() == 2 ? String.join(": ", parts) : firstLine(message(failed)),
+        String.join(parts.size() == 2 ? ": " : " ", parts),
         place,
         report(message, placesOf(failed, place), failed));
   }

@@ -30,6 +30,7 @@ import labkit.simulator.Simulation.Outcome;
 import labkit.simulator.SimulationOptions;
 import labkit.simulator.choices.ScheduleParameters.FaultProfile;
 import labkit.simulator.rewriting.StaticState;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Runs tests under the simulator, one at a time, because a process has only one simulation. */
@@ -302,9 +303,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
     // Classes are initialized before the first run, so the run itself sees only a
     // NoClassDefFoundError. A library often has classes that fail this way and are never used, so
-    // those are mentioned only if the run failed.
+    // those are mentioned only if such an error has failed the run.
+    boolean isUnlinked = ExceptionUtils.indexOfType(run.failure(), LinkageError.class) >= 0;
     StaticState.failedInitializers().stream()
-        .filter(failed -> run.failure() != null || !failed.isInLibrary())
+        .filter(failed -> isUnlinked || !failed.isInLibrary())
         .limit(MAX_INITIALIZER_NOTES)
         .forEach(failed -> RunEvidence.addNote(failed.describe()));
   }

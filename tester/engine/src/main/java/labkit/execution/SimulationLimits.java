@@ -1,6 +1,7 @@
 package labkit.execution;
 
 import java.lang.annotation.Annotation;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -13,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import labkit.cluster.LabTest;
+import labkit.simulator.rewriting.ClassFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
@@ -32,6 +35,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 public final class SimulationLimits {
 
   private static final String JUNIT = "org.junit.jupiter.";
+  private static final String MOCKITO = "org/mockito/";
   private static final String USE_REAL_TIME =
       ": only plain @Test methods can be simulated; run this class in real time";
 
@@ -86,6 +90,9 @@ public final class SimulationLimits {
     if (test.isNested()) {
       return Optional.of(nameOf(test.method().getDeclaringClass()) + " has @Nested");
     }
+    if (TestFinder.hierarchy(test.owner()).anyMatch(SimulationLimits::usesMockito)) {
+      return Optional.of(nameOf(test.owner()) + " uses Mockito");
+    }
     Predicate<AnnotatedElement> isRelevant =
         element ->
             switch (element) {
@@ -97,6 +104,14 @@ public final class SimulationLimits {
             unsupportedAnnotations(test.owner(), isRelevant),
             unsupportedParameters(test.owner(), List.of(test)))
         .findFirst();
+  }
+
+  /** Mockito attaches an agent to the JVM, which simulated code cannot do. */
+  private static boolean usesMockito(Class<?> type) {
+    return ClassFiles.parse(type.getClassLoader(), type.getName().replace('.', '/')).stream()
+        .flatMap(model -> StreamSupport.stream(model.constantPool().spliterator(), false))
+        .anyMatch(
+            it -> it instanceof ClassEntry named && named.asInternalName().startsWith(MOCKITO));
   }
 
   /** The methods with {@code @BeforeEach}, in the order in which JUnit calls them. */

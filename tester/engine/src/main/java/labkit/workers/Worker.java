@@ -380,7 +380,9 @@ public final class Worker implements AutoCloseable {
   // Stray lines come from the JVM itself, a debugger, or code that writes to the file descriptor.
   private void recordStrayLine(String line) {
     output.accept(line);
-    if (strayLines.size() < MAX_STRAY_LINES && line.chars().anyMatch(Character::isLetter)) {
+    boolean mayExplainDeath =
+        line.chars().anyMatch(Character::isLetter) && !line.startsWith("WARNING: ");
+    if (mayExplainDeath && strayLines.size() < MAX_STRAY_LINES) {
       strayLines.add(StringUtils.abbreviate(line.strip(), MAX_STRAY_LINE_LENGTH));
     }
   }

@@ -51,6 +51,8 @@ class ToolsTest {
       while (spins-- > 0) {
         if (spins < 0) {
           spins = "never".length() + "reached".length() + "by".length() + "a test".length();
+          spins++;
+          throw new IllegalStateException("after " + spins);
         }
       }
       System.getLogger("rsm.Rsm").log(System.Logger.Level.DEBUG, "through {0}", "the JDK");

@@ -65,11 +65,11 @@ public final class CodeUnderTest {
   private static boolean isObserver(String internalName) {
     CodeOrigin origin = CodeOrigin.ofInternalName(internalName);
     return origin == CodeOrigin.KIT
-        || (Standalone.isOn() ? origin == CodeOrigin.LIBRARY : isLogging(internalName));
+        || (Standalone.isOn() ? origin == CodeOrigin.LIBRARY : isNeverSimulated(internalName));
   }
 
-  private static boolean isLogging(String internalName) {
-    return CodeOrigin.isLogging(internalName.replace('/', '.'));
+  private static boolean isNeverSimulated(String internalName) {
+    return CodeOrigin.isNeverSimulated(internalName.replace('/', '.'));
   }
 
   /**
@@ -77,7 +77,7 @@ public final class CodeUnderTest {
    * a logger would order a solution's accesses and hide its races.
    */
   static boolean isExemptFromRaces(String internalName) {
-    return isSimulatedKit(internalName) || isLogging(internalName);
+    return isSimulatedKit(internalName) || isNeverSimulated(internalName);
   }
 
   /**
