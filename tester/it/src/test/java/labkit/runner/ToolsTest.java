@@ -88,7 +88,7 @@ class ToolsTest {
 
     assertThat(result.status()).as(result.text()).isZero();
     assertThat(result.text())
-        .containsPattern("Rsm.java:\\d+ never ran \\| spins = \"never\"")
+        .containsPattern("Rsm.java:\\d+-\\d+ never ran \\| spins = \"never\"")
         .doesNotContain("never ran | throw")
         .contains("[Rsm] through the JDK", "[Rsm] through SLF4J")
         .doesNotContain("not asked for");
