@@ -116,7 +116,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(160);
+        .hasSizeLessThanOrEqualTo(165);
   }
 
   @Test
@@ -174,6 +174,7 @@ class HandoutTest {
         lib/junit-jupiter.jar lib/junit-jupiter-api.jar lib/junit-jupiter-engine.jar
         lib/junit-jupiter-params.jar lib/junit-platform-commons.jar lib/junit-platform-engine.jar
         lib/junit-platform-launcher.jar
+        lib/asm.jar lib/asm-commons.jar lib/asm-tree.jar lib/org.jacoco.core.jar lib/org.jacoco.report.jar
         """;
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("src") && !file.startsWith("scripts"))
