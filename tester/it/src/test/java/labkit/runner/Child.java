@@ -85,12 +85,6 @@ final class Child extends Printed {
     return new Child(Map.of(), Cache.RUN.options(), runnerCommand(fixture, simulating(flags)));
   }
 
-  /** Like {@link #startSimulated}, but with the simulator's JVM flags, so it needs no worker. */
-  static Child startInSimulatorJvm(Class<?> fixture, String... flags) {
-    return new Child(
-        Map.of(), List.of("@build/sim.args"), runnerCommand(fixture, simulating(flags)));
-  }
-
   private static List<String> runnerCommand(Class<?> fixture, String... flags) {
     return List.of(ArrayUtils.insert(0, flags, Main.class.getName(), fixture.getName()));
   }

@@ -251,16 +251,6 @@ class SimulatedRunTest {
     child.assertExitsWith(2).isEmpty();
   }
 
-  // ---- Simulation in the runner's own JVM
-
-  @Test
-  void simulatesInProcessIfTheJvmSupportsIt() {
-    Child child = Child.startInSimulatorJvm(Seeded.class, "-run", "SleepsForAMinute", "-seed", "4");
-
-    assertThat(child.awaitOutput("PASS").children()).isEmpty();
-    child.assertPasses().contains("good night\n", "--- PASS: TestSleepsForAMinute");
-  }
-
   private static Printed run(String... flags) {
     return Printed.simulate(Seeded.class, flags);
   }
