@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param starts where to begin looking, best first; never empty
  * @param states the objects whose fields or elements can be shown
  * @param waiting the steps at which threads were blocked when the recording stopped
- * @param lockWaits those of them that were waiting for a lock
+ * @param lockWaits the blocked threads that were waiting for a lock
  * @param startMicros the recorder has dropped all but a few steps before this time
  * @param endMicros when the recording stopped
  * @param isSameRun false if an experiment has changed the run's timing

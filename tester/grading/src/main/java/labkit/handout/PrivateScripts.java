@@ -37,7 +37,7 @@ final class PrivateScripts {
 
   /**
    * Call this once the handout has its tests. The paths are relative to the folder of scripts, and
-   * may leave out those of other packages.
+   * may omit the scripts of other packages.
    */
   static Set<Path> find(ProjectLayout project, ProjectLayout handout, Set<String> packages)
       throws IOException {
