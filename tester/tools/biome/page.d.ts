@@ -223,7 +223,7 @@ interface CodeTrace {
   rpcs: { id: number; sender: number; handler: number }[];
   states: { type: string; shape: string; parts: { key: any; text: string; state: number; writer: number; from: number; until: number }[] }[];
   waiting: number[];
-  lockWaits?: { step: number; holder: string; taken: number; position: number }[];
+  lockWaits: { step: number; holder: string; taken: number; position: number }[];
   startMicros: number;
   endMicros: number;
   isSameRun: boolean;

@@ -65,7 +65,6 @@ const readState = ({ type, shape, parts }) => ({ type, shape, parts: parts.map(r
 export function indexCode() {
   const { code } = mainRun;
   trace = code && {
-    lockWaits: [], // a page from an earlier version has none
     ...code,
     steps: code.steps.map(readStep),
     values: code.values.map(readValue),
