@@ -6,15 +6,17 @@ import org.junit.jupiter.api.Test;
 
 class RegisteredTypesTest {
 
-  record Contended() {}
+  record Namesake() {}
+
+  interface Elsewhere {
+    record Namesake() {}
+  }
 
   @Test
-  void completesARegistrationThatAnotherThreadHasBegun() {
-    Json.register(Contended.class);
-    KnownType.of(Contended.class).registered = null; // as if only the tag had been published
+  void doesNotMistakeAClassForARegisteredOneWithItsSimpleName() {
+    Json.register(Namesake.class);
 
-    Json.register(Contended.class);
-
-    assertThat(RegisteredTypes.ofType(Contended.class)).isNotNull();
+    assertThat(RegisteredTypes.ofType(Namesake.class)).isNotNull();
+    assertThat(RegisteredTypes.ofType(Elsewhere.Namesake.class)).isNull();
   }
 }
