@@ -262,14 +262,21 @@ public final class Runner implements Closeable {
     }
   }
 
+  /** The JVM stays for later determinism checks if there is room, which saves them a start. */
   private List<String> findOrder(Program program) {
+    boolean hasRoom = second.worker().isEmpty() && memory.fitsTwoWorkersPerThread();
+    Slot slot = hasRoom ? second : temporary;
+    List<String> order = List.of();
     try {
-      return temporary.ensureStarted(program, Worker.Listener.NONE).initializerOrder();
+      order = slot.ensureStarted(program, Worker.Listener.NONE).initializerOrder();
     } catch (NotStartedException _) {
-      return List.of(); // the run will start another worker, which reports the problem
+      // The run will start another worker, which reports the problem.
     } finally {
-      temporary.discard();
+      if (!hasRoom || order.isEmpty()) {
+        slot.discard();
+      }
     }
+    return order;
   }
 
   // ---- Determinism
