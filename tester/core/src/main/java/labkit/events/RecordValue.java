@@ -1,11 +1,13 @@
 package labkit.events;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.reflect.FieldUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param type the simple name of the record's class, such as Inc
  */
 public record RecordValue(String type, Map<String, String> fields) implements Request, Response {
+
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Stream.of(type.getRecordComponents())
+              .map(it -> FieldUtils.getDeclaredField(type, it.getName(), /* forceAccess= */ true))
+              .toList();
+        }
+      };
 
   public RecordValue {
     fields = Collections.unmodifiableMap(new TreeMap<>(fields));
@@ -26,12 +38,10 @@ public record RecordValue(String type, Map<String, String> fields) implements Re
       return new RecordValue(value.toString(), Map.of());
     }
     Map<String, String> fields = new TreeMap<>();
-    for (RecordComponent component : value.getClass().getRecordComponents()) {
+    for (Field field : FIELDS.get(value.getClass())) {
       try {
-        Field field = value.getClass().getDeclaredField(component.getName());
-        field.setAccessible(true);
-        fields.put(component.getName(), String.valueOf(field.get(value)));
-      } catch (ReflectiveOperationException e) {
+        fields.put(field.getName(), String.valueOf(field.get(value)));
+      } catch (IllegalAccessException e) {
         throw new IllegalArgumentException("cannot read " + value.getClass(), e);
       }
     }

@@ -36,6 +36,7 @@ public final class CostWatch {
   public record Report(Duration cpuTime, List<Hotspot> hotspots) {}
 
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
+  private static final int SLICES_PER_CLOCK_READ = 8;
 
   /** The samples are spread over this share of the initial allowance. */
   private static final double SAMPLING_SHARE = 0.15;
@@ -51,6 +52,7 @@ public final class CostWatch {
   private final List<List<StackTraceElement>> samples = new ArrayList<>();
 
   private long allowedNanos;
+  private long slices;
   private long usedNanos;
   private long lastCpuNanos;
   private long nextLookNanos = System.nanoTime();
@@ -101,7 +103,8 @@ public final class CostWatch {
 
   void onSliceEnded(SimulatedThread thread) {
     boolean isSampling = samplingEndNanos > 0;
-    if (hasReported || System.nanoTime() - nextLookNanos < 0) {
+    boolean isDue = isSampling || ++slices % SLICES_PER_CLOCK_READ == 0;
+    if (hasReported || !isDue || System.nanoTime() - nextLookNanos < 0) {
       return;
     }
     countCpuTime();

@@ -20,6 +20,9 @@ final class KitCalls {
   private @Nullable Object lastSendChannel;
   private @Nullable Object lastReceiveChannel;
 
+  /** What the thread has waited on between sends. Knowing it saves most stack traces. */
+  private @Nullable Object idleBlocker;
+
   /** Whether the thread is waiting for a message in flight, a wait that ignores clock skew. */
   private boolean isInNetwork;
 
@@ -122,9 +125,15 @@ final class KitCalls {
   }
 
   /** The channel on which the thread is sending right now, if any. */
+  @SuppressWarnings("ReferenceEquality") // blockers are compared by identity
   @Nullable Object sendingChannel() {
-    if (lastSendChannel != null && !KitMethod.SEND.isOnStack(thread.stackTrace())) {
-      lastSendChannel = null; // saves taking a stack trace until the next send
+    Object blocker = thread.blocker();
+    if (lastSendChannel == null || (blocker != null && blocker == idleBlocker)) {
+      return null;
+    }
+    if (!KitMethod.SEND.isOnStack(thread.stackTrace())) {
+      idleBlocker = blocker;
+      lastSendChannel = null;
     }
     return lastSendChannel;
   }

@@ -60,6 +60,9 @@ final class SimulatedThread extends RunQueue.Entry
   /** When the thread last stopped running. */
   private long lastRanNanos;
 
+  /** Created only once, because without C2 a capturing lambda is slow to allocate. */
+  private final Runnable enqueue;
+
   /** Created by the first {@link #join}. */
   private @Nullable CountDownLatch terminationLatch;
 
@@ -84,6 +87,7 @@ final class SimulatedThread extends RunQueue.Entry
     this.number = number;
     this.platformThread = platformThread;
     kitCalls = new KitCalls(this, scheduler);
+    enqueue = () -> scheduler.queue.add(this);
     SimulatedThread parent = scheduler.runningOrNull();
     host = parent == null ? null : parent.host;
     raceState = RaceDetector.onThreadStart(parent == null ? null : parent.raceState, heldLocks);
@@ -113,7 +117,7 @@ final class SimulatedThread extends RunQueue.Entry
       if (!isPreempted) {
         polling.onWait(scheduler.timers.nowNanos());
       }
-      scheduler.timers.runAfter(pause, () -> scheduler.queue.add(this), clockHost());
+      scheduler.timers.runAfter(pause, enqueue, clockHost());
       return;
     }
     if (pause == NO_PAUSE_REQUESTED && scheduler.runningOrNull() == this) {

@@ -202,10 +202,12 @@ final class StallPoints {
   }
 
   private boolean isOwn(String type) {
-    return isOwnByClass.computeIfAbsent(
-        type,
-        name ->
-            packages.contains(name.substring(0, Math.max(0, name.indexOf('.'))))
-                && !Lab.isScriptClass(name));
+    Boolean isOwn = isOwnByClass.get(type); // not computeIfAbsent, which would allocate per frame
+    if (isOwn == null) {
+      String topPackage = type.substring(0, Math.max(0, type.indexOf('.')));
+      isOwn = packages.contains(topPackage) && !Lab.isScriptClass(type);
+      isOwnByClass.put(type, isOwn);
+    }
+    return isOwn;
   }
 }

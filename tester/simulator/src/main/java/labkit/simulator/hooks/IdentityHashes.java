@@ -75,6 +75,7 @@ public final class IdentityHashes {
   public static void beforeHashCode(@Nullable Object object) {
     if (object != null
         && !(object instanceof String || object instanceof Integer || object instanceof Long)
+        && !(object instanceof Record)
         && Hooks.isActive()
         && !KEEPS_OWN_HASH.get(object.getClass())) {
       assignHash(object);

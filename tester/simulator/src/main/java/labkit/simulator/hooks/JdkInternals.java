@@ -9,6 +9,9 @@ import static labkit.simulator.hooks.JdkMembers.method;
 import static labkit.simulator.hooks.JdkMembers.set;
 import static labkit.simulator.hooks.JdkMembers.staticValue;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -67,7 +70,11 @@ public final class JdkInternals {
       staticValue(loadClass("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
   private static final Object TIMER_NUMBER = staticValue(Timer.class, "nextSerialNumber");
 
-  private static final Field STATE = field(VIRTUAL_THREAD, "state");
+  /** Not a Field, which is too slow for every context switch. */
+  private static final MethodHandle STATE =
+      call(() -> MethodHandles.lookup().unreflectGetter(field(VIRTUAL_THREAD, "state")))
+          .asType(MethodType.methodType(int.class, Thread.class));
+
   private static final int BLOCKED = (int) staticValue(VIRTUAL_THREAD, "BLOCKED");
   private static final int UNBLOCKED = (int) staticValue(VIRTUAL_THREAD, "UNBLOCKED");
   private static final Class<?> SNAPSHOT_CLASS = loadClass("jdk.internal.vm.ThreadSnapshot");
@@ -154,9 +161,9 @@ public final class JdkInternals {
   /** Whether a thread is blocked on a monitor, or was unblocked and has not run since. */
   public static boolean isBlockedOnMonitor(Thread thread) {
     try {
-      int state = STATE.getInt(thread);
+      int state = (int) STATE.invokeExact(thread);
       return state == BLOCKED || state == UNBLOCKED;
-    } catch (IllegalAccessException e) {
+    } catch (Throwable e) {
       throw new IllegalStateException(e);
     }
   }
