@@ -92,20 +92,14 @@ final class Grading {
           Audits.expectedTests(settings.plan(), settings.testList()).size(), threads);
       Grading grading = new Grading(settings, threads, limit, progress);
       limit.ifPresent(grading::enforce);
-      DuplicateSubmissions duplicates = new DuplicateSubmissions(settings, submissions);
       boolean completed =
-          Signals.runInterruptibly(grading.pool::stop, () -> grading.gradeAll(duplicates));
+          Signals.runInterruptibly(grading.pool::stop, () -> grading.gradeAll(submissions));
       return completed ? Optional.of(grading.summary) : Optional.empty();
     }
   }
 
-  private void gradeAll(DuplicateSubmissions duplicates) throws InterruptedException, IOException {
-    grade(duplicates.originals());
-    if (!pool.isStopped() && !duplicates.copies().isEmpty()) {
-      duplicates.shareRuns(); // identical submissions reuse the original's runs
-      progress.startPhase("duplicate submissions", duplicates.copies().size());
-      grade(duplicates.copies());
-    }
+  private void gradeAll(List<Submission> submissions) throws InterruptedException, IOException {
+    grade(submissions);
     for (String id : superseded) { // as late as possible, since another command may finish them
       SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
           .ifPresent(summary::add);

@@ -108,9 +108,8 @@ final class PublicSeedSearch {
   static void run(
       GradingSettings settings, List<Submission> submissions, SearchLimits limits, int threads)
       throws IOException, InterruptedException {
-    DuplicateSubmissions duplicates = new DuplicateSubmissions(settings, submissions);
     Map<String, Submission> byId =
-        duplicates.originals().stream().collect(Collectors.toMap(Submission::id, it -> it));
+        submissions.stream().collect(Collectors.toMap(Submission::id, it -> it));
     Set<String> ids = byId.keySet();
     try (GradingProgress progress =
         new GradingProgress("submissions searched for public seeds", ids.size(), 0)) {
@@ -135,7 +134,6 @@ final class PublicSeedSearch {
       limits.time().ifPresent(time -> time.atEnd(pool::stop));
       Signals.runInterruptibly(pool::stop, () -> pool.run(jobs, threads));
     }
-    duplicates.shareReplays();
   }
 
   private static List<SubmissionResult> fastestFirst(ClassResults all, Set<String> ids) {

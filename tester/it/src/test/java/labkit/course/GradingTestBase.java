@@ -70,7 +70,7 @@ abstract class GradingTestBase {
     return submissions.resolve(id);
   }
 
-  /** The files name their folder, so that submissions are not duplicates of each other. */
+  /** The files name their folder, so that no two submissions have the same hash. */
   static void writeStubs(Path submission, String... packages) throws IOException {
     for (String name : packages) {
       String type = StringUtils.capitalize(name);

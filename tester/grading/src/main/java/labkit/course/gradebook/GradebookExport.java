@@ -32,7 +32,10 @@ import org.apache.commons.lang3.StringUtils;
 /** Writes the grades in a form that the instructor's gradebook imports, and zips the feedback. */
 public final class GradebookExport {
 
-  /** Identical submissions share runs, so a class path in a failure may name another student. */
+  /**
+   * Earlier kits let identical submissions share runs, so a class path in a failure may name
+   * another student.
+   */
   private static final Pattern ID_IN_CLASS_PATH =
       Pattern.compile("/[^/\\s<>]++(?=/classes/(own|given))");
 

@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -366,7 +365,7 @@ public final class ClassView {
 
   /**
    * The CPU time of the simulated runs, which is all that the results record. The minutes are per
-   * submission that was run; identical submissions share their runs, and count once.
+   * submission that was run.
    *
    * @param slowest null if nothing was run
    */
@@ -378,11 +377,8 @@ public final class ClassView {
       double slowestMinutes) {}
 
   public Cost cost() {
-    Map<String, SubmissionResult> byHash = new LinkedHashMap<>();
-    all.results().stream()
-        .filter(result -> result.cost().runs() > 0)
-        .forEach(result -> byHash.putIfAbsent(result.submissionHash(), result));
-    Collection<SubmissionResult> results = byHash.values();
+    List<SubmissionResult> results =
+        all.results().stream().filter(result -> result.cost().runs() > 0).toList();
     if (results.isEmpty()) {
       return new Cost(0, 0, 0, null, 0);
     }

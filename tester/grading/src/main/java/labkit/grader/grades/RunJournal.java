@@ -34,7 +34,7 @@ public final class RunJournal {
   static final String PREFIX = "runs-";
   static final String SUFFIX = ".jsonl";
 
-  public static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
+  private static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
 
   /** Each key has a list, because several files may record the same run. */
   private final Map<RunKey, List<StoredRun>> runs = new HashMap<>();

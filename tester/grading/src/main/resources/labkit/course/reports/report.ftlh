@@ -222,7 +222,7 @@
 <h2>Cost</h2>
 <#assign cost = view.cost()>
 <div class="card">
-<p>${page.count(cost.runs, "simulated run")} took ${cost.cpuHours?string("0.00")} CPU hours, or ${cost.meanMinutes?string("0.0")} CPU minutes for each distinct submission that was run.</p>
+<p>${page.count(cost.runs, "simulated run")} took ${cost.cpuHours?string("0.00")} CPU hours, or ${cost.meanMinutes?string("0.0")} CPU minutes for each submission that was run.</p>
 <#if cost.slowest??><p>The most expensive was <@link cost.slowest/>, at ${cost.slowestMinutes?string("0.0")} CPU minutes.</p></#if>
 <p class="faint">Grading as a whole can take twice that, or more with few seeds: these figures leave out compiling, the audit and the search for replay commands.</p>
 </div>
