@@ -98,7 +98,6 @@ record ClassOutputs(ResultsFolder results) {
       summary.add(result);
       System.out.println(GradingSummary.lineFor(result));
     }
-    results.writeManifest();
     writeReports(testList);
     printAuditWarnings(testList);
     System.out.println(summary.totalsLine());

@@ -70,8 +70,7 @@ record EditGuard(ResultsFolder results) {
     if (results.isInitialized() || results.hasRows()) {
       return;
     }
-    for (String name :
-        Stream.concat(Stream.of(ResultsFolder.MANIFEST, RosterFile.NAME), ids.stream()).toList()) {
+    for (String name : Stream.concat(Stream.of(RosterFile.NAME), ids.stream()).toList()) {
       Path path = results.path().resolve(name);
       if (!new GraderFiles(path).hasChecksums()
           && !GeneratedFolder.open(path).changes().isEmpty()) {

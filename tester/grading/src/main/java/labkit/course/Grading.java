@@ -133,7 +133,6 @@ final class Grading {
       }
     }
     progress.clear();
-    settings.resultsFolder().writeManifest();
   }
 
   private void abort(Exception e) {

@@ -111,7 +111,6 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     GradingSettings settings = imported.settings();
     Path script =
         queued == null ? write(results.path(), variables(assignment, settings.isolation())) : null;
-    results.writeManifest();
     new ClassOutputs(results)
         .writeReports(settings.testList()); // the job that merges the results may be lost too
     if (script == null) {

@@ -19,7 +19,6 @@ import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
-import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
@@ -41,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 public record ResultsFolder(Path path) {
 
   private static final String METADATA = "grading.json";
-  public static final String MANIFEST = "manifest.jsonl";
   private static final String LOG = "grading.log";
 
   /** In a row's folder: a hash of everything that its {@link IntakeFile} depends on. */
@@ -92,7 +90,6 @@ public record ResultsFolder(Path path) {
    */
   public void requireSupportedFormats(boolean includingJournals) throws IOException {
     JsonFile.requireSupported(planFile());
-    JsonFile.requireSupportedLines(path.resolve(MANIFEST));
     // tryRead throws only for an unknown format. Missing or corrupt files are fine here, because
     // they are rewritten, or reported when needed.
     tryReadMetadata();
@@ -240,24 +237,6 @@ public record ResultsFolder(Path path) {
   }
 
   // ---- Logs
-
-  /** Writes each submission's intake (the outcome of compiling it) as one line of the manifest. */
-  public void writeManifest() throws IOException {
-    locks().run(() -> JsonFile.writeText(path.resolve(MANIFEST), manifest()));
-  }
-
-  private String manifest() throws IOException {
-    StringBuilder lines = new StringBuilder();
-    for (String id : ids()) {
-      try {
-        Path intake = submissionFolder(id).resolve(IntakeFile.NAME);
-        lines.append(JsonFile.readAsOneLine(intake)).append('\n');
-      } catch (BrokenFileException _) {
-        // Leave it out. Regrading the submission rewrites its intake file.
-      }
-    }
-    return lines.toString();
-  }
 
   public void log(String line) throws IOException {
     Files.writeString(

@@ -87,7 +87,6 @@ class GradingTest extends GradingTestBase {
         .isEqualTo("report: " + out.resolve("report.html"));
     assertThat(out.resolve("report.html")).isNotEmptyFile();
     assertThat(out.resolve("grades.csv")).content().contains("half,");
-    assertThat(Files.readAllLines(out.resolve("manifest.jsonl"))).hasSize(3);
 
     List<String> runs = journalLines();
     Output again = run();

@@ -133,7 +133,6 @@ class StoredFilesTest {
   @CsvSource({
     "plan.json,       ' '",
     "grading.json,    ' '",
-    "manifest.jsonl,  ', line 1 '",
     "ada/intake.json, ' '",
     "ada/result.json, ' '",
     "journal,         ', line 1 '"
@@ -210,7 +209,6 @@ class StoredFilesTest {
           file(name), Files.readString(file(name)).replaceFirst("\\s*\"format\": ?1,", ""));
     }
     assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
-    assertThat(file("manifest.jsonl")).hasContent(Files.readString(file("ada/intake.json")));
     Map<String, String> before = files();
 
     assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");

@@ -41,7 +41,6 @@ public final class JsonFile {
           .create();
 
   private static final Gson COMPACT_GSON = new Gson();
-  private static final Gson ONE_LINE_GSON = new GsonBuilder().serializeNulls().create();
 
   /** A larger file counts as corrupt, because the grader never writes one. */
   private static final int MAX_MEGABYTES = 64;
@@ -149,32 +148,12 @@ public final class JsonFile {
     }
   }
 
-  /** Returns a file's JSON as one line, with its format number and all of its fields. */
-  public static String readAsOneLine(Path file) throws BrokenFileException {
-    return ONE_LINE_GSON.toJson(parse(file, readText(file)));
-  }
-
   /** Throws if the file has an unsupported format. Ignores a missing or corrupt file. */
   public static void requireSupported(Path file) throws UnknownFormatException {
     try {
       FileFormat.requireSupported(file.toString(), parse(file, readText(file)));
     } catch (BrokenFileException _) {
       // Then there is no format number to check.
-    }
-  }
-
-  /** Throws if any line of a JSON Lines file has an unsupported format. */
-  public static void requireSupportedLines(Path file) throws IOException {
-    if (Files.notExists(file)) {
-      return;
-    }
-    int lineNumber = 0;
-    for (String line : readLines(file)) {
-      lineNumber++;
-      // Most lines are in the original format, which is supported, so they need not be parsed.
-      if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
-        FileFormat.requireSupported(file + ", line " + lineNumber, parseOrJsonNull(line));
-      }
     }
   }
 

@@ -167,13 +167,10 @@ final class PartScorer {
   /**
    * Scores a part in which no test counts. It earns its points only if the instructor waived every
    * test, because a solution that never reaches the state that the tests check has shown nothing.
-   * Skipped runs that were stored in version 1 of the {@link FileFormat} count as waived, so that
-   * stored grades do not change.
    */
   private PartResult scoreWithoutTests(LabPart part, List<String> why) {
     double maxPoints = Scorer.rounded(part.maxPoints());
-    if (part.tests().stream()
-        .allMatch(test -> isWaived(test) || result(test).format1SkipReason().isPresent())) {
+    if (part.tests().stream().allMatch(this::isWaived)) {
       return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));
     }
     why.add(

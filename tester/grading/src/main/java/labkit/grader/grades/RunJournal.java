@@ -61,7 +61,15 @@ public final class RunJournal {
    */
   public static void requireSupported(Path folder) throws IOException {
     for (Path file : files(folder)) {
-      JsonFile.requireSupportedLines(file);
+      int lineNumber = 0;
+      for (String line : JsonFile.readLines(file)) {
+        lineNumber++;
+        // Most lines are in the original format, which is supported, so they need not be parsed.
+        if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
+          FileFormat.requireSupported(
+              file + ", line " + lineNumber, JsonFile.parseOrJsonNull(line));
+        }
+      }
     }
   }
 

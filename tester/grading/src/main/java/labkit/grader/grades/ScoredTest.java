@@ -13,13 +13,11 @@ import java.util.Optional;
 record ScoredTest(
     TestResult result, List<SkippedRuns> skipped, List<NotedRuns> notes, boolean isFinished) {
 
-  /**
-   * The most frequent reason for skipping if no run counted; empty if the test counts toward the
-   * grade. The fallback covers results in file format 1, which stored skipped runs as failures.
-   */
+  /** The most frequent reason for skipping if no run counted; otherwise empty. */
   Optional<String> skipReason() {
-    return result.seeds() == 0
-        ? skipped.stream().max(Comparator.comparingInt(SkippedRuns::count)).map(SkippedRuns::reason)
-        : result.format1SkipReason();
+    return skipped.stream()
+        .filter(_ -> !result.applies())
+        .max(Comparator.comparingInt(SkippedRuns::count))
+        .map(SkippedRuns::reason);
   }
 }

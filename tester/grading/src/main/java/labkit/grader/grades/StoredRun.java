@@ -82,11 +82,7 @@ public record StoredRun(
   /** The failure kind for a seed that produced different runs. */
   public static final String NOT_DETERMINISTIC = "NOT_DETERMINISTIC";
 
-  /**
-   * The kind of a {@link Outcome#SKIPPED} run. Version 1 of the {@link FileFormat} stored such a
-   * run as a failure of this kind. Those runs are still scored as they were then, so that stored
-   * grades do not change.
-   */
+  /** The kind of a {@link Outcome#SKIPPED} run. */
   public static final String DOES_NOT_APPLY = "DOES_NOT_APPLY";
 
   /** Orders runs by content, so that results do not depend on which journal holds which run. */

@@ -3,7 +3,6 @@ package labkit.grader.grades;
 import com.google.gson.annotations.SerializedName;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
 
@@ -99,19 +98,9 @@ public record TestResult(
     return seeds > 0 && passed == seeds;
   }
 
-  /** Whether the test counts: it has runs that were not skipped, and no format 1 skip reason. */
+  /** Whether the test counts, because it has runs that were not skipped. */
   boolean applies() {
-    return seeds > 0 && format1SkipReason().isEmpty();
-  }
-
-  /**
-   * Version 1 of the {@link FileFormat} stored skipped runs as failures, and did not count a test
-   * that had no other failures. Returns why such a test's runs were skipped; otherwise empty.
-   */
-  Optional<String> format1SkipReason() {
-    return failures.stream().allMatch(group -> group.kind().equals(StoredRun.DOES_NOT_APPLY))
-        ? failures.stream().map(FailureGroup::reason).findFirst()
-        : Optional.empty();
+    return seeds > 0;
   }
 
   /** Whether no run passed, and every failure was a missing class. */

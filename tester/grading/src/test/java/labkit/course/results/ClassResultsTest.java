@@ -20,7 +20,7 @@ class ClassResultsTest {
     graded.write(out.resolve(graded.id()));
     Files.createDirectories(out.resolve("not-graded/src"));
     Files.createDirectories(out.resolve(".cache"));
-    Files.writeString(out.resolve("manifest.jsonl"), "");
+    Files.writeString(out.resolve("grading.log"), "");
     Files.writeString(FileTree.withParents(out.resolve("damaged", SubmissionResult.NAME)), "{");
 
     ClassResults read = ClassResults.read(out);
