@@ -223,20 +223,14 @@ class GradebookMatchingTest {
   }
 
   @Test
-  void recoversWhatEarlierKitsDidNotStore() throws IOException {
-    Path zip = course.grade(Map.of("a_101_9001_lab4.zip", 50, "b_102_9002_lab4.zip", 60));
+  void matchesTheResultsOfEarlierKits() throws IOException {
+    course.grade(Map.of("a_101_9001_lab4.zip", 50, "b_102_9002_lab4.zip", 60));
     Files.delete(course.out.resolve(RosterFile.NAME));
     new StudentsFile(List.of(new Student("a", "101", ""))).write(course.out.resolve("a_101"));
     Files.delete(course.out.resolve("b_102").resolve(StudentsFile.NAME));
     new AboutFile("b_102", "b", List.of(), List.of()).write(course.out.resolve("b_102"));
     String gradebook = CANVAS + "A,101,102,,1,,\nB,102,101,,1,,";
 
-    course.export(gradebook);
-    assertThat(LmsImporters.pages(course.feedback).keySet())
-        .map(LmsImporters::canvasRecipient)
-        .containsExactly("101 9001", "102 9002");
-
-    Files.delete(zip);
     assertThat(course.export(gradebook).lines(Kind.MANUAL_FEEDBACK)).hasSize(2);
     assertThat(LmsImporters.grades(course.graded, "ID", "Lab 4 (7)"))
         .isEqualTo(Map.of("101", "10", "102", "12"));

@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import labkit.course.gradebook.PersonName.Fit;
 import labkit.course.gradebook.Sheet.Row;
-import labkit.course.intake.LmsUpload;
+import labkit.course.uploads.LmsFileName;
 import labkit.course.uploads.NameHints;
-import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,7 @@ final class CanvasGradebook extends Layout {
       Pattern.compile("(?i)ID|SIS (?:User|Login) ID|Integration ID|Root Account|Section");
 
   private final int userColumn;
-  private final List<LmsUpload> uploads;
+  private final List<LmsFileName> uploads;
   private final IdIndex users;
 
   CanvasGradebook(
@@ -111,17 +110,18 @@ final class CanvasGradebook extends Layout {
   }
 
   @Override
-  Match match(String submissionId, LmsUpload upload) {
+  Match match(String submissionId, LmsFileName upload) {
+    if (upload.isAnonymous()) {
+      return Match.none("it is anonymous; download the submissions again once Canvas shows names");
+    }
     Match byNumber = users.match(List.of(upload.number()));
-    return switch (upload.source()) {
+    return switch (upload.lms()) {
       case CANVAS ->
           isEarlierGroupUpload(upload)
               ? Match.none("its group uploaded a newer file under another member's ID")
               : names.confirmCanvasUser(byNumber, upload.number(), upload.name());
-      case UNKNOWN -> names.confirm(byNumber, upload.number(), upload.name());
-      case ANONYMOUS_CANVAS ->
-          Match.none("it is anonymous; download the submissions again once Canvas shows names");
-      case MOODLE, BRIGHTSPACE -> Match.none("it was not downloaded from Canvas");
+      case NONE -> names.confirm(byNumber, upload.number(), upload.name());
+      default -> Match.none("it was not downloaded from Canvas");
     };
   }
 
@@ -129,15 +129,14 @@ final class CanvasGradebook extends Layout {
    * Canvas downloads a group's work under any one member's ID, and gives that member's grade to all
    * of them. Of two downloads, the older one's grade could therefore replace the newer one's.
    */
-  private boolean isEarlierGroupUpload(LmsUpload upload) {
-    long file = NumberUtils.toLong(upload.fileNumber());
+  private boolean isEarlierGroupUpload(LmsFileName upload) {
     return uploads.stream()
         .filter(other -> other.name().equals(upload.name()))
-        .filter(other -> NumberUtils.toLong(other.fileNumber()) > file)
+        .filter(other -> other.attachment() > upload.attachment())
         .anyMatch(other -> isFromGroup(upload) && isFromGroup(other));
   }
 
-  private boolean isFromGroup(LmsUpload upload) {
+  private boolean isFromGroup(LmsFileName upload) {
     return NameHints.isGroup(upload.name())
         || users.find(upload.number()).stream()
             .anyMatch(student -> names.fit(student, upload.name()) == Fit.NONE);
@@ -152,12 +151,12 @@ final class CanvasGradebook extends Layout {
   Optional<String> feedbackName(Row student, StoredSubmission submission) {
     return submission
         .upload()
-        .filter(upload -> !upload.fileNumber().isEmpty())
+        .filter(upload -> upload.attachment() > 0)
         .map(upload ->
             "student_%s_%s_feedback%s"
                 .formatted(
                     upload.number(),
-                    upload.fileNumber(),
+                    upload.attachment(),
                     FeedbackZip.extensionLike(upload.file())));
   }
 }

@@ -80,7 +80,7 @@ public final class GradebookExport {
       throw sheet.error("there are no students below the header; download the file again");
     }
     ClassResults all = ClassResults.read(resultsFolder);
-    List<StoredSubmission> submissions = StoredSubmission.readAll(all, testList.project());
+    List<StoredSubmission> submissions = StoredSubmission.readAll(all);
     if (submissions.isEmpty()) {
       throw new UsageException(resultsFolder + " has no submissions; grade the class first");
     }

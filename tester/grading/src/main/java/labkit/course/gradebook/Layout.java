@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.course.gradebook.Sheet.Row;
-import labkit.course.intake.LmsUpload;
+import labkit.course.uploads.LmsFileName;
 import org.apache.commons.lang3.StringUtils;
 
 /** What a sheet's rows and columns mean, and what the system that it came from can import. */
@@ -51,8 +51,8 @@ abstract sealed class Layout permits CanvasGradebook, MoodleWorksheet, PlainRost
   /** The student's ID as the sheet shows it; may be empty. */
   abstract String id(Row student);
 
-  /** Finds the students of an upload that an LMS has numbered. */
-  abstract Match match(String submissionId, LmsUpload upload);
+  /** Finds the students of an upload that an LMS has numbered; NONE if it is not known which. */
+  abstract Match match(String submissionId, LmsFileName upload);
 
   /** Whether the LMS would ignore a new grade for this student. */
   boolean isLocked(Row student) {

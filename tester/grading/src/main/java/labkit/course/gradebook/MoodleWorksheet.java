@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.course.gradebook.Sheet.Row;
-import labkit.course.intake.LmsUpload;
-import labkit.course.intake.LmsUpload.Source;
+import labkit.course.uploads.LmsFileName;
+import labkit.grader.submissions.Lms;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
 
@@ -106,8 +106,8 @@ final class MoodleWorksheet extends Layout {
             .anyMatch(MoodleWorksheet::mayBeFromMoodle);
   }
 
-  private static boolean mayBeFromMoodle(LmsUpload upload) {
-    return upload.source() == Source.MOODLE || upload.source() == Source.UNKNOWN;
+  private static boolean mayBeFromMoodle(LmsFileName upload) {
+    return upload.lms() == Lms.MOODLE || upload.lms() == Lms.NONE;
   }
 
   private static GradeColumn findGradeColumn(Sheet sheet, GradebookOptions options) {
@@ -178,7 +178,7 @@ final class MoodleWorksheet extends Layout {
   }
 
   @Override
-  Match match(String submissionId, LmsUpload upload) {
+  Match match(String submissionId, LmsFileName upload) {
     if (!mayBeFromMoodle(upload)) {
       return Match.none("it was not downloaded from Moodle");
     }
@@ -188,7 +188,7 @@ final class MoodleWorksheet extends Layout {
     return groupColumn.isPresent() ? matchGroup(upload) : matchParticipant(upload);
   }
 
-  private Match matchParticipant(LmsUpload upload) {
+  private Match matchParticipant(LmsFileName upload) {
     Match match = participants.match(List.of(upload.number()));
     // An anonymous upload is named after the identifier.
     boolean isAnonymous =
@@ -198,7 +198,7 @@ final class MoodleWorksheet extends Layout {
     return isAnonymous ? match : names.confirm(match, upload.number(), upload.name());
   }
 
-  private Match matchGroup(LmsUpload upload) {
+  private Match matchGroup(LmsFileName upload) {
     String name = asFileName(upload.name());
     List<Row> members = name.isEmpty() ? null : membersByGroup.get(name);
     if (members != null) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.course.gradebook.PersonName.Fit;
 import labkit.course.gradebook.Sheet.Row;
-import labkit.course.intake.LmsUpload;
+import labkit.course.uploads.LmsFileName;
 import org.apache.commons.lang3.Strings;
 
 /**
@@ -74,26 +74,25 @@ final class PlainRoster extends Layout {
   }
 
   @Override
-  Match match(String submissionId, LmsUpload upload) {
+  Match match(String submissionId, LmsFileName upload) {
     Match bySubmissionId = ids.match(List.of(submissionId));
-    if (bySubmissionId.isFound()) {
+    if (bySubmissionId.isFound() || upload.isAnonymous()) {
       return bySubmissionId;
     }
     Match byCanvasUser = canvasUsers.match(List.of(upload.number()));
-    return switch (upload.source()) {
+    return switch (upload.lms()) {
       case CANVAS ->
           byCanvasUser.isFound()
               ? names.confirmCanvasUser(byCanvasUser, upload.number(), upload.name())
               : matchByNumber(upload);
-      case UNKNOWN -> matchByNumber(upload);
       case BRIGHTSPACE -> matchBrightspace(upload);
-      case ANONYMOUS_CANVAS -> bySubmissionId;
       case MOODLE -> matchMoodle(upload);
+      default -> matchByNumber(upload);
     };
   }
 
   /** A roster's numbers are more often the university's than the LMS's. */
-  private Match matchByNumber(LmsUpload upload) {
+  private Match matchByNumber(LmsFileName upload) {
     Match match =
         names.confirm(ids.match(List.of(upload.number())), upload.number(), upload.name());
     return isUnconfirmed(match, upload)
@@ -102,12 +101,12 @@ final class PlainRoster extends Layout {
         : match;
   }
 
-  private boolean isUnconfirmed(Match match, LmsUpload upload) {
+  private boolean isUnconfirmed(Match match, LmsFileName upload) {
     return match.students().stream().anyMatch(row -> names.fit(row, upload.name()) == Fit.UNKNOWN);
   }
 
   /** Its grade export lacks the numbers that its downloads use, which leaves only the name. */
-  private Match matchBrightspace(LmsUpload upload) {
+  private Match matchBrightspace(LmsFileName upload) {
     Match byNumber = matchByNumber(upload);
     if (byNumber.isFound()) {
       return byNumber;
@@ -129,7 +128,7 @@ final class PlainRoster extends Layout {
   }
 
   /** Moodle numbers the participants of each assignment anew, and numbers groups separately. */
-  private Match matchMoodle(LmsUpload upload) {
+  private Match matchMoodle(LmsFileName upload) {
     Match match = matchByNumber(upload);
     return match.isFound() && !isUnconfirmed(match, upload)
         ? match

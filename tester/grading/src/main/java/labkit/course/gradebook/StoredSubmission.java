@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.ProjectLayout;
-import labkit.course.intake.LmsUpload;
 import labkit.course.results.ClassResults;
+import labkit.course.uploads.LmsFileName;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
+import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.submissions.Lms;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -24,14 +27,15 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param result empty if it is missing or damaged, or if grading was interrupted before it could be
  *     replaced
- * @param upload empty unless an LMS identified the author by a number of its own
+ * @param upload empty unless an LMS identified the author by a number of its own, which means
+ *     nothing in another system
  * @param authors what identifies the students if there is no such number
  * @param earlierUploadNote present if the student's last attempt is not the one that was graded
  */
 record StoredSubmission(
     String id,
     Optional<SubmissionResult> result,
-    Optional<LmsUpload> upload,
+    Optional<LmsFileName> upload,
     List<Author> authors,
     Optional<String> earlierUploadNote) {
 
@@ -49,14 +53,14 @@ record StoredSubmission(
     }
   }
 
+  private static final Pattern NUMBERED_ID = Pattern.compile(".*_(\\d+)");
+
   /** Sorted by ID. */
-  static List<StoredSubmission> readAll(ClassResults all, ProjectLayout project)
-      throws IOException {
+  static List<StoredSubmission> readAll(ClassResults all) throws IOException {
     Map<String, Optional<SubmissionResult>> results = new TreeMap<>();
     all.results().forEach(result -> results.put(result.id(), Optional.of(result)));
     all.missing().forEach(missing -> results.put(missing.id(), Optional.empty()));
     Map<String, Owner> owners = RosterFile.read(all.resultsFolder()).rows();
-    LmsUpload.Finder uploads = new LmsUpload.Finder(project);
     List<StoredSubmission> submissions = new ArrayList<>();
     for (var each : results.entrySet()) {
       String id = each.getKey();
@@ -69,15 +73,36 @@ record StoredSubmission(
           new StoredSubmission(
               id,
               current,
-              uploads.find(folder, owner),
+              numberedUpload(folder, owner),
               authors(folder, owner),
               AboutFile.read(folder).flatMap(AboutFile::earlierUploadNote)));
     }
     return submissions;
   }
 
+  private static Optional<LmsFileName> numberedUpload(Path folder, Owner owner) throws IOException {
+    List<Student> students = StudentsFile.read(folder).students();
+    String recorded = students.isEmpty() ? null : students.getFirst().uploadName();
+    if (recorded != null) {
+      return LmsFileName.parse(recorded).filter(it -> it.lms() != Lms.BLACKBOARD);
+    }
+    // Earlier kits stored only the ID NAME_NUMBER. Gradescope's number is not a student's, though.
+    Matcher id = NUMBERED_ID.matcher(owner.id());
+    String name =
+        students.isEmpty()
+            ? AboutFile.read(folder).map(AboutFile::name).orElse(owner.id())
+            : students.getFirst().name();
+    if (!id.matches()
+        || name.equals(owner.id())
+        || !students.stream().allMatch(it -> it.number().equals(id.group(1)))) {
+      return Optional.empty();
+    }
+    Lms lms = owner.account().startsWith("moodle ") ? Lms.MOODLE : Lms.NONE;
+    return Optional.of(LmsFileName.of(lms, owner.id(), name, id.group(1), ""));
+  }
+
   private static List<Author> authors(Path folder, Owner owner) throws IOException {
-    List<StudentsFile.Student> students = StudentsFile.read(folder).students();
+    List<Student> students = StudentsFile.read(folder).students();
     if (students.isEmpty()) {
       // The folder's name may come from an earlier kit, and now be someone else's username.
       String name = AboutFile.read(folder).map(AboutFile::name).orElse("");

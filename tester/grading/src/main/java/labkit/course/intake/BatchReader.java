@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
@@ -59,7 +57,7 @@ public final class BatchReader {
   /** Returns the submissions of these rows, and records their uploads in the results folder. */
   public List<Submission> read(ProjectLayout project, Roster roster, Batch batch, List<String> rows)
       throws IOException {
-    Set<String> unmatchedWaivers = new HashSet<>(plan.allowed().keySet());
+    Set<String> unmatchedWaivers = new TreeSet<>(plan.allowed().keySet());
     unmatchedWaivers.removeAll(roster.folders().keySet());
     unmatchedWaivers.removeAll(batch.owners().keySet());
     try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
@@ -175,11 +173,11 @@ public final class BatchReader {
    */
   private Optional<String> doubtAboutWaiver(
       String row, Submitter submitter, Set<String> unmatched) {
-    if (unmatched.isEmpty() || plan.allowed().containsKey(row)) {
+    if (plan.allowed().containsKey(row)) {
       return Optional.empty();
     }
-    return Stream.concat(Stream.of(submitter.id()), FormerIds.of(submitter).all())
-        .filter(unmatched::contains)
+    return unmatched.stream()
+        .filter(submitter::mayBeKnownAs)
         .findFirst()
         .map(id ->
             "the plan lists \"%1$s\" under \"allowed\", which may be another ID for %2$s; rename it to \"%2$s\", or add \"%2$s\": [] if it means someone else"

@@ -63,7 +63,8 @@ public record LmsFileName(
           Pattern.DOTALL);
 
   /** For a student who is identified without parsing a file name, so {@link #file} is empty. */
-  static LmsFileName of(Lms lms, String studentKey, String name, String number, String attempt) {
+  public static LmsFileName of(
+      Lms lms, String studentKey, String name, String number, String attempt) {
     return new LmsFileName(lms, studentKey, name, number, attempt, 0, "", false, false);
   }
 
@@ -78,11 +79,16 @@ public record LmsFileName(
   }
 
   /** Normalizes the student's name, because macOS stores ü as two code points. */
-  public LmsFileName normalized(Normalizer.Form form) {
-    String newKey = Normalizer.normalize(studentKey, form);
-    String newName = Normalizer.normalize(name, form);
+  LmsFileName normalized() {
+    String newKey = Normalizer.normalize(studentKey, Normalizer.Form.NFC);
+    String newName = Normalizer.normalize(name, Normalizer.Form.NFC);
     return new LmsFileName(
         lms, newKey, newName, number, attempt, attachment, file, isReceipt, isLate);
+  }
+
+  /** Whether Canvas has replaced the student's name and number for anonymous grading. */
+  public boolean isAnonymous() {
+    return lms != Lms.MOODLE && name.equals("anon");
   }
 
   /** The number, marked if it is a Moodle group's, since a participant may have the same one. */

@@ -46,11 +46,10 @@ public final class SubmissionNames {
     return id + "-" + hash(studentKey);
   }
 
-  /** The id that the earliest kits derived, which had an underscore for any non-ASCII letter. */
-  public static String untransliteratedId(String name) {
-    return isValidId(name)
-        ? name
-        : truncate(UNSAFE_CHARACTERS.matcher(name).replaceAll("_")) + "-" + hash(name);
+  /** Whether the ID, apart from any hash suffix, consists of consecutive words of a file's name. */
+  public static boolean occursIn(String id, String fileName) {
+    String words = asciiWords(id.replaceFirst("-\\p{XDigit}{%d}$".formatted(HASH_LENGTH), ""));
+    return ("_" + asciiWords(fileName) + "_").contains("_" + words + "_");
   }
 
   private static boolean isValidId(String name) {
@@ -58,13 +57,13 @@ public final class SubmissionNames {
   }
 
   private static String asciiId(String name) {
-    String latin = UNSAFE_CHARACTERS.matcher(LatinLetters.transliterate(name)).replaceAll("_");
-    String id = truncate(StringUtils.strip(latin, "_"));
-    return id.isEmpty() ? "student" : id;
+    return StringUtils.defaultIfEmpty(
+        StringUtils.left(asciiWords(name), MAX_NAME_PART_LENGTH), "student");
   }
 
-  private static String truncate(String id) {
-    return StringUtils.left(id, MAX_NAME_PART_LENGTH);
+  private static String asciiWords(String name) {
+    String latin = LatinLetters.transliterate(name);
+    return StringUtils.strip(UNSAFE_CHARACTERS.matcher(latin).replaceAll("_"), "_");
   }
 
   private static String hash(String name) {

@@ -40,6 +40,15 @@ public record Submitter(LmsFileName name, List<Upload> uploads) {
     return name.id();
   }
 
+  /** Whether this is their ID, or one that an earlier kit may have taken from a file's name. */
+  public boolean mayBeKnownAs(String otherId) {
+    return otherId.equals(id())
+        || uploads.stream()
+            .anyMatch(it ->
+                it.rawName().lms() != Lms.NONE
+                    && SubmissionNames.occursIn(otherId, it.entry().name()));
+  }
+
   /** See {@link Upload#account}. */
   public String account() {
     return uploads.stream().map(Upload::account).filter(it -> !it.isEmpty()).findFirst().orElse("");

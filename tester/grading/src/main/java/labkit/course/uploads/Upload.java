@@ -60,7 +60,7 @@ public record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> l
   }
 
   public LmsFileName name() {
-    return rawName.normalized(Normalizer.Form.NFC);
+    return rawName.normalized();
   }
 
   /**
@@ -118,11 +118,6 @@ public record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> l
     return !entry.isFolderOrArchive()
         && WRITE_UP.matcher(path()).matches()
         && !SubmissionContent.isMisnamedSource(path());
-  }
-
-  /** Whether this is a Java file that was uploaded on its own, rather than in an archive. */
-  public boolean isLooseSource() {
-    return entry.name().endsWith(".java") && !rawName.file().isEmpty();
   }
 
   /** The name that the student gave the file. */
