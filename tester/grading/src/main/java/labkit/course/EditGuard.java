@@ -1,16 +1,11 @@
 package labkit.course;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.UsageException;
 import labkit.course.reports.ClassReport;
@@ -20,15 +15,12 @@ import labkit.course.results.ClassResults;
 import labkit.files.GeneratedFolder;
 import labkit.grader.ResultsFolder;
 import labkit.grader.compilation.StoredCode;
-import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.Submission;
 
 /**
  * Stops a command before it does any work, if it would end up replacing a file that someone has
@@ -83,14 +75,18 @@ record EditGuard(ResultsFolder results) {
 
   // ---- Folders from kits that recorded no checksums
 
-  /** Verifies the tables and sources against the results, and saves copies of the other files. */
+  /** Verifies the tables against the results, and saves copies of the other files. */
   void adoptEarlierFiles() throws IOException {
     Path out = results.path();
     GraderFiles files = new GraderFiles(out);
     if (results.isInitialized() && !files.hasChecksums()) {
-      adoptTables(files);
-      for (Path table : Exports.tableFiles(Exports.Format.EXCEL, out)) {
-        files.adopt(table);
+      ClassResults all = ClassResults.read(out);
+      for (Exports.Format format : Exports.Format.TABLES) {
+        for (Map.Entry<Path, String> table : Exports.tables(format, all).entrySet()) {
+          if (GraderFiles.holds(table.getKey(), table.getValue())) {
+            files.record(table.getKey());
+          }
+        }
       }
       for (String name : List.of(PlanFile.NAME, ClassReport.NAME, SlurmCommand.FOLDER)) {
         files.adopt(out.resolve(name));
@@ -107,53 +103,15 @@ record EditGuard(ResultsFolder results) {
     }
   }
 
-  private void adoptTables(GraderFiles files) throws IOException {
-    ClassResults all = ClassResults.read(results.path());
-    long lastResultMs =
-        all.results().stream()
-            .mapToLong(
-                result -> all.folder(result).resolve(SubmissionResult.NAME).toFile().lastModified())
-            .max()
-            .orElse(0);
-    for (Map.Entry<Path, String> table : Exports.tables(Exports.Format.CSV, all).entrySet()) {
-      Path file = table.getKey();
-      if (!Files.isRegularFile(file)) {
-        continue;
-      }
-      if (Arrays.equals(Files.readAllBytes(file), table.getValue().getBytes(UTF_8))) {
-        files.record(file);
-      } else if (!all.missing().isEmpty() || file.toFile().lastModified() < lastResultMs) {
-        files.adopt(file); // grading was interrupted, so the table may only be out of date
-      }
-    }
-  }
-
   private static void adoptRow(Path row) throws IOException {
     if (Files.exists(row.resolve(GeneratedFolder.CHECKSUMS))) {
       return;
     }
     GraderFiles files = new GraderFiles(row);
-    Path sources = new StoredCode(row).sources();
-    String gradedHash = IntakeFile.read(row).map(IntakeFile::submissionHash).orElse("");
-    if (gradedHash.isEmpty()) {
-      files.adopt(sources);
-    } else if (gradedHash.equals(hashOf(sources))) {
-      files.record(sources);
-    }
+    files.adopt(new StoredCode(row).sources());
     for (String name :
-        List.of(SubmissionResult.NAME, SubmissionLink.FEEDBACK_PAGE, ExportFiles.FOLDER)) {
+        List.of(SubmissionResult.NAME, SubmissionLink.FEEDBACK_PAGE, ResultsFolder.EXPORTS)) {
       files.adopt(row.resolve(name));
     }
-  }
-
-  private static String hashOf(Path sources) throws IOException {
-    SortedMap<String, byte[]> files = new TreeMap<>();
-    for (Path file : GeneratedFolder.open(sources).changes()) {
-      if (!Files.isRegularFile(file)) {
-        return "";
-      }
-      files.put(FileNames.displayPath(sources.relativize(file)), Files.readAllBytes(file));
-    }
-    return new Submission("", "", sources, files, List.of(), List.of()).hash();
   }
 }

@@ -15,7 +15,6 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AssignmentFile;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.DecisionFile;
-import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
@@ -44,6 +43,9 @@ public record ResultsFolder(Path path) {
 
   /** In a row's folder: a hash of everything that its {@link IntakeFile} depends on. */
   public static final String INPUTS = "inputs.txt";
+
+  /** In a row's folder: its result in the formats of other programs. */
+  public static final String EXPORTS = "exports";
 
   /**
    * The hashes of the kit and of the seed key (the secret behind the seeds) that produced the runs.
@@ -213,7 +215,7 @@ public record ResultsFolder(Path path) {
     Optional<SubmissionResult> before = SubmissionResult.tryRead(folder);
     if (before.filter(it -> it.withoutCost().equals(result.withoutCost())).isEmpty()
         || ReplaysFile.mayQuoteReference(folder, result)) {
-      ExportFiles.deleteIn(folder);
+      new GraderFiles(folder).deleteUneditedIn(folder.resolve(EXPORTS));
     }
     result.write(folder);
   }

@@ -10,9 +10,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -176,13 +173,10 @@ class GradebookFilesTest {
     Path table = course.out.resolve("grades.csv");
     Files.writeString(table, Files.readString(table).replace("75.0", "90.0"));
     Path page = Files.writeString(course.out.resolve("ada/feedback/index.html"), "Well done");
-    Files.setLastModifiedTime(page, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
     assertThat(course.export("ID\nada").lines(GradebookFindings.Kind.UNUSED_EDIT))
-        .map(line -> line.replaceFirst(" \\(.*", ""))
         .containsExactly(table.toString(), page.toString());
 
-    // Another command takes over a table that is older than the results, but keeps its contents.
-    Files.setLastModifiedTime(table, FileTime.fromMillis(1_000));
+    // Another command takes over the folder, but not the edited table.
     new EditGuard(new ResultsFolder(course.out)).adoptEarlierFiles();
     assertThat(course.export("ID\nada").lines(GradebookFindings.Kind.UNUSED_EDIT))
         .anyMatch(line -> line.startsWith(table.toString()));

@@ -15,13 +15,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.OutputFiles.Output;
 import labkit.course.gradebook.Sheet.Row;
 import labkit.course.reports.ClassReport;
+import labkit.course.reports.Exports;
+import labkit.course.reports.SubmissionLink;
 import labkit.course.results.ClassResults;
 import labkit.events.Plurals;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -92,7 +96,7 @@ public final class GradebookExport {
       export.addStudent(student, byStudent.getOrDefault(student, List.of()));
     }
     export.listDoubts(all);
-    new ManualEdits(all, testList, export.findings).list();
+    export.listEdits(all, testList);
     export.save(new OutputFiles(resultsFolder, file));
     return export.findings;
   }
@@ -210,6 +214,39 @@ public final class GradebookExport {
     idsByDoubt.forEach((doubt, ids) ->
         findings.add(
             Kind.UNCERTAIN, Plurals.abbreviate(List.copyOf(ids), MAX_LISTED_IDS) + ": " + doubt));
+  }
+
+  /**
+   * The gradebook comes from the stored results, so it includes no edit to a table or page. Without
+   * checksums, which an earlier kit or a copy may lack, only a file's contents can tell.
+   */
+  private void listEdits(ClassResults all, TestList testList) throws IOException {
+    for (Exports.Format format : Exports.Format.TABLES) {
+      for (Map.Entry<Path, String> table : Exports.tables(format, all).entrySet()) {
+        listIfEdited(all.resultsFolder(), table.getKey(), table.getValue());
+      }
+    }
+    IOFunction<SubmissionResult, String> pages = ClassReport.feedback(all, testList);
+    boolean hasUncheckedPages = false;
+    for (SubmissionResult result : all.results()) {
+      Path row = all.folder(result);
+      if (new GraderFiles(row).hasChecksums() || KitVersion.number().equals(result.kitVersion())) {
+        listIfEdited(row, row.resolve(SubmissionLink.FEEDBACK_PAGE), pages.apply(result));
+      } else {
+        hasUncheckedPages = true;
+      }
+    }
+    if (hasUncheckedPages) {
+      findings.addSummary(
+          "Cannot tell whether the feedback pages that an earlier kit wrote in %s were edited; no edit is included."
+              .formatted(all.resultsFolder()));
+    }
+  }
+
+  private void listIfEdited(Path folder, Path file, String expected) throws IOException {
+    if (new GraderFiles(folder).isEdited(file) && !GraderFiles.holds(file, expected)) {
+      findings.add(Kind.UNUSED_EDIT, file.toString());
+    }
   }
 
   private void addDoubt(StoredSubmission submission, String doubt) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import labkit.course.results.ClassResults;
-import labkit.grader.grades.ExportFiles;
+import labkit.grader.ResultsFolder;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
@@ -33,7 +33,7 @@ public final class Exports {
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private static final List<Table> TABLES =
+  private static final List<Table> CSV_TABLES =
       List.of(
           new Table("grades", CsvTables::grades),
           new Table("tests", CsvTables::tests),
@@ -55,10 +55,13 @@ public final class Exports {
     CSV("csv"),
     /** The same tables, encoded for Excel, such as {@code OUT/grades-excel.csv}. */
     EXCEL("csv"),
-    GRADESCOPE(ExportFiles.GRADESCOPE),
-    PRAIRIELEARN(ExportFiles.PRAIRIELEARN),
-    AUTOLAB(ExportFiles.AUTOLAB),
-    JUNIT(ExportFiles.JUNIT);
+    GRADESCOPE("gradescope.json"),
+    PRAIRIELEARN("prairielearn.json"),
+    AUTOLAB("autolab.txt"),
+    JUNIT("junit.xml");
+
+    /** The formats that cover the whole class. */
+    public static final List<Format> TABLES = List.of(CSV, EXCEL);
 
     /** The file's name in a submission's {@code exports} folder; unused for CSV and EXCEL. */
     private final String fileName;
@@ -88,7 +91,7 @@ public final class Exports {
     ClassResults all = ClassResults.read(out);
     List<String> notes = new ArrayList<>();
     all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.reason()));
-    if (format == Format.CSV || format == Format.EXCEL) {
+    if (Format.TABLES.contains(format)) {
       GraderFiles files = new GraderFiles(out);
       for (Path file : tableFiles(format, out)) {
         files.requireUnedited(file);
@@ -98,7 +101,7 @@ public final class Exports {
       }
       return notes;
     }
-    Path name = Path.of(ExportFiles.FOLDER, format.fileName);
+    Path name = Path.of(ResultsFolder.EXPORTS, format.fileName);
     for (SubmissionResult result : all.results()) {
       new GraderFiles(all.folder(result)).requireUnedited(all.folder(result).resolve(name));
     }
@@ -132,7 +135,7 @@ public final class Exports {
 
   /** Every file that a table in this format may have. */
   public static List<Path> tableFiles(Format format, Path out) {
-    return TABLES.stream().map(table -> table.file(format, out)).toList();
+    return CSV_TABLES.stream().map(table -> table.file(format, out)).toList();
   }
 
   /** The text of each table's file; empty for a table that is left out. */
@@ -140,7 +143,7 @@ public final class Exports {
     // Without a byte order mark, Excel assumes the system's legacy encoding.
     String prefix = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
     Map<Path, String> texts = new LinkedHashMap<>();
-    for (Table table : TABLES) {
+    for (Table table : CSV_TABLES) {
       String text = table.text().apply(all);
       texts.put(table.file(format, all.resultsFolder()), text.isEmpty() ? "" : prefix + text);
     }
@@ -161,7 +164,8 @@ public final class Exports {
     return switch (format) {
       case CSV -> "%s and tests.csv".formatted(out.resolve("grades.csv"));
       case EXCEL -> "%s and tests-excel.csv".formatted(out.resolve("grades-excel.csv"));
-      default -> out.resolve("ID").resolve(ExportFiles.FOLDER).resolve(format.fileName).toString();
+      default ->
+          out.resolve("ID").resolve(ResultsFolder.EXPORTS).resolve(format.fileName).toString();
     };
   }
 

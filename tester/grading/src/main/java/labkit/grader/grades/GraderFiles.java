@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import labkit.UsageException;
 import labkit.files.FileTree;
@@ -44,6 +45,12 @@ public final class GraderFiles {
     return new UsageException(
         "cannot replace %s, because someone has added or edited it; move or delete it, then rerun the command"
             .formatted(file));
+  }
+
+  /** Whether the file exists, with exactly this text. */
+  public static boolean holds(Path file, String text) throws IOException {
+    return Files.isRegularFile(file)
+        && Arrays.equals(Files.readAllBytes(file), text.getBytes(UTF_8));
   }
 
   /** Whether the file exists, but not as the grader wrote it. */
@@ -87,6 +94,14 @@ public final class GraderFiles {
   public void delete(Path file) throws IOException {
     requireUnedited(file);
     Files.deleteIfExists(file);
+  }
+
+  public void deleteUneditedIn(Path subfolder) throws IOException {
+    for (Path file : FileTree.entries(subfolder)) {
+      if (!isEdited(file)) {
+        Files.delete(file);
+      }
+    }
   }
 
   /** Records that the grader wrote a file, or all files in a folder, if it exists. */

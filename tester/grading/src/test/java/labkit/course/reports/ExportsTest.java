@@ -27,7 +27,7 @@ import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import labkit.course.results.ClassResults;
 import labkit.files.FileTree;
-import labkit.grader.grades.ExportFiles;
+import labkit.grader.ResultsFolder;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
@@ -127,7 +127,7 @@ class ExportsTest {
 
     Exports.write(format, out);
 
-    assertThat(FileTree.files(out.resolve("ada").resolve(ExportFiles.FOLDER)).getFirst())
+    assertThat(FileTree.files(out.resolve("ada").resolve(ResultsFolder.EXPORTS)).getFirst())
         .content()
         .contains("replay: make rerun-it");
   }
