@@ -1,5 +1,6 @@
 package labkit.packaging;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,8 +22,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
  * Reads zip files, and writes reproducible ones: {@code labkit.packaging.Archive ZIP ROOT FOLDER}
  * packs a folder with names relative to the root.
  *
- * <p>Entries are uncompressed, and only files that start with {@code #!} are executable. Timestamps
- * are derived from the contents rather than fixed, because a JVM uses a jar's size and timestamp to
+ * <p>Only files that start with {@code #!} are executable, and a key is private. Timestamps are
+ * derived from the contents rather than fixed, because a JVM uses a jar's size and timestamp to
  * tell whether its class cache is stale.
  */
 public final class Archive {
@@ -37,6 +38,7 @@ public final class Archive {
 
   private static final int FILE_MODE = 0100644;
   private static final int SCRIPT_MODE = 0100755;
+  private static final int KEY_MODE = 0100600;
 
   private Archive() {}
 
@@ -62,9 +64,22 @@ public final class Archive {
     return root.relativize(file).toString().replace('\\', '/');
   }
 
-  /** Writes the entries in the map's order. */
+  /** Writes the entries uncompressed, in the map's order. */
   public static void write(Path zip, Map<String, byte[]> files) throws IOException {
-    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
+    write(new ZipArchiveOutputStream(zip), files, ZipArchiveEntry.STORED);
+  }
+
+  /** A compressed zip, for uploading. */
+  public static byte[] compress(Map<String, byte[]> files) throws IOException {
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    write(new ZipArchiveOutputStream(zip), files, ZipArchiveEntry.DEFLATED);
+    return zip.toByteArray();
+  }
+
+  private static void write(ZipArchiveOutputStream out, Map<String, byte[]> files, int method)
+      throws IOException {
+    try (out) {
+      out.setMethod(method);
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
         out.putArchiveEntry(entry(file.getKey(), file.getValue()));
         out.write(file.getValue());
@@ -117,14 +132,13 @@ public final class Archive {
     CRC32 checksum = new CRC32();
     checksum.update(content);
     ZipArchiveEntry entry = new ZipArchiveEntry(name);
-    entry.setMethod(ZipArchiveEntry.STORED);
     entry.setSize(content.length);
     entry.setCrc(checksum.getValue());
     LocalDateTime date = timestamp(checksum.getValue());
     // Zip timestamps are in local time.
     entry.setTime(date.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
     boolean isScript = content.length > 1 && content[0] == '#' && content[1] == '!';
-    entry.setUnixMode(isScript ? SCRIPT_MODE : FILE_MODE);
+    entry.setUnixMode(name.endsWith(".key") ? KEY_MODE : isScript ? SCRIPT_MODE : FILE_MODE);
     return entry;
   }
 }

@@ -5,27 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import labkit.packaging.Archive;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.io.FilenameUtils;
+import org.apache.commons.io.function.IOUnaryOperator;
 
 /** Builds a flat zip of feedback pages. The same pages always give the same bytes. */
 final class FeedbackZip {
 
   private static final String PAGE = "feedback.html";
-  private static final LocalDateTime TIMESTAMP = LocalDateTime.of(2000, 1, 1, 0, 0);
 
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private final ZipOutputStream zip = new ZipOutputStream(bytes);
-  private final Set<String> names = new HashSet<>();
+  private final Map<String, byte[]> files = new LinkedHashMap<>();
 
   /** The extension of an archive, or {@code .html} for any other file. */
   static String extensionLike(String fileName) {
@@ -42,47 +37,36 @@ final class FeedbackZip {
    * Adds a page, unless its name is taken. If the name is an archive's, the page goes inside one.
    */
   void add(String name, String page) throws IOException {
-    if (names.add(name)) {
-      ZipEntry entry = new ZipEntry(name);
-      entry.setTimeLocal(TIMESTAMP);
-      zip.putNextEntry(entry);
-      zip.write(wrap(page, extensionLike(name)));
-    }
+    byte[] html = page.getBytes(UTF_8);
+    files.putIfAbsent(
+        name,
+        switch (extensionLike(name)) {
+          case ".zip" -> Archive.compress(Map.of(PAGE, html));
+          case ".tar" -> tar(html, out -> out);
+          case ".tgz" -> tar(html, GZIPOutputStream::new);
+          default -> html;
+        });
   }
 
-  private static byte[] wrap(String page, String extension) throws IOException {
+  private static byte[] tar(byte[] page, IOUnaryOperator<OutputStream> compression)
+      throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    switch (extension) {
-      case ".zip" -> {
-        FeedbackZip inner = new FeedbackZip();
-        inner.add(PAGE, page);
-        file.write(inner.finish());
-      }
-      case ".tar" -> writeTar(page, file);
-      case ".tgz" -> writeTar(page, new GZIPOutputStream(file));
-      default -> file.write(page.getBytes(UTF_8));
+    try (TarArchiveOutputStream tar = new TarArchiveOutputStream(compression.apply(file))) {
+      TarArchiveEntry entry = new TarArchiveEntry(PAGE);
+      entry.setSize(page.length);
+      entry.setModTime(0);
+      tar.putArchiveEntry(entry);
+      tar.write(page);
+      tar.closeArchiveEntry();
     }
     return file.toByteArray();
   }
 
-  private static void writeTar(String page, OutputStream out) throws IOException {
-    byte[] contents = page.getBytes(UTF_8);
-    try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {
-      TarArchiveEntry entry = new TarArchiveEntry(PAGE);
-      entry.setSize(contents.length);
-      entry.setModTime(TIMESTAMP.toInstant(ZoneOffset.UTC).toEpochMilli());
-      tar.putArchiveEntry(entry);
-      tar.write(contents);
-      tar.closeArchiveEntry();
-    }
-  }
-
   int size() {
-    return names.size();
+    return files.size();
   }
 
   byte[] finish() throws IOException {
-    zip.close();
-    return bytes.toByteArray();
+    return Archive.compress(files);
   }
 }

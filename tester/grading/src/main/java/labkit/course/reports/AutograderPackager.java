@@ -10,24 +10,20 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
-import labkit.files.SourceText;
 import labkit.grader.GitIgnore;
 import labkit.grader.grades.GraderFiles;
-import labkit.grader.grades.ShortHash;
+import labkit.packaging.Archive;
 import labkit.packaging.ThirdPartyNotices;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Packages the grader for a hosting service (Gradescope or PrairieLearn). The folder holds the
@@ -51,16 +47,8 @@ public final class AutograderPackager {
   /** Other solutions and earlier releases, which a host does not need. */
   private static final Path FIXTURES = Path.of("src", "test", "fixtures");
 
-  /** What exports up to version 1.5.0 put in a PrairieLearn question, to build an image from. */
-  private static final List<String> FORMER_FILES =
-      List.of("Dockerfile", "grade.sh", KIT_FOLDER, PLAN_FILE, KEY_FILE);
-
   private static final List<String> BOOKKEEPING =
       List.of(GeneratedFolder.CHECKSUMS, GraderFiles.BACKUP_FOLDER, GitIgnore.NAME);
-
-  private static final int MODE_EXECUTABLE = 0755;
-  private static final int MODE_READABLE = 0644;
-  private static final int MODE_PRIVATE = 0600;
 
   private AutograderPackager() {}
 
@@ -137,7 +125,9 @@ public final class AutograderPackager {
     boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(question.infoFile());
     Path grader = to.resolve(host.graderFolder);
     List<Path> replaced = new ArrayList<>();
-    for (Path path : generatedPaths(host, to)) {
+    for (String name :
+        Stream.concat(host.scripts.stream(), Stream.of(KIT_FOLDER, PLAN_FILE, KEY_FILE)).toList()) {
+      Path path = grader.resolve(name);
       // The instructor may keep the original plan and key in the question's folder.
       if (Files.notExists(path)
           || !(Files.isSameFile(path, planFile) || Files.isSameFile(path, keyFile))) {
@@ -150,7 +140,8 @@ public final class AutograderPackager {
     } else {
       requireNoOtherFiles(to, BOOKKEEPING);
     }
-    if (!isUntouchedZip(zipOf(to))) {
+    // A zip outlives a folder that was deleted to export again, and with it the checksums.
+    if (!Archive.isOriginal(zipOf(to))) {
       files.requireUnedited(zipOf(to));
     }
     // From outside, so that a copy of the folder can be committed to a private course repository.
@@ -174,29 +165,22 @@ public final class AutograderPackager {
       }
     }
     if (host == Host.PRAIRIELEARN) {
-      writeQuestionText(assignment, to.resolve(QUESTION_FILE));
+      if (Files.notExists(to.resolve(QUESTION_FILE))) {
+        writeTemplate(host, assignment, to.resolve(QUESTION_FILE));
+      }
       if (isReexport) {
-        question.update(assignment, files);
+        question.check(assignment);
       } else {
         question.create(assignment);
       }
     }
   }
 
-  /** The files and folders that this export, or an earlier version's, writes in full. */
-  private static List<Path> generatedPaths(Host host, Path folder) {
-    Stream<Path> current =
-        Stream.concat(host.scripts.stream(), Stream.of(KIT_FOLDER, PLAN_FILE, KEY_FILE))
-            .map(folder.resolve(host.graderFolder)::resolve);
-    return Stream.concat(current, FORMER_FILES.stream().map(folder::resolve)).distinct().toList();
-  }
-
   private static void requireReplaceable(Path question, List<Path> replaced, GraderFiles files)
       throws IOException {
     List<String> current =
         List.of(PrairieLearnQuestion.INFO_FILE, QUESTION_FILE, PrairieLearnQuestion.PRIVATE_FOLDER);
-    requireNoOtherFiles(
-        question, Stream.of(current, FORMER_FILES, BOOKKEEPING).flatMap(List::stream).toList());
+    requireNoOtherFiles(question, Stream.concat(current.stream(), BOOKKEEPING.stream()).toList());
     if (!files.hasChecksums() && replaced.stream().anyMatch(Files::isDirectory)) {
       for (Path path : replaced) {
         files.adopt(path);
@@ -211,16 +195,6 @@ public final class AutograderPackager {
       if (!edits.isEmpty()) {
         throw GraderFiles.refusal(edits.getFirst());
       }
-    }
-  }
-
-  private static void writeQuestionText(Assignment assignment, Path file) throws IOException {
-    if (Files.notExists(file)) {
-      writeTemplate(Host.PRAIRIELEARN, assignment, file);
-    } else if (SourceText.of(file).text().contains("\"submission.zip\"")) {
-      System.err.println(
-          "note: %s accepts only submission.zip, so students must rename the zip that make packs"
-              .formatted(file));
     }
   }
 
@@ -252,11 +226,10 @@ public final class AutograderPackager {
   }
 
   private static void requireNoOtherFiles(Path folder, List<String> allowed) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> entries = Files.list(folder)) {
-        if (!entries.allMatch(entry -> allowed.contains(entry.getFileName().toString()))) {
-          throw new IOException(folder + " is not empty; export to a new folder");
-        }
+    for (Path entry : FileTree.entries(folder)) {
+      if (!allowed.contains(entry.getFileName().toString())) {
+        throw new IOException(
+            "%s also holds %s; move that away, or export to a new folder".formatted(folder, entry));
       }
     }
   }
@@ -275,50 +248,15 @@ public final class AutograderPackager {
     }
   }
 
-  /** Zips an exported folder with file permissions, in a deterministic order. */
+  /** Zips an exported folder. */
   public static void zip(Path folder, Path zip) throws IOException {
     GitIgnore.add(zip);
-    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
-      List<ZipEntry> entries = new ArrayList<>();
-      for (Path file : FileTree.files(folder)) {
-        if (BOOKKEEPING.contains(folder.relativize(file).getName(0).toString())) {
-          continue;
-        }
-        ZipArchiveEntry entry =
-            new ZipArchiveEntry(folder.relativize(file).toString().replace('\\', '/'));
-        boolean isKey = file.getFileName().toString().endsWith(".key");
-        int publicMode = Files.isExecutable(file) ? MODE_EXECUTABLE : MODE_READABLE;
-        entry.setUnixMode(isKey ? MODE_PRIVATE : publicMode);
-        out.putArchiveEntry(entry);
-        Files.copy(file, out);
-        out.closeArchiveEntry();
-        entries.add(entry);
-      }
-      out.setComment(checksum(entries));
-    }
+    Map<String, byte[]> files = Archive.entriesOf(folder, folder);
+    files.keySet().removeIf(name -> BOOKKEEPING.contains(StringUtils.substringBefore(name, '/')));
+    Files.write(zip, Archive.compress(files));
   }
 
   public static Path zipOf(Path folder) {
     return folder.resolveSibling(folder.getFileName() + ".zip");
-  }
-
-  /**
-   * A zip carries its own checksum, because it outlives a folder that was deleted to export again.
-   */
-  private static boolean isUntouchedZip(Path file) throws IOException {
-    if (!Files.isRegularFile(file)) {
-      return false;
-    }
-    try (ZipFile zip = new ZipFile(file.toFile())) {
-      return checksum(zip.stream().toList()).equals(zip.getComment());
-    } catch (ZipException _) {
-      return false;
-    }
-  }
-
-  private static String checksum(List<? extends ZipEntry> entries) {
-    ShortHash hash = new ShortHash();
-    entries.forEach(entry -> hash.add(entry.getName() + " " + entry.getCrc()));
-    return hash.toString();
   }
 }

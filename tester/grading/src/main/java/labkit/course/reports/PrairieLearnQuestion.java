@@ -2,8 +2,6 @@ package labkit.course.reports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -17,7 +15,6 @@ import labkit.DuplicateKey;
 import labkit.TextFile;
 import labkit.UsageException;
 import labkit.course.reports.AutograderPackager.Assignment;
-import labkit.grader.grades.GraderFiles;
 import org.apache.commons.lang3.function.Failable;
 
 /**
@@ -34,9 +31,6 @@ public record PrairieLearnQuestion(Path folder) {
 
   private static final String UNPINNED_IMAGE = "eclipse-temurin:25-jdk";
   private static final String ENTRY_POINT = "/grade/tests/grade.sh";
-
-  /** In the image that instructors built from the exports of version 1.5.0 or earlier. */
-  private static final String FORMER_ENTRY_POINT = "/grader/grade.sh";
 
   public Path infoFile() {
     return folder.resolve(INFO_FILE);
@@ -99,23 +93,14 @@ public record PrairieLearnQuestion(Path folder) {
             .formatted(uuid, IMAGE, ENTRY_POINT, assignment.timeLimitSeconds()));
   }
 
-  /** Moves a question off the image of an earlier export, and keeps its other settings. */
-  void update(Assignment assignment, GraderFiles files) throws IOException {
-    JsonObject info = readInfo();
-    JsonObject options = gradingOptions(info);
+  /** Warns of any setting in an existing question that keeps it from grading. */
+  void check(Assignment assignment) {
+    JsonObject options = gradingOptions(readInfo());
     String entryPoint = String.valueOf(options.get("entrypoint")); // a string or an array
-    if (entryPoint.contains(FORMER_ENTRY_POINT)) {
-      files.adopt(infoFile());
-      options.addProperty("image", IMAGE);
-      options.addProperty("entrypoint", ENTRY_POINT);
-      Gson gson =
-          new GsonBuilder().setPrettyPrinting().serializeNulls().disableHtmlEscaping().create();
-      Files.writeString(infoFile(), gson.toJson(info) + "\n");
+    if (!entryPoint.contains(ENTRY_POINT)) {
       System.err.printf(
-          "note: %s now uses the image %s, and its previous version is in %s. Your old image holds the key and the solutions; see CHANGELOG.md%n",
-          infoFile(), IMAGE, GraderFiles.BACKUP_FOLDER);
-    } else if (!entryPoint.contains(ENTRY_POINT)) {
-      System.err.printf("warning: the entrypoint in %s must run %s%n", infoFile(), ENTRY_POINT);
+          "warning: the entrypoint in %s must run %s, in an image such as %s%n",
+          infoFile(), ENTRY_POINT, IMAGE);
     }
     if (new JsonPrimitive(UNPINNED_IMAGE).equals(options.get("image"))) {
       System.err.printf(

@@ -320,30 +320,4 @@ class AutogradersTest {
       Files.delete(file);
     }
   }
-
-  @Test
-  @Tag("long")
-  void reexportMovesAQuestionOffItsOwnImage() throws IOException {
-    Path to = folder.resolve("q");
-    List<String> former = List.of("Dockerfile", "grade.sh", "plan.json.key", "kit/src/Raft.java");
-    for (String name : former) {
-      Files.writeString(FileTree.withParents(to.resolve(name)), "old");
-    }
-    GeneratedFolder.open(to).recordAll();
-    String info =
-        """
-        {"uuid": "ours", "externalGradingOptions":
-          {"image": "us/grader", "entrypoint": "/grader/grade.sh", "timeout": 300}}
-        """;
-    Files.writeString(to.resolve("info.json"), info);
-
-    write(AutograderPackager.Host.PRAIRIELEARN, to);
-
-    assertThat(former).noneMatch(name -> Files.exists(to.resolve(name)));
-    assertThat(to.resolve("info.json"))
-        .content()
-        .contains("ours", "300", "eclipse-temurin", GRADE_SH)
-        .doesNotContain("us/grader");
-    assertThat(to.resolve(".earlier/info.json")).hasContent(info);
-  }
 }
