@@ -3,8 +3,11 @@ package labkit.course.reports;
 import freemarker.cache.ClassTemplateLoader;
 import freemarker.core.HTMLOutputFormat;
 import freemarker.template.Configuration;
+import freemarker.template.DefaultObjectWrapper;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateExceptionHandler;
+import freemarker.template.TemplateModel;
+import freemarker.template.TemplateModelException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -28,13 +31,14 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import org.apache.commons.io.function.IOFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the class report, {@code report.html}, and each student's feedback page, {@code
  * ID/feedback/index.html}, to the results folder.
  *
- * <p>Each template sees only its view object. The view sanitizes all text from a submission with
- * {@link PlainText}, and the template engine escapes it as HTML.
+ * <p>Each template sees only its view object. Every string that it reads is made printable and
+ * escaped as HTML, since it may come from a submission.
  */
 public final class ClassReport {
 
@@ -44,11 +48,24 @@ public final class ClassReport {
 
   private ClassReport() {}
 
+  private static final class PrintableStrings extends DefaultObjectWrapper {
+    PrintableStrings() {
+      super(Configuration.VERSION_2_3_34);
+    }
+
+    @Override
+    public TemplateModel wrap(@Nullable Object value) throws TemplateModelException {
+      return super.wrap(
+          value instanceof String text ? PlainText.sanitize(text, Integer.MAX_VALUE) : value);
+    }
+  }
+
   private static Configuration configureTemplates() {
     Configuration templates = new Configuration(Configuration.VERSION_2_3_34);
     // The root lies above this package so that templates can include the shared theme.
     templates.setTemplateLoader(new ClassTemplateLoader(ClassReport.class, "/labkit"));
     templates.setDefaultEncoding(StandardCharsets.UTF_8.name());
+    templates.setObjectWrapper(new PrintableStrings());
     templates.setOutputFormat(HTMLOutputFormat.INSTANCE);
     templates.setAutoEscapingPolicy(Configuration.FORCE_AUTO_ESCAPING_POLICY);
     templates.setTemplateExceptionHandler(TemplateExceptionHandler.RETHROW_HANDLER);

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.command.ShellWord;
@@ -28,52 +27,38 @@ import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import org.jspecify.annotations.Nullable;
 
-/** The contents of the instructor's report on all students, for {@code report.ftlh}. */
-public final class ClassView {
+/**
+ * The contents of the instructor's report on all students, for {@code report.ftlh}.
+ *
+ * @param planProblems why a correct solution may be unable to earn some of the plan's points
+ */
+public record ClassView(
+    ClassResults all,
+    MissingParts missingParts,
+    List<AuditGaps.Gap> auditGaps,
+    List<String> waiverNotes,
+    List<String> planProblems,
+    List<Copies> copies) {
 
   private static final int MAX_MESSAGE_LENGTH = 300;
   private static final int MAX_PATH_LENGTH = 500;
 
-  private final ClassResults all;
-  private final List<Copies> copies;
-  private final MissingParts missingParts;
-  private final List<AuditGaps.Gap> auditGaps;
-  private final List<String> waiverNotes;
-  private final List<String> planProblems;
-  private final Map<String, SubmissionLink> linksById;
-
-  ClassView(
-      ClassResults all,
-      MissingParts missingParts,
-      List<AuditGaps.Gap> auditGaps,
-      List<String> waiverNotes,
-      List<String> planProblems,
-      List<Copies> copies) {
-    this.planProblems = planProblems;
-    this.waiverNotes = waiverNotes;
-    this.auditGaps = auditGaps;
-    this.all = all;
-    this.missingParts = missingParts;
-    this.copies = copies;
-    linksById =
-        all.results().stream()
-            .collect(toMap(SubmissionResult::id, result -> SubmissionLink.to(result, all)));
+  public SubmissionLink link(SubmissionResult result) {
+    return SubmissionLink.to(result, all);
   }
 
-  private SubmissionLink link(SubmissionResult result) {
-    return Objects.requireNonNull(linksById.get(result.id()));
+  public List<SubmissionLink> links(List<String> ids) {
+    return all.results().stream().filter(it -> ids.contains(it.id())).map(this::link).toList();
   }
 
   // ---- Overview
 
   /** The grading plan's name and hash, or a list if the results come from several plans. */
   public String plan() {
-    String plans =
-        all.results().stream()
-            .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
-            .distinct()
-            .collect(joining(", "));
-    return PlainText.sanitizeLine(plans, MAX_MESSAGE_LENGTH);
+    return all.results().stream()
+        .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
+        .distinct()
+        .collect(joining(", "));
   }
 
   /** The versions of the kit that ran the tests, separated by commas. */
@@ -113,40 +98,6 @@ public final class ClassView {
   /** The submissions that need the instructor's attention, grouped by the reason. */
   public List<Triage.Group> triage() {
     return new Triage(all, missingParts).groups();
-  }
-
-  public List<String> waiverNotes() {
-    return waiverNotes.stream()
-        .map(note -> PlainText.sanitizeLine(note, MAX_MESSAGE_LENGTH))
-        .toList();
-  }
-
-  /** Why a correct solution may be unable to earn some of the plan's points. */
-  public List<String> planProblems() {
-    return planProblems.stream()
-        .map(problem -> PlainText.sanitizeLine(problem, MAX_MESSAGE_LENGTH))
-        .toList();
-  }
-
-  /** The submissions with points that were not audited, keyed by a sentence that says why. */
-  public Map<String, List<SubmissionLink>> unaudited() {
-    Map<String, List<SubmissionLink>> links = new LinkedHashMap<>();
-    auditGaps.forEach(
-        gap -> links.put(gap.description(), gap.results().stream().map(this::link).toList()));
-    return links;
-  }
-
-  /** {@link Copies} with links in place of IDs. */
-  public record SameCode(String kitSolution, List<String> packages, List<SubmissionLink> links) {}
-
-  public List<SameCode> copies() {
-    return copies.stream()
-        .map(each ->
-            new SameCode(
-                each.kitSolution(),
-                each.packages(),
-                each.ids().stream().map(id -> Objects.requireNonNull(linksById.get(id))).toList()))
-        .toList();
   }
 
   // ---- Failures
@@ -191,10 +142,10 @@ public final class ClassView {
 
     return new Bug(
         FeedbackText.firstViolation(example.failure().firstWrong(), MAX_MESSAGE_LENGTH),
-        FeedbackText.describeKind(example.failure().kind()),
+        example.kind(),
         PlainText.sanitizeLine(example.failure().reason(), MAX_MESSAGE_LENGTH),
         cause.tests(),
-        cause.failedRunCount(),
+        cause.runs(),
         replayInSandbox(example),
         cause.submissions().stream().map(this::link).toList());
   }
@@ -212,9 +163,7 @@ public final class ClassView {
     return FailureCause.groupBy(allFailures(), FailureGroup::kind)
         .map(group ->
             new FailureKind(
-                FeedbackText.describeKind(group.occurrences().getFirst().failure().kind()),
-                group.submissions().size(),
-                group.failedRunCount()))
+                group.occurrences().getFirst().kind(), group.submissions().size(), group.runs()))
         .sorted(Comparator.comparingInt(FailureKind::submissions).reversed())
         .toList();
   }
@@ -258,8 +207,8 @@ public final class ClassView {
 
   private static TestRow testRow(List<TestResult> results) {
     return new TestRow(
-        FeedbackText.sanitizeName(results.getFirst().name()),
-        FeedbackText.sanitizeName(results.getFirst().part()),
+        results.getFirst().name(),
+        results.getFirst().part(),
         results.size(),
         (int) results.stream().filter(test -> !test.hasPassed()).count(),
         (int) results.stream().filter(test -> test.passed() == 0).count(),
@@ -269,28 +218,19 @@ public final class ClassView {
   // ---- Scores
 
   /** The grades that the instructor has set. */
-  public List<Triage.Entry> decisions() {
-    return all.results().stream()
-        .filter(SubmissionResult::isDecided)
-        .map(result ->
-            new Triage.Entry(
-                link(result),
-                FeedbackText.formatScore(result),
-                List.of(FeedbackText.decision(result))))
-        .toList();
+  public List<SubmissionResult> decisions() {
+    return all.results().stream().filter(SubmissionResult::isDecided).toList();
   }
 
-  public record PartColumn(String name, double maxPoints) {}
+  public String scoreOf(SubmissionResult result) {
+    return FeedbackText.formatScore(result);
+  }
 
-  public List<PartColumn> parts() {
-    Map<String, Double> maxPoints =
-        all.results().stream()
-            .flatMap(result -> result.parts().stream())
-            .collect(toMap(PartResult::name, PartResult::maxPoints, Math::max));
-    return all.partNames().stream()
-        .map(name ->
-            new PartColumn(FeedbackText.sanitizeName(name), maxPoints.getOrDefault(name, 0.0)))
-        .toList();
+  /** What each part is worth, in the order of the table's columns. */
+  public Map<String, Double> parts() {
+    return all.results().stream()
+        .flatMap(result -> result.parts().stream())
+        .collect(toMap(PartResult::name, PartResult::maxPoints, Math::max, LinkedHashMap::new));
   }
 
   /**

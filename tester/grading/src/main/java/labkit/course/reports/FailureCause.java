@@ -17,7 +17,7 @@ import labkit.grader.grades.TestResult.FailureGroup;
 import org.apache.commons.lang3.EnumUtils;
 
 /** Failures that share a cause, in one submission or across a class. */
-record FailureCause(List<Occurrence> occurrences) {
+public record FailureCause(List<Occurrence> occurrences) {
 
   private static final Pattern EASY_TO_TYPE = Pattern.compile("[A-Za-z0-9._-]+");
 
@@ -50,12 +50,13 @@ record FailureCause(List<Occurrence> occurrences) {
     return occurrences.stream().map(Occurrence::result).distinct().toList();
   }
 
-  List<String> tests() {
-    return occurrences.stream()
-        .map(each -> each.test().name())
-        .distinct()
-        .map(FeedbackText::sanitizeName)
-        .toList();
+  public List<String> tests() {
+    return occurrences.stream().map(each -> each.test().name()).distinct().toList();
+  }
+
+  /** The earliest part in which it shows, because failures are in plan order. */
+  public String part() {
+    return occurrences.getFirst().test().part();
   }
 
   /** Whether the headline points to the faulty code, rather than to the damage that it did. */
@@ -69,12 +70,12 @@ record FailureCause(List<Occurrence> occurrences) {
     return kind == null || !kind.isSymptom();
   }
 
-  int failedRunCount() {
+  public int runs() {
     return occurrences.stream().mapToInt(each -> each.failure().count()).sum();
   }
 
   /** Prefers a failure that the student can replay. */
-  Occurrence exampleForStudent() {
+  public Occurrence exampleForStudent() {
     return occurrences.stream()
         .filter(each -> each.replay().isPresent())
         .findFirst()

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Plurals;
 import labkit.events.Report;
-import labkit.events.Report.Role;
 import labkit.events.Violation.Certainty;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
@@ -17,7 +16,6 @@ import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StoredViolation;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import org.apache.commons.lang3.Strings;
@@ -26,7 +24,7 @@ import org.apache.commons.lang3.Strings;
 final class FeedbackText {
 
   static final int MAX_MESSAGE_LENGTH = 2000;
-  static final int MAX_SKIP_REASON_LENGTH = 400;
+  private static final int MAX_SKIP_REASON_LENGTH = 400;
   private static final int MAX_FAILURES_PER_TEST = 10;
   private static final int MAX_NAME_LENGTH = 80;
 
@@ -49,7 +47,9 @@ final class FeedbackText {
     result.why().forEach(why -> lines.add(PlainText.sanitizeLine(why, MAX_MESSAGE_LENGTH)));
     result.parts().stream()
         .filter(part -> !part.why().isBlank())
-        .forEach(part -> lines.add(part.name() + ": " + explanation(part)));
+        .forEach(part ->
+            lines.add(
+                part.name() + ": " + PlainText.sanitizeLine(part.why(), MAX_EXPLANATION_LENGTH)));
     // A test whose runs were all skipped is already covered by its part's explanation.
     result.skipped().stream()
         .filter(runs -> result.tests().stream().anyMatch(test -> test.name().equals(runs.test())))
@@ -86,19 +86,9 @@ final class FeedbackText {
         .toList();
   }
 
-  /** How the score for a lab part, such as 3A, was calculated; empty if it needs no explanation. */
-  static String explanation(PartResult part) {
-    return PlainText.sanitizeLine(part.why(), MAX_EXPLANATION_LENGTH);
-  }
-
   /** Such as {@code 30.24 of 34}. The submission must have a grade. */
   static String formatScore(SubmissionResult result) {
     return PlainText.formatScore(result.points().orElseThrow(), result.maxPoints());
-  }
-
-  static String decision(SubmissionResult result) {
-    return PlainText.sanitizeLine(
-        Objects.requireNonNullElse(result.decision(), ""), MAX_MESSAGE_LENGTH);
   }
 
   static String formatPoints(double points) {
@@ -155,20 +145,19 @@ final class FeedbackText {
   private static List<String> describe(Occurrence failure, int maxLength) {
     StoredViolation violation = failure.violation();
     String headline = violation.headline().isBlank() ? failure.failure().kind() : violation.title();
-    Report report = failure.report(maxLength);
-    List<String> details = new ArrayList<>(report.only(Role.MESSAGE, Role.DIAGNOSIS).text());
-    if (!report.suspectLines().isEmpty()) {
+    List<String> details = new ArrayList<>(failure.message());
+    if (!failure.suspects().isEmpty()) {
       details.add(Report.SUSPECTS_HEADING);
-      report.suspectLines().forEach(line -> details.add("  " + line));
+      failure.suspects().forEach(line -> details.add("  " + line));
     }
-    details.addAll(report.only(Role.NOTE, Role.REMARK).indented(-Report.INDENT).text());
+    details.addAll(failure.notes());
 
     List<String> lines = new ArrayList<>();
     lines.add(
         pluralize(failure.failure().count(), "run")
             + ": "
             + PlainText.sanitizeLine(headline, maxLength));
-    details.forEach(line -> lines.add("  " + line));
+    details.forEach(line -> lines.add("  " + PlainText.sanitize(line, maxLength)));
     failure.replay().map(FeedbackText::replayLine).ifPresent(lines::add);
     if (failure.replaysAnotherRun()) {
       lines.add("  That command replays a different run that fails in the same way.");

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Report;
 import labkit.events.Report.Role;
+import labkit.events.ViolationKind;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
@@ -14,7 +15,7 @@ import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 
 /** One way in which one submission failed one test, and what its student is told about it. */
-record Occurrence(
+public record Occurrence(
     SubmissionResult result, TestResult test, FailureGroup failure, ReplaysFile replays) {
 
   private static final int MAX_COMMAND_LENGTH = 500;
@@ -38,7 +39,7 @@ record Occurrence(
   }
 
   /** The command of {@link #replay}, followed by the public seed's if that is another. */
-  List<String> commands() {
+  public List<String> commands() {
     return Stream.concat(replay().stream(), publicReplay().stream())
         .map(Occurrence::commandOf)
         .distinct()
@@ -54,20 +55,47 @@ record Occurrence(
     return publicReplay().map(Replay::firstWrong).isPresent();
   }
 
-  StoredViolation violation() {
+  public StoredViolation violation() {
     return StoredViolation.decode(
         publicReplay().map(Replay::firstWrong).orElse(failure.firstWrong()));
   }
 
-  Report report(int maxLineLength) {
+  /** Says whether the violation is certain, suspected or merely observed. */
+  public String heading() {
+    return violation().certainty().heading;
+  }
+
+  public String kind() {
+    return FeedbackText.describeKind(failure.kind());
+  }
+
+  public boolean mayBeBadLuck() {
+    return ViolationKind.UNLUCKY_ELECTIONS.name().equals(failure.violationKind());
+  }
+
+  /** The failure's message, and the evidence for the violation. */
+  public List<String> message() {
+    return report().only(Role.MESSAGE, Role.DIAGNOSIS).text();
+  }
+
+  public List<String> suspects() {
+    return report().suspectLines();
+  }
+
+  public List<String> notes() {
+    return report().only(Role.NOTE, Role.REMARK).indented(-Report.INDENT).text();
+  }
+
+  private Report report() {
     Report graded =
         describesPublicRun() ? Report.EMPTY : Report.of(Role.MESSAGE, 0, failure.reason());
     return PlainText.sanitize(
-        graded.plus(publicReplay().map(Replay::report).orElse(Report.EMPTY)), maxLineLength);
+        graded.plus(publicReplay().map(Replay::report).orElse(Report.EMPTY)),
+        FeedbackText.MAX_MESSAGE_LENGTH);
   }
 
   /** Whether the first command replays a run other than the one that the report describes. */
-  boolean replaysAnotherRun() {
+  public boolean replaysAnotherRun() {
     boolean replaysPublicRun = replay().equals(publicReplay());
     return describesPublicRun() ? commands().size() > 1 : replay().isPresent() && replaysPublicRun;
   }

@@ -1,27 +1,32 @@
 <#import "page.ftlh" as page>
-<#assign status = view.status(), parts = view.parts(), bugs = view.bugs()>
+<#assign result = view.result, parts = view.parts(), bugs = view.bugs()>
 
 <#macro bugCard bug>
+<#local example = bug.exampleForStudent, violation = example.violation.headline, commands = example.commands>
 <article class="card bug">
-<h3><span class="badge failed"><bdi>${bug.part}</bdi></span> <#if bug.violation?has_content>${bug.heading}: <bdi>${bug.violation}</bdi><#else><bdi>${bug.kind?cap_first}</bdi></#if></h3>
-<#if bug.violation?has_content>
-<p class="faint">Later in the same run, <bdi>${bug.kind}</bdi>:</p>
+<h3><span class="badge failed"><bdi>${bug.part}</bdi></span> <#if violation?has_content>${example.heading}: <bdi>${violation}</bdi><#else><bdi>${example.kind?cap_first}</bdi></#if></h3>
+<#if violation?has_content>
+<p class="faint">Later in the same run, <bdi>${example.kind}</bdi>:</p>
 </#if>
-<pre>${bug.message}</pre>
-<#if bug.suspects?has_content>
+<pre>${example.message?join("\n")}</pre>
+<#if example.suspects?has_content>
 <p class="label">Suspect lines in your code:</p>
-<pre>${bug.suspects}</pre>
+<pre>${example.suspects?join("\n")}</pre>
 </#if>
-<#if bug.notes?has_content>
-<pre>${bug.notes}</pre>
+<#if example.notes?has_content>
+<pre>${example.notes?join("\n")}</pre>
 </#if>
 <@page.seenIn bug/>
-<#if bug.replay?has_content>
+<#if commands?has_content>
 <p class="label">Reproduce it on your machine:</p>
-<@page.replay bug/>
+<#-- After the seeds are revealed, a student can have two commands. -->
+<pre class="command">${commands?join("\n")}</pre>
+<#if example.replaysAnotherRun>
+<p class="faint">${(commands?size gt 1)?then("The first", "This")} command replays a different run that fails in the same way, so its times and values may differ.</p>
+</#if>
 <#elseif view.areWithheld(bug.tests)>
 <p>Your handout does not include ${(bug.tests?size == 1)?then("this test", "these tests")}, so you cannot replay this failure.</p>
-<#elseif bug.mayBeBadLuck>
+<#elseif example.mayBeBadLuck>
 <p>This may not be a bug. Shorter election timeouts make it much less likely.</p>
 <#else>
 <p>No public seed is known to reproduce this failure. To look for one, run ${(bug.tests?size == 1)?then("this test", "these tests")} with <code>SEEDS=1-1000</code>.</p>
@@ -43,7 +48,7 @@
 <p class="total"><#if view.score()?has_content><b>${view.score()}</b> points<#else><b>No grade yet</b></#if></p>
 </header>
 
-<#switch status>
+<#switch result.status.name()>
 <#on "REFUSED">
 <@statusCard "failed" "Your submission breaks the submission policy">It was not run, so it earns no points. Run <code>make check-submission</code> to run the same checks yourself.</@statusCard>
 <#on "NOT_COMPILED">
@@ -53,10 +58,10 @@
 <#on "INCOMPLETE">
 <@statusCard "warning" "Grading has not finished">You will get a grade once the course staff have finished grading.</@statusCard>
 <#default>
-<#if view.decision()?has_content>
+<#if result.decision?has_content>
 <section class="card notice warning" id="decision">
 <h2>The course staff set your grade</h2>
-<p><bdi>${view.decision()}</bdi></p>
+<p><bdi>${result.decision}</bdi></p>
 <#if parts?has_content><p class="faint">The points below come from the tests, and may not add up to your grade.</p></#if>
 </section>
 <#else>
@@ -111,11 +116,11 @@
 <p class="faint">These cost no points, but each may point to a bug.</p>
 <#items as remark>
 <article class="card bug">
-<p><span class="badge warning">note</span> <bdi>${remark.text}</bdi></p>
+<p><span class="badge warning">note</span> <bdi>${remark.note.text}</bdi></p>
 <@page.seenIn remark/>
-<#if remark.replay?has_content>
+<#if view.replayOf(remark)?has_content>
 <p class="label">Reproduce it on your machine:</p>
-<pre class="command">${remark.replay}</pre>
+<pre class="command">${view.replayOf(remark)}</pre>
 <#elseif view.areWithheld(remark.tests)>
 <p>Your handout does not include ${(remark.tests?size == 1)?then("this test", "these tests")}, so you cannot replay this run.</p>
 <#else>
@@ -136,7 +141,7 @@
 </section>
 </#list>
 
-<#assign failed = view.failedTests(), passed = view.passedTests(), skips = view.skips()>
+<#assign failed = view.failedTests(), passed = result.tests?filter(test -> test.hasPassed()), skips = result.skipped>
 <#assign explained = parts?filter(part -> !part.surprising && part.explanation?has_content)>
 <#if failed?has_content || passed?has_content || skips?has_content || explained?has_content>
 <h2>Details</h2>
@@ -147,7 +152,7 @@
 <@page.table "Failed tests">
 <thead><tr><th>Test</th><th>Part</th><th class="number">Runs passed</th><th class="number">Test points</th></tr></thead>
 <#items as test>
-<tr><td><bdi>${test.name}</bdi></td><td><bdi>${test.part}</bdi></td><td class="number">${test.passed} of ${test.runs}<#if test.notRun gt 0>, ${test.notRun} not run</#if></td><td class="number">${test.points}</td></tr>
+<tr><td><bdi>${test.name}</bdi></td><td><bdi>${test.part}</bdi></td><td class="number">${test.passed} of ${test.seeds}<#if test.notRun gt 0>, ${test.notRun} not run</#if></td><td class="number">${view.scoreOf(test)}</td></tr>
 </#items>
 </@page.table>
 <#if failed?filter(test -> test.notRun gt 0)?has_content>
@@ -169,7 +174,7 @@
 <@page.table "Runs that did not apply">
 <thead><tr><th>Test</th><th class="number">Runs</th><th>Reason</th></tr></thead>
 <#items as skip>
-<tr><td><bdi>${skip.test}</bdi></td><td class="number">${skip.runs}</td><td class="text"><bdi>${skip.reason}</bdi></td></tr>
+<tr><td><bdi>${skip.test}</bdi></td><td class="number">${skip.count}</td><td class="text"><bdi>${skip.reason}</bdi></td></tr>
 </#items>
 </@page.table>
 </details>
@@ -178,7 +183,7 @@
 <#list passed>
 <details class="card fold" id="passed"><summary>${page.count(passed?size, "passed test")}</summary>
 <ul class="names">
-<#items as test><li><bdi>${test}</bdi></li>
+<#items as test><li><bdi>${test.name}</bdi></li>
 </#items>
 </ul>
 </details>

@@ -37,14 +37,6 @@
 </#if>
 </#macro>
 
-<#-- The commands that replay a bug. After the seeds are revealed, a student can have two. -->
-<#macro replay bug>
-<pre class="command">${bug.replay}</pre>
-<#if bug.replaysAnotherRun>
-<p class="faint">${bug.replay?contains("\n")?then("The first", "This")} command replays a different run that fails in the same way, so its times and values may differ.</p>
-</#if>
-</#macro>
-
 <#-- A table that scrolls on its own when it does not fit, by keyboard too. -->
 <#macro table label>
 <div class="scroll" role="region" aria-label="${label}" tabindex="0">

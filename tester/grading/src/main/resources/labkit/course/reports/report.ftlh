@@ -77,7 +77,7 @@
 </@firstFew>
 </div>
 <#else>
-<#if !view.unaudited()?has_content && !view.waiverNotes()?has_content && !view.planProblems()?has_content>
+<#if !view.auditGaps()?has_content && !view.waiverNotes()?has_content && !view.planProblems()?has_content>
 <p><#if summary.submissions == 0>There are no submissions.<#elseif view.copies()?has_content>Every submission was graded, but see <a href="#copies">identical code</a>.<#else>Nothing: every submission was graded and earned at least half of the points<#if view.decisions()?has_content>, apart from your decisions</#if>.</#if></p>
 </#if>
 </#list>
@@ -88,13 +88,13 @@
 </#items>
 </div>
 </#list>
-<#list view.unaudited()>
+<#list view.auditGaps()>
 <div class="concern" id="unaudited">
 <h3><span class="badge warning">Points without a full audit</span></h3>
 <p class="faint">These points count. Check the notes about static fields in submissions.csv.</p>
-<#items as description, submissions>
-<p><bdi>${description?cap_first}.</bdi></p>
-<@foldedLinks submissions/>
+<#items as gap>
+<p><bdi>${gap.description?cap_first}.</bdi></p>
+<@foldedLinks gap.results?map(result -> view.link(result))/>
 </#items>
 </div>
 </#list>
@@ -144,7 +144,7 @@
 <p class="faint">These packages are the same apart from comments and layout, which is expected within a group. No grade was changed.</p>
 <@firstFew view.copies() 5 "case"; slice>
 <#list slice as each>
-<@foldedLinks each.links><b>${each.packages?join(", ")}</b>, same as <#if each.kitSolution?has_content>the kit's solution in <code>${each.kitSolution}</code><#else>each other</#if>: </@foldedLinks>
+<@foldedLinks view.links(each.ids)><b>${each.packages?join(", ")}</b>, same as <#if each.kitSolution?has_content>the kit's solution in <code>${each.kitSolution}</code><#else>each other</#if>: </@foldedLinks>
 </#list>
 </@firstFew>
 </div>
@@ -185,7 +185,7 @@
 <h2>Your decisions</h2>
 <div class="card">
 <@firstFew view.decisions() 5 "decision"; slice>
-<#list slice as entry><p><@link entry.link/> <b>${entry.score}</b>: <bdi>${entry.reasons?first}</bdi></p>
+<#list slice as result><p><@link view.link(result)/> <b>${view.scoreOf(result)}</b>: <bdi>${result.decision}</bdi></p>
 </#list>
 </@firstFew>
 </div>
@@ -196,7 +196,7 @@
 <h2>Scores, lowest first</h2>
 <div class="card">
 <@page.table "Scores by part">
-<thead><tr><th>Submission</th><th class="number">Total <small>of ${summary.maxPoints}</small></th><#list view.parts() as part><th class="number"><bdi>${part.name}</bdi> <small>of ${part.maxPoints}</small></th></#list></tr></thead>
+<thead><tr><th>Submission</th><th class="number">Total <small>of ${summary.maxPoints}</small></th><#list view.parts() as name, maxPoints><th class="number"><bdi>${name}</bdi> <small>of ${maxPoints}</small></th></#list></tr></thead>
 <#list view.scores() as row>
 <tr><th scope="row" class="text"><@link row.link/><#if row.status?has_content> <span class="badge warning">${row.status}</span></#if></th><td class="number"><#if row.points?has_content><b>${row.points}</b><#else>no grade</#if></td><#list row.cells as cell><#if cell.lostFraction gt 0><td class="number lost" style="--lost:${cell.lostFraction}"><#else><td class="number"></#if>${cell.points}</td></#list></tr>
 </#list>
