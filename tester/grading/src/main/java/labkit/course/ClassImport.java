@@ -1,37 +1,57 @@
 package labkit.course;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.intake.BatchReader;
+import labkit.course.intake.Roster;
 import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
 import labkit.files.FileTree;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
+import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.submissions.Submission;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
  * Brings a batch of uploads into a results folder, as one step that no other command can interleave
- * with. Afterward each of its rows has the batch's upload, and a truthful result.
- *
- * @param only the IDs that the user has chosen; empty for the whole batch
- * @param writesReports false for a job that leaves the tables and pages to a later command
+ * with. Afterward each of its rows has the batch's upload, and a truthful result. The commands that
+ * grade a class share its options.
  */
-record ClassImport(
-    Assignment assignment,
-    RunOptions options,
-    SubmissionsOption source,
-    List<String> only,
-    boolean writesReports) {
+final class ClassImport {
   private static final int MAX_LISTED_IDS = 10;
   private static final int MIN_SUSPICIOUS_RESUBMISSIONS = 3;
+
+  /** Importing this many takes long enough to be worth a line, even in a log. */
+  private static final int LARGE_CLASS = 50;
+
+  @Mixin RunOptions options = new RunOptions();
+
+  @Option(
+      names = "--submissions",
+      paramLabel = "FOLDER",
+      required = true,
+      description =
+          "An LMS export, or a folder with one folder, zip or tar per student (make: SUBMISSIONS).")
+  Path source = Path.of("");
+
+  @Option(
+      names = "--out",
+      paramLabel = "FOLDER",
+      description = "The results folder; default: marks, beside the plan (make: OUT).")
+  private @Nullable Path out;
 
   /**
    * @param settings with the plan and the seeds that apply in the folder
@@ -46,24 +66,41 @@ record ClassImport(
       List<String> unfinished,
       List<String> outdated) {}
 
-  Imported run(ProjectLayout project, GradingSettings requested) throws IOException {
+  /** Throws if a path cannot work, without creating any file. */
+  Assignment findAssignment() throws IOException {
+    Assignment assignment = options.assignment.find(out);
+    KitClasses.requireUsableOnClassPath(assignment.results().path());
+    if (!Files.exists(source)) {
+      throw new UsageException("submissions folder not found: " + source);
+    }
+    return assignment;
+  }
+
+  /**
+   * @param only the IDs that the user has chosen; empty for the whole batch
+   * @param writesReports false for a job that leaves the tables and pages to a later command
+   */
+  Imported run(
+      Assignment assignment, GradingSettings requested, List<String> only, boolean writesReports)
+      throws IOException {
     ResultsFolder results = assignment.results();
     if (!FileTree.entries(results.path()).isEmpty() && !results.locks().haveBeenUsed()) {
       // Refuse someone's own folder before locking adds anything to it.
-      new EditGuard(results).requireUsable(source.assignRows(project, results).rows());
+      new EditGuard(results).requireUsable(assignRows(requested).rows());
     }
     MakeVariables.assignments().hideFromGit(results.path());
-    return results.locks().call(() -> runWithLock(project, requested));
+    return results.locks().call(() -> runWithLock(assignment, requested, only, writesReports));
   }
 
-  private Imported runWithLock(ProjectLayout project, GradingSettings requested)
+  private Imported runWithLock(
+      Assignment assignment, GradingSettings requested, List<String> only, boolean writesReports)
       throws IOException {
     ResultsFolder results = assignment.results();
     // Another command may have begun to use the folder since the settings were read.
     EarlierGrading.requireSameAssignment(assignment, requested.plan(), requested.testList());
     assignment.openKey();
-    Batch batch = source.assignRows(project, results);
-    List<String> ids = selectedIds(batch.rows());
+    Batch batch = assignRows(requested);
+    List<String> ids = selectedIds(only, batch.rows());
     // Only the selected submissions' journals, because a batch system runs many graders at once.
     for (String id : ids) {
       results.requireSupportedRuns(id);
@@ -75,7 +112,7 @@ record ClassImport(
     }
 
     if (only.isEmpty()) {
-      requireMostUploadsKept(project, batch, requested);
+      requireMostUploadsKept(batch, requested);
     }
     EarlierGrading earlier =
         only.isEmpty()
@@ -84,41 +121,38 @@ record ClassImport(
     Plan plan = earlier.resume(requested, assignment.planFile());
     GradingSettings settings =
         options.withPlanAndKey(plan, assignment.attach(MakeVariables.assignments()), requested);
-    List<Submission> chosen = source.read(batch, ids, settings);
+    List<Submission> chosen = read(batch, ids, settings);
     List<String> unfinished = new PendingGrades(settings).record(chosen);
     List<String> outdated =
         earlier.isWholeClass() ? new PendingGrades(settings).update(earlier.otherIds()) : List.of();
     if (only.isEmpty() && !earlier.otherIds().isEmpty()) {
       System.err.printf(
           "%s has nothing from %s, whose earlier uploads still count; to drop a student, delete their folder in %s%n",
-          source.folder, abbreviate(earlier.otherIds()), results.path());
+          source, abbreviate(earlier.otherIds()), results.path());
     }
     return new Imported(settings, batch.rows(), chosen, unfinished, outdated);
   }
 
   /** The likeliest cause is the next assignment's export, with the last one's plan. */
-  private void requireMostUploadsKept(ProjectLayout project, Batch batch, GradingSettings settings)
-      throws IOException {
-    ResultsFolder results = assignment.results();
+  private void requireMostUploadsKept(Batch batch, GradingSettings settings) throws IOException {
+    ResultsFolder results = settings.resultsFolder();
     List<String> rows = results.ids();
     List<String> inBatch = rows.stream().filter(Set.copyOf(batch.rows())::contains).toList();
     int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, rows.size() / 2 + 1);
     if (inBatch.size() >= tooMany
-        && new BatchReader(source.folder, results.path(), settings.plan(), settings.labs())
-            .hasNewUploads(project, batch, inBatch, tooMany)) {
+        && new BatchReader(source, results.path(), settings.plan(), settings.labs())
+            .hasNewUploads(settings.kit().project(), batch, inBatch, tooMany)) {
       throw new UsageException(
           "%s would replace most of the uploads in %s, so it looks like another assignment; create one with build/grade plan NAME, or list the students who have resubmitted with --only"
-              .formatted(source.folder, results.path()));
+              .formatted(source, results.path()));
     }
   }
 
   static String abbreviate(List<String> ids) {
-    int more = ids.size() - MAX_LISTED_IDS;
-    return String.join(", ", ids.subList(0, Math.min(ids.size(), MAX_LISTED_IDS)))
-        + (more > 0 ? " and " + Plurals.of(more, "other", "others") : "");
+    return Plurals.abbreviate(ids, MAX_LISTED_IDS);
   }
 
-  private List<String> selectedIds(List<String> allIds) {
+  private List<String> selectedIds(List<String> only, List<String> allIds) {
     if (only.isEmpty()) {
       return allIds;
     }
@@ -126,7 +160,7 @@ record ClassImport(
         only.stream().flatMap(argument -> splitIds(argument, allIds)).distinct().toList();
     for (String id : chosen) {
       if (!allIds.contains(id)) {
-        throw new UsageException("submission %s not found in %s".formatted(id, source.folder));
+        throw new UsageException("submission %s not found in %s".formatted(id, source));
       }
     }
     return chosen;
@@ -135,5 +169,62 @@ record ClassImport(
   /** Splits at commas, unless the whole argument is an id that contains a comma. */
   private static Stream<String> splitIds(String argument, List<String> allIds) {
     return allIds.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
+  }
+
+  // ---- Reading the batch
+
+  /** Finds each student's row in the results; throws if there are no submissions. */
+  private Batch assignRows(GradingSettings settings) throws IOException {
+    Batch batch;
+    try {
+      batch = Roster.of(settings.resultsFolder()).assign(settings.kit().project(), source);
+    } catch (NotDirectoryException _) {
+      throw new UsageException(source + " is neither a folder nor a zip");
+    }
+    if (batch.rows().isEmpty()) {
+      throw new UsageException("no submissions found in " + source);
+    }
+    return batch;
+  }
+
+  /**
+   * Reads these submissions, keeping the packages that the plan's labs need and adding the given
+   * packages: those that students got precompiled.
+   */
+  private List<Submission> read(Batch batch, List<String> ids, GradingSettings settings)
+      throws IOException {
+    KitClasses kit = settings.kit();
+    ResultsFolder results = settings.resultsFolder();
+    BatchReader reader = new BatchReader(source, results.path(), settings.plan(), settings.labs());
+    if (ids.size() >= LARGE_CLASS) {
+      System.err.printf("reading %d submissions from %s%n", ids.size(), source);
+    }
+    List<Submission> all;
+    try (GradingProgress progress = new GradingProgress("submissions read", ids.size(), 0)) {
+      reader.onRowRead(progress::countFinished);
+      all = reader.read(kit.project(), Roster.of(results), batch, ids);
+    }
+    for (String message : reader.messages()) {
+      results.announce(message);
+    }
+    for (Submission submission : all) {
+      if (submission.notes().contains(Submission.STARTER_CODE_NOTE)) {
+        results.announce(submission.id() + ": " + Submission.STARTER_CODE_NOTE);
+      }
+    }
+    return all.stream()
+        .map(submission -> noteUnusedRaft(submission, settings))
+        .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
+        .toList();
+  }
+
+  /** A student whose handout lacks the kit's Raft can replay a failure only on their own. */
+  private static Submission noteUnusedRaft(Submission submission, GradingSettings settings) {
+    return submission.hasPackage("raft")
+            && !settings.rafts().contains(RaftImplementation.OWN)
+            && !settings.plan().givenPackages().contains("raft")
+        ? submission.withNote(
+            "the tests ran on the kit's Raft, so a replay on your own Raft may end differently")
+        : submission;
   }
 }

@@ -73,12 +73,7 @@ final class DecideCommand extends GraderCommand.Subcommand {
                     id + " has no readable intake.json; finish grading this submission first"));
     TestList testList = TestList.read(project());
     StoredGrades grades = StoredGrades.open(results, testList);
-    SubmissionResult earned;
-    try {
-      earned = grades.earned(intake);
-    } catch (StoredGrades.UnavailableException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
+    SubmissionResult earned = grades.earned(intake);
     Optional<DecisionFile> decision = parseDecision(intake, earned);
     if (isRemoval && Files.notExists(folder.resolve(DecisionFile.NAME))) {
       throw new UsageException(id + " has no decision to remove");

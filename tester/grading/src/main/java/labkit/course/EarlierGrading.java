@@ -21,6 +21,7 @@ import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.TestList;
 
@@ -121,7 +122,7 @@ record EarlierGrading(
     noteJdkUpdate(current);
     new ClassOutputs(resultsFolder).hideFromGit(owners.keySet());
     storePlan(plan, requested, requestedFile, current, testList);
-    new Enrollment(resultsFolder).enroll(owners);
+    RosterFile.enroll(resultsFolder.path(), owners);
     return plan;
   }
 
@@ -220,7 +221,6 @@ record EarlierGrading(
   }
 
   private String describeOthers() {
-    int more = otherIds.size() - 1;
-    return otherIds.getFirst() + (more == 0 ? "" : " and " + Plurals.of(more, "other", "others"));
+    return Plurals.abbreviate(otherIds, 1);
   }
 }

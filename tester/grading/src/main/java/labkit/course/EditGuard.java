@@ -95,7 +95,7 @@ record EditGuard(ResultsFolder results) {
           "note: an earlier kit wrote %s; in case you edited its files, copies are kept in subfolders named %s"
               .formatted(out, GraderFiles.BACKUP_FOLDER));
     }
-    for (Path row : new Enrollment(results).rowFolders().values()) {
+    for (Path row : results.rowFolders().values()) {
       if (Files.exists(row.resolve(SubmissionResult.NAME))
           || Files.exists(row.resolve(IntakeFile.NAME))) {
         adoptRow(row);

@@ -93,21 +93,8 @@ final class Grading {
       Grading grading = new Grading(settings, threads, limit, progress);
       limit.ifPresent(grading::enforce);
       boolean completed =
-          Signals.runInterruptibly(grading.pool::stop, () -> grading.gradeAll(submissions));
+          Signals.runInterruptibly(grading.pool::stop, () -> grading.grade(submissions));
       return completed ? Optional.of(grading.summary) : Optional.empty();
-    }
-  }
-
-  private void gradeAll(List<Submission> submissions) throws InterruptedException, IOException {
-    grade(submissions);
-    for (String id : superseded) { // as late as possible, since another command may finish them
-      SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
-          .ifPresent(summary::add);
-    }
-    String error = fatalError.get();
-    if (error != null) {
-      System.err.println(error + "; completed runs are saved, so rerun the same command to resume");
-      summary.markAborted();
     }
   }
 
@@ -133,6 +120,15 @@ final class Grading {
       }
     }
     progress.clear();
+    for (String id : superseded) { // as late as possible, since another command may finish them
+      SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
+          .ifPresent(summary::add);
+    }
+    String error = fatalError.get();
+    if (error != null) {
+      System.err.println(error + "; completed runs are saved, so rerun the same command to resume");
+      summary.markAborted();
+    }
   }
 
   private void abort(Exception e) {
@@ -258,7 +254,6 @@ final class Grading {
         reportSuperseded(row);
       }
     }
-    unaudited.clear();
   }
 
   private void finishAudit(SubmissionAudit audit, RowAccess row) throws IOException {

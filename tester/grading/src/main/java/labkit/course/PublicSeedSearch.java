@@ -23,6 +23,7 @@ import labkit.engine.Pool.Job;
 import labkit.engine.Runner;
 import labkit.grader.GradingSettings;
 import labkit.grader.RowAccess;
+import labkit.grader.SandboxedReplay;
 import labkit.grader.Signals;
 import labkit.grader.TimeLimit;
 import labkit.grader.compilation.StoredCode;
@@ -43,6 +44,7 @@ import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import labkit.grader.submissions.Submission;
 import labkit.verdict.ReplayLine;
+import labkit.verdict.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -216,10 +218,20 @@ final class PublicSeedSearch {
     ReplaysFile found = new ReplaysFile(result.submissionHash(), replays).withoutRevealed();
     Replay first = FeedbackView.firstReplay(result, found, missingParts).orElse(null);
     Integer seed = seeds.get(first);
-    if (first != null && seed != null) {
-      SuspectSearch search =
-          new SuspectSearch(settings, result, raftFor(settings.lab(first.test())));
-      replays.set(replays.indexOf(first), search.complete(first, seed, runner));
+    if (first == null || seed == null) {
+      return;
+    }
+    Optional<TaskResult> rerun =
+        new SandboxedReplay(settings, folder, raftFor(settings.lab(first.test())))
+            .explain(first.test(), seed, runner);
+    if (rerun.isEmpty()) {
+      settings
+          .resultsFolder()
+          .announce(
+              "%s: the feedback has no suspect lines, because the rerun of %s that finds them did not finish"
+                  .formatted(result.id(), first.test()));
+    } else if (rerun.get().kind() == TaskResult.Kind.FAILED) {
+      replays.set(replays.indexOf(first), first.printing(rerun.get()));
       writeReplays();
     }
   }

@@ -19,7 +19,7 @@ import labkit.events.Report.Role;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
-import labkit.grader.SandboxedTimeline;
+import labkit.grader.SandboxedReplay;
 import labkit.grader.SeedKey;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.StoredCode;
@@ -197,8 +197,8 @@ final class ReplayCommand extends GraderCommand.Subcommand {
     Path page = project().timelines().resolve(name).toAbsolutePath().normalize();
     AtomicBoolean hasPage = new AtomicBoolean();
     TaskResult result =
-        new SandboxedTimeline(settings, folder, run.raft())
-            .write(
+        new SandboxedReplay(settings, folder, run.raft())
+            .writeTimeline(
                 test,
                 run.seed(),
                 makeOnStoredCode(folder, run),

@@ -2,7 +2,6 @@ package labkit.course;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +47,7 @@ final class RunCommand extends GraderCommand.Subcommand {
       "1:some submissions were refused, do not compile, or need review";
   static final String HELP_EXIT_INCOMPLETE = "3:grading is incomplete; rerun the grader to resume";
 
-  @Mixin private RunOptions options = new RunOptions();
-  @Mixin private SubmissionsOption submissions = new SubmissionsOption();
-
-  @Option(
-      names = "--out",
-      paramLabel = "FOLDER",
-      description = "The results folder; default: marks, beside the plan (make: OUT).")
-  private @Nullable Path out;
+  @Mixin private ClassImport batch = new ClassImport();
 
   @Option(
       names = "--only",
@@ -109,20 +101,17 @@ final class RunCommand extends GraderCommand.Subcommand {
     Optional<TimeLimit> limit =
         Optional.ofNullable(timeLimitSeconds)
             .map(seconds -> new TimeLimit(Duration.ofSeconds(seconds), machine()));
-    Assignment assignment = options.assignment.find(out);
+    Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
-    submissions.requireUsable(results);
     results.requireSupportedFormats(/* includingJournals= */ false);
-    GradingSettings requested = options.createSettings(project(), assignment, machine());
-    Imported imported =
-        new ClassImport(assignment, options, submissions, only, !skipsReports)
-            .run(project(), requested);
+    GradingSettings requested = batch.options.createSettings(project(), assignment, machine());
+    Imported imported = batch.run(assignment, requested, only, !skipsReports);
     GradingSettings settings = imported.settings();
     List<Submission> chosen = imported.submissions();
     if (!imported.unfinished().isEmpty()) {
       writeReports(settings); // in case this process is killed
     }
-    int jobs = options.chooseParallelRuns(settings.plan(), settings.machine());
+    int jobs = batch.options.chooseParallelRuns(settings.plan(), settings.machine());
 
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs, limit);
     try {

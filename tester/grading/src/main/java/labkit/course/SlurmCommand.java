@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     name = "slurm",
     description = {
       "Writes scripts that grade a class on a Slurm cluster.",
-      "Prints the command that submits the jobs. Paths must be identical on every node."
+      "Prints the command that submits the jobs. All nodes must see the same files at the same paths."
     },
     footer = "  build/grade slurm --plan lab4 --submissions submissions --cpus 4",
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
@@ -41,17 +41,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
 
   private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
 
-  @Mixin private RunOptions options = new RunOptions();
-  @Mixin private SubmissionsOption submissions = new SubmissionsOption();
-
-  @Option(
-      names = "--out",
-      paramLabel = "FOLDER",
-      description = {
-        "The results folder, on a file system that all nodes share;",
-        "default: marks, beside the plan."
-      })
-  private @Nullable Path out;
+  @Mixin private ClassImport batch = new ClassImport();
 
   @Option(
       names = "--cpus",
@@ -96,18 +86,15 @@ final class SlurmCommand extends GraderCommand.Subcommand {
       throw new UsageException(
           "--memory must have a unit and be at least 100M, as in 8G, not " + memory);
     }
-    Assignment assignment = options.assignment.find(out);
+    Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
-    submissions.requireUsable(results);
     results.requireSupportedFormats(/* includingJournals= */ true);
     for (String script : SCRIPTS) {
       new GraderFiles(results.path())
           .requireUnedited(results.path().resolve(FOLDER).resolve(script));
     }
-    GradingSettings requested = options.readSettings(project(), assignment, machine());
-    Imported imported =
-        new ClassImport(assignment, options, submissions, List.of(), /* writesReports= */ true)
-            .run(project(), requested);
+    GradingSettings requested = batch.options.readSettings(project(), assignment, machine());
+    Imported imported = batch.run(assignment, requested, List.of(), /* writesReports= */ true);
     GradingSettings settings = imported.settings();
     Path script =
         queued == null ? write(results.path(), variables(assignment, settings.isolation())) : null;
@@ -129,7 +116,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
   private Map<String, Object> variables(Assignment assignment, Isolation isolation) {
     return Map.of(
         "KIT", project().root().toAbsolutePath(),
-        "SUBMISSIONS", submissions.folder.toAbsolutePath(),
+        "SUBMISSIONS", batch.source.toAbsolutePath(),
         "PLAN", assignment.planFile().toAbsolutePath(),
         "KEY", assignment.keyFile().toAbsolutePath(),
         "ISOLATION", isolation,

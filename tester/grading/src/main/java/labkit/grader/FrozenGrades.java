@@ -27,7 +27,7 @@ record FrozenGrades(ResultsFolder folder, Plan plan, TestList testList, String o
     implements StoredGrades {
 
   @Override
-  public SubmissionResult earned(IntakeFile intake) throws IOException, UnavailableException {
+  public SubmissionResult earned(IntakeFile intake) throws IOException {
     Path row = folder.submissionFolder(intake.id());
     SubmissionResult stored =
         SubmissionResult.tryRead(row)

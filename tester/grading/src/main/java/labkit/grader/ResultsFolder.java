@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.files.FileTree;
@@ -234,7 +236,15 @@ public record ResultsFolder(Path path) {
         .toList();
   }
 
-  public static List<Path> subfolders(Path parent) throws IOException {
+  /** Every subfolder that is or may become a row, by its ID. */
+  public Map<String, Path> rowFolders() throws IOException {
+    Map<String, Path> rows = new TreeMap<>();
+    subfolders(path).forEach(folder -> rows.put(folder.getFileName().toString(), folder));
+    rows.keySet().removeIf(id -> id.startsWith("."));
+    return rows;
+  }
+
+  private static List<Path> subfolders(Path parent) throws IOException {
     return FileTree.entries(parent).stream().filter(Files::isDirectory).toList();
   }
 

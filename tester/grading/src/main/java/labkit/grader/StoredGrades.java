@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import labkit.UsageException;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
@@ -36,7 +37,7 @@ public sealed interface StoredGrades permits ResultCalculator, FrozenGrades {
    *
    * @throws UnavailableException if this kit cannot tell
    */
-  SubmissionResult earned(IntakeFile intake) throws IOException, UnavailableException;
+  SubmissionResult earned(IntakeFile intake) throws IOException;
 
   /** Prepares these rows for a plan that may have been edited since they were graded. */
   void adoptPlan(Collection<String> ids) throws IOException;
@@ -45,7 +46,7 @@ public sealed interface StoredGrades permits ResultCalculator, FrozenGrades {
   List<String> write(SubmissionResult result) throws IOException;
 
   /** The message names the submission, and says what to do. */
-  final class UnavailableException extends Exception {
+  final class UnavailableException extends UsageException {
     UnavailableException(String message) {
       super(message);
     }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import labkit.Lab;
 import labkit.course.intake.BatchReader;
 import labkit.course.intake.Batches;
+import labkit.course.intake.Roster;
 import labkit.course.intake.Roster.Batch;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
@@ -62,14 +63,13 @@ final class Gradebook {
 
   /** Grades a folder or zip, and returns the notes about replaced grades and similar rows. */
   List<String> grade(Path source) throws IOException {
-    Batch batch = new Enrollment(out).roster().assign(CURRENT, source);
+    Batch batch = Roster.of(out).assign(CURRENT, source);
     EarlierGrading.forAll(out, batch)
         .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
     IdentityNotes notes = new IdentityNotes(out);
     List<String> printed = new ArrayList<>();
     BatchReader reader = new BatchReader(source, out.path(), plan, plan.labs(testList));
-    for (Submission submission :
-        reader.read(CURRENT, new Enrollment(out).roster(), batch, batch.rows())) {
+    for (Submission submission : reader.read(CURRENT, Roster.of(out), batch, batch.rows())) {
       notes.replacedGrade(submission, plan, KIT).ifPresent(printed::add);
       store(submission.id(), submission);
     }

@@ -1,12 +1,14 @@
 package labkit.course.intake;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,10 +19,13 @@ import labkit.course.uploads.NameHints;
 import labkit.course.uploads.SubmissionNames;
 import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
+import labkit.grader.ResultsFolder;
+import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.Lms;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Decides which row of the results each student in an export gets. A row is normally named after
@@ -40,6 +45,25 @@ public record Roster(
     public List<String> rows() {
       return List.copyOf(owners.keySet());
     }
+  }
+
+  /** Reads whose results a folder holds. */
+  public static Roster of(ResultsFolder results) throws IOException {
+    Comparator<String> order =
+        ignoresCase(results.path()) ? String.CASE_INSENSITIVE_ORDER : Comparator.naturalOrder();
+    return new Roster(RosterFile.read(results.path()).rows(), results.rowFolders(), order);
+  }
+
+  /** Probes the nearest existing folder with letters in its name, since OUT may not exist yet. */
+  private static boolean ignoresCase(Path out) throws IOException {
+    for (Path folder = out.toAbsolutePath(); folder != null; folder = folder.getParent()) {
+      String name = Objects.toString(folder.getFileName(), "");
+      if (name.matches("[ -~]*[A-Za-z][ -~]*") && Files.exists(folder)) {
+        Path twin = folder.resolveSibling(StringUtils.swapCase(name));
+        return Files.exists(twin) && Files.isSameFile(folder, twin);
+      }
+    }
+    return false;
   }
 
   /** Assigns the students in a folder or zip to rows, without changing any file. */

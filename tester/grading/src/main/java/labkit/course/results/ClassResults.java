@@ -43,11 +43,8 @@ public record ClassResults(
     List<Missing> missing = new ArrayList<>();
     Optional<TestVersion> version =
         new ResultsFolder(resultsFolder).tryReadMetadata().map(Metadata::testVersion);
-    for (Path folder : ResultsFolder.subfolders(resultsFolder)) {
+    for (Path folder : new ResultsFolder(resultsFolder).rowFolders().values()) {
       String id = folder.getFileName().toString();
-      if (id.startsWith(".")) {
-        continue;
-      }
       if (Files.notExists(folder.resolve(SubmissionResult.NAME))) {
         missing.add(new Missing(id, "this submission has not been graded yet"));
         continue;

@@ -36,20 +36,20 @@ public record RosterFile(Map<String, Owner> rows) {
   }
 
   /**
-   * Adds or updates rows. An account is kept if the new owner, such as a plain folder, has none.
+   * Adds or updates rows; call it with the folder's lock. An account is kept if the new owner, such
+   * as a plain folder, has none.
    */
-  public RosterFile with(Map<String, Owner> owners) {
-    Map<String, Owner> all = new TreeMap<>(rows);
+  public static void enroll(Path resultsFolder, Map<String, Owner> owners) throws IOException {
+    Map<String, Owner> stored = read(resultsFolder).rows;
+    Map<String, Owner> all = new TreeMap<>(stored);
     owners.forEach((row, owner) ->
         all.merge(
             row,
             owner,
             (before, now) ->
                 now.account().isEmpty() && !before.account().isEmpty() ? before : now));
-    return new RosterFile(all);
-  }
-
-  public void write(Path resultsFolder) throws IOException {
-    JsonFile.write(resultsFolder.resolve(NAME), this);
+    if (!all.equals(stored)) {
+      JsonFile.write(resultsFolder.resolve(NAME), new RosterFile(all));
+    }
   }
 }
