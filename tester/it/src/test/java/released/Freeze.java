@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import labkit.KitVersion;
-import labkit.course.copies.ReleasedSolutions;
+import labkit.course.copies.Fingerprints;
 import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
@@ -75,9 +75,9 @@ final class Freeze {
         fingerprints(CURRENT.mainSources(), KitFiles::isContract));
     Path copies = Path.of("tester/grading/src/main/resources/labkit/course/copies");
     extend(copies.resolve("released-skeletons.txt"), fingerprints(CURRENT.skeletons(), _ -> true));
-    Path solutions = copies.resolve(ReleasedSolutions.LIST);
-    extend(solutions, ReleasedSolutions.entries(commit, programs.file("java"), CURRENT));
-    extend(solutions, ReleasedSolutions.entries(commit, programs.file("lab6"), CURRENT));
+    Path solutions = copies.resolve(Fingerprints.RELEASED_SOLUTIONS);
+    extend(solutions, Fingerprints.entries(commit, programs.file("java"), CURRENT));
+    extend(solutions, Fingerprints.entries(commit, programs.file("lab6"), CURRENT));
   }
 
   private static List<String> fingerprints(Path root, Predicate<Path> isWanted) throws IOException {

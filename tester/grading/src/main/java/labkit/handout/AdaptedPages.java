@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import labkit.Requirement;
 import labkit.events.Plurals;
 import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -78,7 +79,7 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
     for (String test : plan.adaptations().withheldTests()) {
       page = withoutName(test, page);
     }
-    String points = new PointsTable(partsOf(lab), isPublished).toMarkdown();
+    String points = pointsTable(partsOf(lab));
     return page.replace(POINTS, (points + "\n\n" + String.join("\n", remarks)).strip());
   }
 
@@ -187,5 +188,49 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
             "%s within **%s**, instead of %s."
                 .formatted(rule, Requirement.describe(limit), requirement.describeLimit()))
         .orElse("Violating this requirement %s: \"%s\".".formatted(ONLY_A_NOTE, rule));
+  }
+
+  // ---- The table of points
+
+  private String pointsTable(List<LabPart> parts) {
+    if (parts.isEmpty()) {
+      return "Your course awards no points for this lab.";
+    }
+    List<PlannedTest> all = parts.stream().flatMap(part -> part.tests().stream()).toList();
+    boolean lacksTests = !all.stream().map(PlannedTest::name).allMatch(isPublished);
+    StringBuilder text = new StringBuilder();
+    if (lacksTests) {
+      text.append("| Graded part | Points | Points that `make grade` can check |\n");
+      text.append("| --- | ---: | ---: |\n");
+    } else {
+      text.append("| Graded part | Points |\n| --- | ---: |\n");
+    }
+    parts.forEach(part -> text.append(row(escape(part.name()), part.tests(), lacksTests)));
+    text.append(row("Total", all, lacksTests));
+    String extra = points(all, TestList::isScenario);
+    if (!extra.equals("0")) {
+      text.append("\nOur [extra tests](students/concepts.md#kinds-of-tests) carry ");
+      text.append("%s of the %s points.".formatted(extra, points(all, _ -> true)));
+    }
+    return text.toString().strip();
+  }
+
+  private String row(String name, List<PlannedTest> tests, boolean showsPublished) {
+    return "| %s | %s |%s\n"
+        .formatted(
+            name,
+            points(tests, _ -> true),
+            showsPublished ? " " + points(tests, isPublished) + " |" : "");
+  }
+
+  private static String points(List<PlannedTest> tests, Predicate<String> counts) {
+    return PlainText.formatNumber(
+        tests.stream().filter(it -> counts.test(it.name())).mapToDouble(PlannedTest::points).sum(),
+        2);
+  }
+
+  /** A plan may give a part any name. */
+  private static String escape(String text) {
+    return text.replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>|&~$]", "\\\\$0");
   }
 }

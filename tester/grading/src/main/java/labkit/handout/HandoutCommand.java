@@ -214,7 +214,7 @@ public final class HandoutCommand {
         .write(grading, intro);
     leaks.requireNoCopiesIn(folder, withheldTests()).forEach(HandoutWriter::printNote);
     plans.notes().forEach(HandoutWriter::printNote);
-    DeadLinks.find(folder).forEach(System.err::println);
+    LabPages.deadLinks(folder).forEach(System.err::println);
   }
 
   private List<String> withheldTests() {

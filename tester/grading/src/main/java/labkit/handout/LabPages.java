@@ -1,7 +1,11 @@
 package labkit.handout;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -9,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Lab;
 
-/** Decides which labs' Markdown pages belong in a handout, and removes what concerns the others. */
+/** Decides which labs' Markdown pages belong in a handout, and keeps their links working. */
 final class LabPages {
 
   private static final Pattern NUMBERED_LAB_PAGE = Pattern.compile("docs/lab\\d+\\.md");
@@ -22,6 +26,10 @@ final class LabPages {
       Pattern.compile("(?md)^#+ Lab (\\d+)\\n(?:(?!#).*\\n)*+");
 
   private static final Path STUDENTS_PAGES = Path.of("docs", "students");
+
+  private static final Pattern ANY_LINK = Pattern.compile("\\]\\(([^)#\\s]+)[^)]*\\)");
+
+  private static final Pattern URL = Pattern.compile("[a-z]+:.*");
 
   private final Set<Path> includedPages;
   private final Set<Path> allPages;
@@ -94,5 +102,22 @@ final class LabPages {
   /** The link's text, except that a file name such as {@code lab5.md} becomes "Lab 5". */
   private static String label(MatchResult link) {
     return link.group(1).replaceFirst("^`?(?:docs/)?lab(\\d+)\\.md`?$", "Lab $1");
+  }
+
+  /** A note for each link in a finished handout that leads to a missing file. */
+  static List<String> deadLinks(Path folder) throws IOException {
+    List<String> notes = new ArrayList<>();
+    for (Path file : HandoutWriter.markdownFilesIn(folder)) {
+      for (MatchResult link : ANY_LINK.matcher(Files.readString(file)).results().toList()) {
+        String target = link.group(1);
+        if (!URL.matcher(target).matches()
+            && Files.notExists(file.resolveSibling(target.replace("%20", " ")))) {
+          notes.add(
+              "note: %s links to %s, which is not in the handout; put your own pages in src/handout/docs"
+                  .formatted(folder.relativize(file), target));
+        }
+      }
+    }
+    return notes;
   }
 }

@@ -20,7 +20,7 @@ class DeadLinksTest {
         folder.resolve("README.md"),
         "[a](https://example.edu/a.md) [b](#labs) [c](docs/our%20rules.md) [d](docs/dates.md#lab-3)");
 
-    assertThat(DeadLinks.find(folder))
+    assertThat(LabPages.deadLinks(folder))
         .singleElement()
         .asString()
         .startsWith("note: README.md ")

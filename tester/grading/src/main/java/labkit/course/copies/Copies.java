@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import labkit.ProjectLayout;
+import labkit.Resources;
 import labkit.course.results.ClassResults;
 import labkit.files.FileTree;
 import labkit.grader.compilation.StoredCode;
@@ -104,7 +105,21 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
           .forEach(
               (name, files) -> solutions.add(new SolvedPackage(folder.toString(), name, files)));
     }
-    solutions.addAll(ReleasedSolutions.read());
+    for (String line :
+        Resources.text(Copies.class, Fingerprints.RELEASED_SOLUTIONS).lines().toList()) {
+      List<String> words = List.of(line.split(" "));
+      solutions.add(
+          new SolvedPackage(
+              "commit " + words.get(0), words.get(1), Set.copyOf(words.subList(2, words.size()))));
+    }
     return solutions;
   }
+
+  /**
+   * One package's code, as the fingerprints of its files.
+   *
+   * @param kitSolution where the kit has published it: a path, or an earlier commit. Empty for a
+   *     student's own code.
+   */
+  private record SolvedPackage(String kitSolution, String name, Set<String> fingerprints) {}
 }

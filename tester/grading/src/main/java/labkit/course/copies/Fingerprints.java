@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.files.FileTree;
@@ -18,7 +20,14 @@ import labkit.solution.SourceFingerprint;
 import org.apache.commons.lang3.StringUtils;
 
 /** Fingerprints the files that a solution's author wrote: neither contracts nor starter code. */
-final class Fingerprints {
+public final class Fingerprints {
+
+  /**
+   * The resource with the reference solutions of earlier releases, which students can find in the
+   * kit's history. {@code make freeze} adds a line for each package: the commit, the name, and its
+   * fingerprints.
+   */
+  public static final String RELEASED_SOLUTIONS = "released-solutions.txt";
 
   /** Students may have started from an earlier release's handout. */
   private static final String RELEASED_SKELETONS = "released-skeletons.txt";
@@ -31,6 +40,17 @@ final class Fingerprints {
         .lines()
         .forEach(line -> starterCode.add(StringUtils.substringAfterLast(line, ' ')));
     starterCode.add(SourceFingerprint.of("")); // a file that is entirely commented out
+  }
+
+  /** A release's lines in {@link #RELEASED_SOLUTIONS}. */
+  public static List<String> entries(String commit, Path sources, ProjectLayout project)
+      throws IOException {
+    return new Fingerprints(project)
+        .byPackage(sources, Lab.allPackages(project)::contains).entrySet().stream()
+            .map(it ->
+                String.join(
+                    " ", commit, it.getKey(), String.join(" ", new TreeSet<>(it.getValue()))))
+            .toList();
   }
 
   /** The fingerprints below a source root, by top-level package. No set is empty. */

@@ -1,9 +1,13 @@
 package labkit.course.uploads;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.files.Sha256;
 import labkit.grader.submissions.FileNames;
@@ -24,6 +28,16 @@ public final class SubmissionNames {
   static final int MAX_PATH_LENGTH = 1_000;
   private static final int MAX_NAME_PART_LENGTH = 40;
   private static final int HASH_LENGTH = 8;
+
+  private static final Map<Integer, String> LATIN_BY_CODE_POINT = new HashMap<>();
+
+  static {
+    spell("ßæœøłđðþıħ", "ss ae oe o l d d th i h");
+    spell("абвгдежзиклмнопрст", "a b v g d e zh z i k l m n o p r s t");
+    spell("уфхцчшщыэюяієґђћџљњј", "u f kh ts ch sh shch y e yu ya i ye g dj c dz lj nj j");
+    spell("αβγδεζηθικλμ", "a v g d e z i th i k l m");
+    spell("νξοπρσςτυφχψω", "n x o p r s s t y f ch ps o");
+  }
 
   private SubmissionNames() {}
 
@@ -62,7 +76,7 @@ public final class SubmissionNames {
   }
 
   private static String asciiWords(String name) {
-    String latin = LatinLetters.transliterate(name);
+    String latin = transliterate(name);
     return StringUtils.strip(UNSAFE_CHARACTERS.matcher(latin).replaceAll("_"), "_");
   }
 
@@ -101,5 +115,31 @@ public final class SubmissionNames {
   public static boolean isHidden(String path) {
     return Stream.of(path.split("/"))
         .anyMatch(part -> part.startsWith(".") || part.equals("__MACOSX"));
+  }
+
+  // ---- Latin letters
+
+  private static void spell(String letters, String latin) {
+    List<String> equivalents = List.of(latin.split(" "));
+    for (int i = 0; i < letters.length(); i++) {
+      LATIN_BY_CODE_POINT.put((int) letters.charAt(i), equivalents.get(i));
+    }
+  }
+
+  /** Strips accents, and drops non-ASCII characters that have no customary equivalent. */
+  private static String transliterate(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFD)
+        .codePoints()
+        .filter(c -> Character.getType(c) != Character.NON_SPACING_MARK)
+        .mapToObj(SubmissionNames::letter)
+        .collect(Collectors.joining());
+  }
+
+  private static String letter(int c) {
+    if (c < 0x80) {
+      return Character.toString(c);
+    }
+    String latin = LATIN_BY_CODE_POINT.getOrDefault(Character.toLowerCase(c), "");
+    return Character.isUpperCase(c) ? StringUtils.capitalize(latin) : latin;
   }
 }

@@ -74,6 +74,11 @@ public final class FileNames {
     return text.chars().allMatch(c -> c < 0x80);
   }
 
+  /** The kit's files have plain ASCII names, and {@code Path.of} may reject others. */
+  static boolean isPlainPath(String path) {
+    return isAscii(path) && SourceNames.isSafePath(path);
+  }
+
   /** Quotes a name for a message, escaping control characters and truncating it if necessary. */
   public static String quoted(String name) {
     return SourceNames.quoted(

@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 import labkit.grader.submissions.UploadContents.Source;
+import labkit.solution.KitFiles;
 import org.apache.commons.lang3.Strings;
 
 /**
@@ -44,8 +46,6 @@ public final class SourceRoots {
     this.labPackages = labPackages;
     roots = solutionRoots();
     files.forEach(this::place);
-    skipped.putAll(KitCopies.among(sources));
-    sources.removeIf(source -> skipped.containsKey(source.location()));
   }
 
   public List<Source> sources() {
@@ -116,13 +116,19 @@ public final class SourceRoots {
     }
     String path = folder.get() + "/" + FileNames.lastPart(location);
     if (isSetAside(location, path, file)) {
-      skipped.put(location, KitCopies.isKitPath(path) ? Fate.KIT_FILE : Fate.ELSEWHERE);
+      boolean isKitFile = FileNames.isPlainPath(path) && KitFiles.isKitFile(Path.of(path));
+      skipped.put(location, isKitFile ? Fate.KIT_FILE : Fate.ELSEWHERE);
     } else {
       add(location, folder.get() + "/" + looseName(location, file), file, /* isLoose= */ true);
     }
   }
 
   private void add(String location, String path, SourceFile file, boolean isLoose) {
+    if (FileNames.isPlainPath(path) && KitFiles.isKitCopy(Path.of(path))) {
+      boolean isEdited = KitFiles.isEditedContract(Path.of(path), file.text());
+      skipped.put(location, isEdited ? Fate.EDITED_KIT_FILE : Fate.KIT_FILE);
+      return;
+    }
     String content = Base64.getEncoder().encodeToString(file.bytes());
     sources.add(new Source(location, archive, path, isLoose, file.modifiedMillis(), content));
   }

@@ -16,7 +16,7 @@ public final class StarterCode {
 
   /** Whether it has this file or package. */
   static boolean has(String path) {
-    return KitCopies.isPlainPath(path) && Files.exists(ROOT.resolve(path));
+    return FileNames.isPlainPath(path) && Files.exists(ROOT.resolve(path));
   }
 
   public static boolean isUntouched(String path, String text) {
@@ -36,7 +36,7 @@ public final class StarterCode {
   }
 
   private static boolean isUntouched(Path root, String path, String text) {
-    return KitCopies.isPlainPath(path)
+    return FileNames.isPlainPath(path)
         && Files.isRegularFile(root.resolve(path))
         && SourceFingerprint.of(text)
             .equals(SourceFingerprint.of(SourceText.of(root.resolve(path)).text()));
