@@ -144,8 +144,8 @@ class GradebookIdentityTest {
   void pointsOutWhatMayBeAnotherAttempt() throws IOException {
     course.grade(Map.of("ada", 1, "ada-1", 2, "bob", 3, "bob (1)", 4, "cy-lab2", 5));
     GradebookFindings findings = course.export("ID\nada\nbob\ncy");
-    assertThat(grades("ID")).isEqualTo(Map.of("ada", "1"));
-    assertThat(findings.lines(Kind.NO_STUDENT))
+    assertThat(grades("ID")).isEqualTo(Map.of("ada", "1", "cy", "5"));
+    assertThat(findings.lines(Kind.UNCERTAIN))
         .anyMatch(line -> line.startsWith("ada-1: "))
         .anyMatch(line -> line.startsWith("cy-lab2: "));
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).singleElement().asString().contains("bob");

@@ -111,14 +111,18 @@ final class AuthorIndex {
           ? exact
           : names.confirm(exact, author.ids().getFirst(), author.name());
     }
-    String prefix = prefixOf(author.fileName()).orElse("");
-    if (isListed(author.ids()) || prefix.isEmpty()) {
+    if (isListed(author.ids())) {
       return exact;
     }
+    String prefix = prefixOf(author.fileName()).orElse("");
     String rest = author.fileName().substring(prefix.length());
+    if (prefix.isEmpty()) {
+      return matchWithoutSuffix(rest, exact);
+    }
     return isIdAfter(prefix, author.fileName())
         ? matchUnlessContested(List.of(rest))
-        : Match.none("no student has the ID " + Sheet.quote(rest));
+        : matchWithoutSuffix(
+            rest, Match.none("no student has the ID %s".formatted(Sheet.quote(rest))));
   }
 
   private Match matchUnlessContested(List<String> candidates) {
@@ -134,5 +138,21 @@ final class AuthorIndex {
       }
     }
     return match;
+  }
+
+  /** {@code ada-lab2} is probably Ada's, and {@code ada-1} may be. */
+  private Match matchWithoutSuffix(String name, Match unmatched) {
+    for (int index : separatorsIn(name).reversed()) {
+      Match match = matchUnlessContested(List.of(name.substring(0, index)));
+      String suffix = name.substring(index);
+      if (match.isFound()) {
+        return NameHints.isImpersonal(suffix)
+            ? match.withDoubt("matched without the suffix " + Sheet.quote(suffix))
+            : unmatched.withDoubt(
+                "may be another attempt by the student in row "
+                    + match.students().getFirst().number());
+      }
+    }
+    return unmatched;
   }
 }

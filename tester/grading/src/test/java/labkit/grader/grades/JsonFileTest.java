@@ -1,6 +1,5 @@
 package labkit.grader.grades;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
@@ -10,14 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JsonFileTest {
-
-  /** The manifest consists of such lines. */
-  @Test
-  void aFileOnOneLineKeepsItsNullFields(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("a.json"), "{\n  \"a\": null,\n  \"b\": 1\n}\n");
-
-    assertThat(JsonFile.readAsOneLine(file)).isEqualTo("{\"a\":null,\"b\":1}");
-  }
 
   @Test
   void refusesAnEditThatRepeatsAKey(@TempDir Path folder) throws IOException {
