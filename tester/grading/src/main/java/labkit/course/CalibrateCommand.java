@@ -1,19 +1,15 @@
 package labkit.course;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
-import labkit.grader.ResultsFolder;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.UnreachablePoints;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs a {@link Calibration} of all of a plan's tests, and stores the floors in the plan. */
 @Command(
@@ -26,29 +22,18 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       GraderCommand.HELP_EXIT_OK,
       GraderCommand.HELP_EXIT_USAGE,
-      RunCommand.HELP_EXIT_INCOMPLETE,
+      "3:grading the skeleton did not finish",
       "130:Ctrl-C"
     })
 final class CalibrateCommand extends GraderCommand.Subcommand {
 
-  private static final String SKELETON = "skeleton";
-
   @Mixin private RunOptions options = new RunOptions();
-
-  @Option(names = "--out", description = "The folder for the skeleton's runs.", hidden = true)
-  private @Nullable Path out;
 
   @Override
   public Integer call() throws Exception {
-    Path folder = out == null ? project().graderTarget().resolve("calibration") : out;
-    ResultsFolder results = new ResultsFolder(folder);
-    // A journal is a submission's log of finished runs.
-    results.requireSupportedFormats(/* includingJournals= */ true);
-    results.requireSupportedRuns(SKELETON);
-    new EditGuard(results).checkRows(List.of(SKELETON));
+
     Assignment course = options.assignment.findWithoutResults();
-    GradingSettings settings =
-        options.createSettings(project(), course, machine()).withResults(results);
+    GradingSettings settings = options.createSettings(project(), course, machine());
     Map<String, Double> floors =
         Calibration.measure(
                 settings, options.chooseParallelRuns(settings.plan(), settings.machine()))

@@ -58,46 +58,46 @@ final class Calibration {
             MemoryBudget.reservingHeaps(machine.memoryMb(), plan.limits().heapMb()).maxThreads(),
             machine.cores());
     RewrittenClassCache.ensureCached(); // or every worker would rewrite the same classes
-    Path folder =
-        Files.createTempDirectory(Files.createDirectories(project.graderTarget()), SKELETON);
-    try {
-      GradingSettings settings =
-          new GradingSettings(
-              custom,
-              testList,
-              machine.openKit(project),
-              SeedKey.PUBLIC,
-              Isolation.NONE,
-              new ResultsFolder(folder),
-              machine);
-      Map<String, Double> floors =
-          measure(settings, jobs)
-              .orElseThrow(() ->
-                  new UsageException(
-                      "grading the skeleton did not finish, so no plan was written; run the same command again"));
-      return withFloors(plan, floors, testList);
-    } finally {
-      FileTree.delete(folder);
-    }
+    GradingSettings settings =
+        new GradingSettings(
+            custom,
+            testList,
+            machine.openKit(project),
+            SeedKey.PUBLIC,
+            Isolation.NONE,
+            new ResultsFolder(project.graderTarget()), // measure() uses a temporary one instead
+            machine);
+    Map<String, Double> floors =
+        measure(settings, jobs)
+            .orElseThrow(() ->
+                new UsageException(
+                    "grading the skeleton did not finish, so no plan was written; run the same command again"));
+    return withFloors(plan, floors, testList);
   }
 
   /**
    * The floor of each test that the skeleton ever passes; empty if grading did not finish. A floor
-   * is the top of the pass rate's confidence interval, because students get other seeds.
+   * is the top of the pass rate's confidence interval, because students get other seeds. The runs
+   * go to a temporary folder.
    */
   static Optional<Map<String, Double>> measure(GradingSettings settings, int jobs)
       throws IOException, InterruptedException {
-    int status =
-        Grading.run(settings, List.of(skeleton(settings)), jobs, Optional.empty())
-            .map(GradingSummary::exitStatus)
-            .orElse(GraderCommand.EXIT_INCOMPLETE);
-    if (status == GraderCommand.EXIT_INCOMPLETE) {
-      return Optional.empty();
+    Path scratch = Files.createDirectories(settings.kit().project().graderTarget());
+    ResultsFolder results = new ResultsFolder(Files.createTempDirectory(scratch, SKELETON));
+    try {
+      Optional<GradingSummary> summary =
+          Grading.run(
+              settings.withResults(results), List.of(skeleton(settings)), jobs, Optional.empty());
+      if (summary.isEmpty() || summary.get().exitStatus() == GraderCommand.EXIT_INCOMPLETE) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          SubmissionResult.read(results.submissionFolder(SKELETON)).tests().stream()
+              .filter(test -> test.passed() > 0)
+              .collect(Collectors.toMap(TestResult::name, TestResult::high)));
+    } finally {
+      FileTree.delete(results.path());
     }
-    return Optional.of(
-        SubmissionResult.read(settings.resultsFolder().submissionFolder(SKELETON)).tests().stream()
-            .filter(test -> test.passed() > 0)
-            .collect(Collectors.toMap(TestResult::name, TestResult::high)));
   }
 
   /** Has the reference's code for the labs that these build on, as a student's would work too. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.Lab;
-import labkit.course.intake.Batches;
+import labkit.course.intake.Batch;
 import labkit.course.uploads.SubmissionReader;
 import labkit.files.FileTree;
 import labkit.grader.Assignments;
@@ -145,8 +145,8 @@ final class CheckCommand extends GraderCommand.Subcommand {
   /** The submissions by display name. A file that does not exist becomes a refused submission. */
   private Map<String, Submission> read(List<Lab> labs) throws IOException {
     Map<String, Submission> all = new LinkedHashMap<>();
-    if (sources.size() == 1 && Batches.containsSeveral(project(), sources.getFirst())) {
-      List<Submission> submissions = Batches.readAll(project(), sources.getFirst(), labs);
+    if (sources.size() == 1 && Batch.containsSeveral(project(), sources.getFirst())) {
+      List<Submission> submissions = Batch.readAll(project(), sources.getFirst(), labs);
       boolean shareOneArchive =
           submissions.stream().map(Submission::origin).distinct().count() == 1;
       for (Submission submission : submissions) {

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.UsageException;
+import labkit.course.intake.Batch;
 import labkit.course.intake.BatchReader;
-import labkit.course.intake.Roster;
-import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
 import labkit.files.FileTree;
 import labkit.grader.Assignment;
@@ -86,20 +85,35 @@ final class ClassImport {
     ResultsFolder results = assignment.results();
     if (!FileTree.entries(results.path()).isEmpty() && !results.locks().haveBeenUsed()) {
       // Refuse someone's own folder before locking adds anything to it.
-      new EditGuard(results).requireUsable(assignRows(requested).rows());
+      try (Batch batch = open(requested)) {
+        new EditGuard(results).requireUsable(new BatchReader(batch, results).rows());
+      }
     }
     MakeVariables.assignments().hideFromGit(results.path());
-    return results.locks().call(() -> runWithLock(assignment, requested, only, writesReports));
+    return results
+        .locks()
+        .call(() -> {
+          try (Batch batch = open(requested)) {
+            return runWithLock(
+                new BatchReader(batch, results), assignment, requested, only, writesReports);
+          }
+        });
   }
 
   private Imported runWithLock(
-      Assignment assignment, GradingSettings requested, List<String> only, boolean writesReports)
+      BatchReader batch,
+      Assignment assignment,
+      GradingSettings requested,
+      List<String> only,
+      boolean writesReports)
       throws IOException {
     ResultsFolder results = assignment.results();
     // Another command may have begun to use the folder since the settings were read.
     EarlierGrading.requireSameAssignment(assignment, requested.plan(), requested.testList());
     assignment.openKey();
-    Batch batch = assignRows(requested);
+    if (batch.rows().isEmpty()) {
+      throw new UsageException("no submissions found in " + source);
+    }
     List<String> ids = selectedIds(only, batch.rows());
     // Only the selected submissions' journals, because a batch system runs many graders at once.
     for (String id : ids) {
@@ -116,8 +130,8 @@ final class ClassImport {
     }
     EarlierGrading earlier =
         only.isEmpty()
-            ? EarlierGrading.forAll(results, batch)
-            : EarlierGrading.forSome(results, batch, ids);
+            ? EarlierGrading.forAll(results, batch.owners())
+            : EarlierGrading.forSome(results, batch.owners(), ids);
     Plan plan = earlier.resume(requested, assignment.planFile());
     GradingSettings settings =
         options.withPlanAndKey(plan, assignment.attach(MakeVariables.assignments()), requested);
@@ -134,14 +148,13 @@ final class ClassImport {
   }
 
   /** The likeliest cause is the next assignment's export, with the last one's plan. */
-  private void requireMostUploadsKept(Batch batch, GradingSettings settings) throws IOException {
+  private void requireMostUploadsKept(BatchReader batch, GradingSettings settings)
+      throws IOException {
     ResultsFolder results = settings.resultsFolder();
     List<String> rows = results.ids();
     List<String> inBatch = rows.stream().filter(Set.copyOf(batch.rows())::contains).toList();
     int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, rows.size() / 2 + 1);
-    if (inBatch.size() >= tooMany
-        && new BatchReader(source, results.path(), settings.plan(), settings.labs())
-            .hasNewUploads(settings.kit().project(), batch, inBatch, tooMany)) {
+    if (inBatch.size() >= tooMany && batch.hasNewUploads(inBatch, tooMany, settings.labs())) {
       throw new UsageException(
           "%s would replace most of the uploads in %s, so it looks like another assignment; create one with build/grade plan NAME, or list the students who have resubmitted with --only"
               .formatted(source, results.path()));
@@ -173,36 +186,28 @@ final class ClassImport {
 
   // ---- Reading the batch
 
-  /** Finds each student's row in the results; throws if there are no submissions. */
-  private Batch assignRows(GradingSettings settings) throws IOException {
-    Batch batch;
+  private Batch open(GradingSettings settings) throws IOException {
     try {
-      batch = Roster.of(settings.resultsFolder()).assign(settings.kit().project(), source);
+      return new Batch(settings.kit().project(), source);
     } catch (NotDirectoryException _) {
       throw new UsageException(source + " is neither a folder nor a zip");
     }
-    if (batch.rows().isEmpty()) {
-      throw new UsageException("no submissions found in " + source);
-    }
-    return batch;
   }
 
   /**
    * Reads these submissions, keeping the packages that the plan's labs need and adding the given
    * packages: those that students got precompiled.
    */
-  private List<Submission> read(Batch batch, List<String> ids, GradingSettings settings)
+  private List<Submission> read(BatchReader reader, List<String> ids, GradingSettings settings)
       throws IOException {
     KitClasses kit = settings.kit();
     ResultsFolder results = settings.resultsFolder();
-    BatchReader reader = new BatchReader(source, results.path(), settings.plan(), settings.labs());
     if (ids.size() >= LARGE_CLASS) {
       System.err.printf("reading %d submissions from %s%n", ids.size(), source);
     }
     List<Submission> all;
     try (GradingProgress progress = new GradingProgress("submissions read", ids.size(), 0)) {
-      reader.onRowRead(progress::countFinished);
-      all = reader.read(kit.project(), Roster.of(results), batch, ids);
+      all = reader.read(ids, settings.plan(), settings.labs(), progress::countFinished);
     }
     for (String message : reader.messages()) {
       results.announce(message);

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import labkit.UsageException;
-import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
 import labkit.grader.Assignment;
 import labkit.grader.Assignments;
@@ -43,20 +42,21 @@ record EarlierGrading(
       "for a new assignment, move its plan to grading/NAME/plan.json and add --plan NAME";
 
   /** For grading some of a batch's submissions, which leaves all other rows alone. */
-  static EarlierGrading forSome(ResultsFolder resultsFolder, Batch batch, Collection<String> ids)
+  static EarlierGrading forSome(
+      ResultsFolder resultsFolder, Map<String, Owner> batch, Collection<String> ids)
       throws IOException {
-    Map<String, Owner> owners = new TreeMap<>(batch.owners());
+    Map<String, Owner> owners = new TreeMap<>(batch);
     owners.keySet().retainAll(ids);
     List<String> others = resultsFolder.ids().stream().filter(id -> !ids.contains(id)).toList();
     return new EarlierGrading(resultsFolder, owners, others, others.isEmpty());
   }
 
   /** For grading a whole batch, which is taken for late submissions if it lacks most rows. */
-  static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch) throws IOException {
+  static EarlierGrading forAll(ResultsFolder resultsFolder, Map<String, Owner> batch)
+      throws IOException {
     List<String> before = resultsFolder.ids();
-    List<String> missing = before.stream().filter(id -> !batch.owners().containsKey(id)).toList();
-    return new EarlierGrading(
-        resultsFolder, batch.owners(), missing, 2 * missing.size() <= before.size());
+    List<String> missing = before.stream().filter(id -> !batch.containsKey(id)).toList();
+    return new EarlierGrading(resultsFolder, batch, missing, 2 * missing.size() <= before.size());
   }
 
   /**

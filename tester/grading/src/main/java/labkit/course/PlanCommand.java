@@ -21,10 +21,8 @@ import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes a default grading plan for the instructor to edit. */
 @Command(
@@ -92,8 +90,6 @@ final class PlanCommand extends GraderCommand.Subcommand {
       })
   private boolean isUpdate;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
   public Integer call() throws Exception {
     if (seeds != null && seeds < 1) {
@@ -129,7 +125,7 @@ final class PlanCommand extends GraderCommand.Subcommand {
   }
 
   private int update(Path file) throws IOException, InterruptedException {
-    if (spec.commandLine().getParseResult().hasMatchedOption("--labs")) {
+    if (!labs.isEmpty()) {
       throw new UsageException(
           "--update cannot be combined with --labs; to grade different labs, create a new plan");
     }

@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import labkit.Lab;
+import labkit.course.intake.Batch;
 import labkit.course.intake.BatchReader;
-import labkit.course.intake.Batches;
-import labkit.course.intake.Roster;
-import labkit.course.intake.Roster.Batch;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.DefaultPlan;
@@ -63,23 +61,27 @@ final class Gradebook {
 
   /** Grades a folder or zip, and returns the notes about replaced grades and similar rows. */
   List<String> grade(Path source) throws IOException {
-    Batch batch = Roster.of(out).assign(CURRENT, source);
-    EarlierGrading.forAll(out, batch)
+    try (Batch batch = new Batch(CURRENT, source)) {
+      return grade(new BatchReader(batch, out));
+    }
+  }
+
+  private List<String> grade(BatchReader reader) throws IOException {
+    EarlierGrading.forAll(out, reader.owners())
         .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
     IdentityNotes notes = new IdentityNotes(out);
     List<String> printed = new ArrayList<>();
-    BatchReader reader = new BatchReader(source, out.path(), plan, plan.labs(testList));
-    for (Submission submission : reader.read(CURRENT, Roster.of(out), batch, batch.rows())) {
+    for (Submission submission : reader.read(reader.rows(), plan, plan.labs(testList), () -> {})) {
       notes.replacedGrade(submission, plan, KIT).ifPresent(printed::add);
       store(submission.id(), submission);
     }
     printed.addAll(reader.messages());
-    printed.addAll(notes.possibleDuplicates(batch.rows()));
+    printed.addAll(notes.possibleDuplicates(reader.rows()));
     return printed;
   }
 
   static List<Submission> read(Path source) throws IOException {
-    return Batches.readAll(CURRENT, source, Lab.all(CURRENT));
+    return Batch.readAll(CURRENT, source, Lab.all(CURRENT));
   }
 
   /** Writes the files of one row. This does not record whose row it is. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import labkit.ProjectLayout;
+import labkit.course.intake.Batch;
 import labkit.course.intake.Roster;
 import labkit.files.FileTree;
 import labkit.grader.GoldenEntries;
@@ -109,9 +110,11 @@ class RosterTest {
         new Roster(Map.of("Ada", new Owner("Ada", "")), Map.of(), String.CASE_INSENSITIVE_ORDER);
     Path export = export("class.zip", Map.of("Ada.zip", 1, "ada.zip", 2));
 
-    assertThat(roster.assign(ProjectLayout.CURRENT, export).rows())
-        .satisfiesExactly(
-            row -> assertThat(row).isEqualTo("Ada"), row -> assertThat(row).startsWith("ada-"));
+    try (Batch batch = new Batch(ProjectLayout.CURRENT, export)) {
+      assertThat(roster.assign(batch).keySet())
+          .satisfiesExactly(
+              row -> assertThat(row).isEqualTo("Ada"), row -> assertThat(row).startsWith("ada-"));
+    }
   }
 
   @ParameterizedTest

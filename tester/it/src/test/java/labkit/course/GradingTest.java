@@ -320,7 +320,7 @@ class GradingTest extends GradingTestBase {
   }
 
   private void assertThatTheSkeletonPassesNothing(Path plan) throws Exception {
-    Output output = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
+    Output output = grade("calibrate", "--plan", plan.toString());
     assertThat(output.out()).contains("skeleton\tgraded\t0 of ").doesNotContain("Test");
     assertThat(output.status()).isZero();
   }

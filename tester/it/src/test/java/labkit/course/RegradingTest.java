@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.GradeCommand.Output;
-import labkit.course.intake.Roster.Batch;
 import labkit.grader.GoldenEntries;
 import labkit.grader.ResultsFolder;
 import labkit.grader.ResultsFolder.Metadata;
@@ -97,10 +97,8 @@ class RegradingTest {
         .resume(requested, Path.of("my.json"), metadata, testList);
   }
 
-  private static Batch batch(String... ids) {
-    Batch batch = new Batch(new TreeMap<>());
-    Stream.of(ids).forEach(id -> batch.owners().put(id, new Owner(id, "")));
-    return batch;
+  private static Map<String, Owner> batch(String... ids) {
+    return Stream.of(ids).collect(Collectors.toMap(id -> id, id -> new Owner(id, "")));
   }
 
   @Test

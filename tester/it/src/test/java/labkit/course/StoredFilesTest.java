@@ -125,8 +125,7 @@ class StoredFilesTest {
         new String[] {"reveal", all, "--key", key},
         new String[] {"replay", all, "ada", "TestReElection3A", "1", "--key", key},
         new String[] {"run", "--submissions", "" + submissions, "--plan", plan, "--out", all},
-        new String[] {"slurm", "--submissions", "" + submissions, "--plan", plan, "--out", all},
-        new String[] {"calibrate", "--plan", plan, "--out", all});
+        new String[] {"slurm", "--submissions", "" + submissions, "--plan", plan, "--out", all});
   }
 
   @ParameterizedTest

@@ -5,24 +5,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import labkit.Lab;
-import labkit.ProjectLayout;
-import labkit.UsageException;
-import labkit.course.intake.Roster.Batch;
 import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
-import labkit.grader.grades.AboutFile;
+import labkit.grader.ResultsFolder;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
@@ -37,78 +36,67 @@ public final class BatchReader {
   private static final int MAX_NOTE_LENGTH = 400;
 
   private final Path source;
-  private final Path resultsFolder;
-  private final Plan plan;
-  private final Set<String> packages;
+  private final ResultsFolder results;
+  private final SortedMap<String, Submitter> byRow;
   private final List<String> messages = new ArrayList<>();
-  private Runnable onRowRead = () -> {};
 
-  public BatchReader(Path source, Path resultsFolder, Plan plan, Collection<Lab> labs) {
-    this.source = source;
-    this.resultsFolder = resultsFolder;
-    this.plan = plan;
-    packages = Lab.packagesOf(labs);
+  /** Finds each student's row in the results, without changing any file. */
+  public BatchReader(Batch batch, ResultsFolder results) throws IOException {
+    this.results = results;
+    source = batch.source;
+    byRow = Roster.of(results).assign(batch);
   }
 
-  public void onRowRead(Runnable action) {
-    onRowRead = action;
+  public List<String> rows() {
+    return List.copyOf(byRow.keySet());
+  }
+
+  public Map<String, Owner> owners() {
+    Map<String, Owner> owners = new TreeMap<>();
+    byRow.forEach((row, who) -> owners.put(row, new Owner(who.id(), who.account())));
+    return owners;
   }
 
   /** Returns the submissions of these rows, and records their uploads in the results folder. */
-  public List<Submission> read(ProjectLayout project, Roster roster, Batch batch, List<String> rows)
-      throws IOException {
+  public List<Submission> read(
+      List<String> rows, Plan plan, Collection<Lab> labs, Runnable onRowRead) throws IOException {
     Set<String> unmatchedWaivers = new TreeSet<>(plan.allowed().keySet());
-    unmatchedWaivers.removeAll(roster.folders().keySet());
-    unmatchedWaivers.removeAll(batch.owners().keySet());
-    try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
-      Map<String, Submitter> byId = submittersById(export);
-      Spool spool = new Spool();
-      List<Submission> all = new ArrayList<>();
-      for (String row : rows) {
-        Submitter submitter = submitterOf(row, batch, byId);
-        Submission submission = readRow(row, submitter).withId(row).spooledTo(spool);
-        onRowRead.run();
-        all.add(
-            doubtAboutWaiver(row, submitter, unmatchedWaivers)
-                .map(submission::forReview)
-                .orElse(submission));
-      }
-      return all;
+    unmatchedWaivers.removeAll(results.rowFolders().keySet());
+    unmatchedWaivers.removeAll(byRow.keySet());
+    Spool spool = new Spool();
+    List<Submission> all = new ArrayList<>();
+    for (String row : rows) {
+      Submission submission = readRow(row, Lab.packagesOf(labs)).withId(row).spooledTo(spool);
+      onRowRead.run();
+      all.add(
+          plan.allowed().containsKey(row)
+              ? submission
+              : doubtAboutWaiver(row, unmatchedWaivers)
+                  .map(submission::forReview)
+                  .orElse(submission));
     }
+    return all;
   }
 
   /** Whether at least this many of these rows have an upload that is new. Changes no file. */
-  public boolean hasNewUploads(ProjectLayout project, Batch batch, List<String> rows, int count)
+  public boolean hasNewUploads(List<String> rows, int count, Collection<Lab> labs)
       throws IOException {
-    try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
-      Map<String, Submitter> byId = submittersById(export);
-      int needed = count;
-      for (int i = 0; needed > 0 && rows.size() - i >= needed; i++) {
-        List<Arrival> earlier =
-            JsonFile.tryRead(historyFile(resultsFolder, rows.get(i)), UploadHistory.class)
-                .map(UploadHistory::uploads)
-                .orElse(List.of());
-        boolean isNew =
-            submitterOf(rows.get(i), batch, byId).readUploads(packages).stream()
-                .anyMatch(it -> earlier.stream().noneMatch(old -> old.contents().isSameAs(it)));
-        needed -= isNew && !earlier.isEmpty() ? 1 : 0;
-      }
-      return needed == 0;
+    int needed = count;
+    for (int i = 0; needed > 0 && rows.size() - i >= needed; i++) {
+      List<Arrival> earlier =
+          JsonFile.tryRead(historyFile(results.path(), rows.get(i)), UploadHistory.class)
+              .map(UploadHistory::uploads)
+              .orElse(List.of());
+      boolean isNew =
+          submitterOf(rows.get(i)).readUploads(Lab.packagesOf(labs)).stream()
+              .anyMatch(it -> earlier.stream().noneMatch(old -> old.contents().isSameAs(it)));
+      needed -= isNew && !earlier.isEmpty() ? 1 : 0;
     }
+    return needed == 0;
   }
 
-  private static Map<String, Submitter> submittersById(SubmissionsFolder export) {
-    Map<String, Submitter> byId = new HashMap<>();
-    Batches.submittersIn(export).forEach(submitter -> byId.put(submitter.id(), submitter));
-    return byId;
-  }
-
-  private Submitter submitterOf(String row, Batch batch, Map<String, Submitter> byId) {
-    Submitter submitter = byId.get(Objects.requireNonNull(batch.owners().get(row)).id());
-    if (submitter == null) {
-      throw new UsageException(source + " changed while it was being read; rerun the command");
-    }
-    return submitter;
+  private Submitter submitterOf(String row) {
+    return Objects.requireNonNull(byRow.get(row));
   }
 
   /** What the instructor should know about the rows that have been read. */
@@ -120,12 +108,9 @@ public final class BatchReader {
     return resultsFolder.resolve(HISTORY_FOLDER).resolve(row + ".json");
   }
 
-  private static String batchName(Path source) throws IOException {
-    return FileNames.displayPath(source.toRealPath());
-  }
-
-  private Submission readRow(String row, Submitter submitter) throws IOException {
-    Path file = historyFile(resultsFolder, row);
+  private Submission readRow(String row, Set<String> packages) throws IOException {
+    Submitter submitter = submitterOf(row);
+    Path file = historyFile(results.path(), row);
 
     List<Arrival> earlier;
     try {
@@ -135,7 +120,7 @@ public final class BatchReader {
       return SubmissionReader.read(submitter, packages)
           .forReview("the record of this student's earlier uploads cannot be read");
     }
-    String batch = batchName(source);
+    String batch = FileNames.displayPath(source.toRealPath());
     List<UploadContents> current = submitter.readUploads(packages);
     List<Arrival> uploads = UploadHistory.add(earlier, batch, current);
     SubmissionReader reader = new SubmissionReader(submitter, uploads, packages);
@@ -146,9 +131,10 @@ public final class BatchReader {
     }
     new UploadHistory(reader.fates(), uploads).write(file);
     Submission submission = reader.submission();
-    submission.notes().stream()
-        .filter(note -> note.startsWith(AboutFile.EARLIER_UPLOAD_PREFIX))
-        .forEach(note -> messages.add(row + ": " + PlainText.sanitizeLine(note, MAX_NOTE_LENGTH)));
+    reader
+        .earlierUploadNote()
+        .ifPresent(
+            note -> messages.add(row + ": " + PlainText.sanitizeLine(note, MAX_NOTE_LENGTH)));
     Set<String> otherBatches =
         new TreeSet<>(
             submission.needsReview()
@@ -171,13 +157,9 @@ public final class BatchReader {
    * A waiver under one of the student's other IDs is probably theirs. It is not applied, because
    * several students can have had that ID, and a later batch may bring one who has it now.
    */
-  private Optional<String> doubtAboutWaiver(
-      String row, Submitter submitter, Set<String> unmatched) {
-    if (plan.allowed().containsKey(row)) {
-      return Optional.empty();
-    }
+  private Optional<String> doubtAboutWaiver(String row, Set<String> unmatched) {
     return unmatched.stream()
-        .filter(submitter::mayBeKnownAs)
+        .filter(submitterOf(row)::mayBeKnownAs)
         .findFirst()
         .map(id ->
             "the plan lists \"%1$s\" under \"allowed\", which may be another ID for %2$s; rename it to \"%2$s\", or add \"%2$s\": [] if it means someone else"

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import labkit.ProjectLayout;
 import labkit.course.uploads.NameHints;
 import labkit.course.uploads.SubmissionNames;
 import labkit.course.uploads.SubmissionReader;
@@ -39,14 +38,6 @@ import org.apache.commons.lang3.StringUtils;
 public record Roster(
     Map<String, Owner> owners, Map<String, Path> folders, Comparator<String> rowOrder) {
 
-  /** One export's students, by row. */
-  public record Batch(SortedMap<String, Owner> owners) {
-
-    public List<String> rows() {
-      return List.copyOf(owners.keySet());
-    }
-  }
-
   /** Reads whose results a folder holds. */
   public static Roster of(ResultsFolder results) throws IOException {
     Comparator<String> order =
@@ -66,16 +57,13 @@ public record Roster(
     return false;
   }
 
-  /** Assigns the students in a folder or zip to rows, without changing any file. */
-  public Batch assign(ProjectLayout project, Path source) throws IOException {
-    try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
-      List<Submitter> everyone = Batches.submittersIn(export);
-      Assignment assignment = new Assignment(everyone, export.labPackages());
-      assignment.restoreRecordedRows();
-      assignment.adoptUnrecordedRows();
-      assignment.createRows();
-      return assignment.batch;
-    }
+  /** Assigns a batch's students to rows, without changing any file. */
+  public SortedMap<String, Submitter> assign(Batch batch) throws IOException {
+    Assignment assignment = new Assignment(batch.submitters, batch.export.labPackages());
+    assignment.restoreRecordedRows();
+    assignment.adoptUnrecordedRows();
+    assignment.createRows();
+    return assignment.rows;
   }
 
   private final class Assignment {
@@ -83,7 +71,7 @@ public record Roster(
     private final List<Submitter> everyone;
     private final Set<String> labPackages;
     private final Map<String, Submitter> unassigned = new TreeMap<>(); // by ID
-    private final Batch batch = new Batch(new TreeMap<>());
+    private final SortedMap<String, Submitter> rows = new TreeMap<>();
 
     Assignment(List<Submitter> everyone, Set<String> labPackages) {
       this.everyone = everyone;
@@ -92,8 +80,8 @@ public record Roster(
     }
 
     private void give(String row, Submitter submitter) {
-      if (!batch.owners.containsKey(row) && unassigned.remove(submitter.id(), submitter)) {
-        batch.owners.put(row, new Owner(submitter.id(), submitter.account()));
+      if (!rows.containsKey(row) && unassigned.remove(submitter.id(), submitter)) {
+        rows.put(row, submitter);
       }
     }
 
@@ -138,7 +126,7 @@ public record Roster(
       Set<String> taken = new TreeSet<>(rowOrder);
       taken.addAll(folders.keySet());
       taken.addAll(owners.keySet());
-      taken.addAll(batch.owners.keySet());
+      taken.addAll(rows.keySet());
       for (Submitter submitter : List.copyOf(unassigned.values())) {
         String row = submitter.id();
         while (!taken.add(row)) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,8 +65,8 @@ public final class SubmissionReader {
   public Submission submission() {
     SortedMap<String, byte[]> files = new TreeMap<>();
     List<String> notes = new ArrayList<>();
+    earlierUploadNote().ifPresent(notes::add);
     if (refusals.isEmpty()) {
-      unused.note().ifPresent(notes::add);
       files = chosen.files(notes);
     }
     Sha256 uploadHash = new Sha256();
@@ -81,6 +82,11 @@ public final class SubmissionReader {
         submitter.students(),
         uploadHash.hex(),
         /* supplied= */ new TreeMap<>());
+  }
+
+  /** Present if the graded files are not from the student's last attempt. */
+  public Optional<String> earlierUploadNote() {
+    return refusals.isEmpty() ? unused.note() : Optional.empty();
   }
 
   /** On a hosted autograder, the student sees a refusal at once and can submit again. */

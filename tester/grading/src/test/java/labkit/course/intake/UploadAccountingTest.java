@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import labkit.Lab;
 import labkit.Sampled;
-import labkit.course.intake.Roster.Batch;
+import labkit.grader.ResultsFolder;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.Plan;
@@ -171,14 +170,13 @@ class UploadAccountingTest {
   /** Grades the batches into a new folder, and returns whether the student gets a grade. */
   private boolean check(Path... batches) throws IOException {
     Path out = Files.createTempDirectory(folder, "out");
-    Roster roster = new Roster(Map.of(), Map.of(), Comparator.naturalOrder());
     List<Submission> read = new ArrayList<>();
     for (Path source : batches) {
-      Batch batch = roster.assign(CURRENT, source);
-      assertThat(batch.rows()).hasSize(2);
-      read.addAll(
-          new BatchReader(source, out, plan, labs)
-              .read(CURRENT, roster, batch, batch.rows().subList(0, 1)));
+      try (Batch batch = new Batch(CURRENT, source)) {
+        BatchReader reader = new BatchReader(batch, new ResultsFolder(out));
+        assertThat(reader.rows()).hasSize(2);
+        read.addAll(reader.read(reader.rows().subList(0, 1), plan, labs, () -> {}));
+      }
       Files.createDirectories(out.resolve(read.getLast().id()));
     }
     Submission ada = read.getLast();

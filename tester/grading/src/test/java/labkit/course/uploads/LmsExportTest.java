@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.Lab;
-import labkit.course.intake.Batches;
+import labkit.course.intake.Batch;
 import labkit.files.FileTree;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.StudentsFile.Student;
@@ -118,7 +118,7 @@ class LmsExportTest {
     TestArchives.put(folder, "zip/Lab 3.zip", files("ada.zip", "bob/raft/Raft.java", "cyd/"));
     put("zip/names.csv");
     put("folder/lab3/ada/raft/Raft.java", "folder/lab3/bob/src/main/java/raft/Raft.java");
-    assertThat(Batches.containsSeveral(CURRENT, folder.resolve(name))).isTrue();
+    assertThat(Batch.containsSeveral(CURRENT, folder.resolve(name))).isTrue();
     assertThat(ids(folder.resolve(name))).startsWith("ada", "bob");
   }
 
@@ -133,7 +133,7 @@ class LmsExportTest {
   void doesNotMistakeOneSubmissionForAClass(String name, String paths) throws IOException {
     Path ada = TestArchives.put(folder, name, files(paths.split(" ")));
     assertThat(ids(folder)).containsExactly("ada");
-    assertThat(name.endsWith(".zip") && Batches.containsSeveral(CURRENT, ada)).isFalse();
+    assertThat(name.endsWith(".zip") && Batch.containsSeveral(CURRENT, ada)).isFalse();
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.Lab;
-import labkit.course.intake.Batches;
+import labkit.course.intake.Batch;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.TestArchives;
 
@@ -66,7 +66,7 @@ public final class SampleUploads {
 
   /** Reads a class's uploads for all labs. */
   public static List<Submission> readAll(Path source) throws IOException {
-    return Batches.readAll(CURRENT, source, Lab.all(CURRENT));
+    return Batch.readAll(CURRENT, source, Lab.all(CURRENT));
   }
 
   /** Writes the uploads, given the solution's files by relative path. */

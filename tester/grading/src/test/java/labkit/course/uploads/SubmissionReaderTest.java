@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 import labkit.Lab;
-import labkit.course.intake.Batches;
+import labkit.course.intake.Batch;
 import labkit.grader.GoldenEntries;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
@@ -129,7 +129,7 @@ class SubmissionReaderTest {
         Lab.all(CURRENT).stream()
             .filter(lab -> List.of(labs.split(" ")).contains(lab.name()))
             .toList();
-    assertThat(Batches.readAll(CURRENT, folder, graded))
+    assertThat(Batch.readAll(CURRENT, folder, graded))
         .filteredOn(one -> one.id().equals(id))
         .extracting(one -> String.join(" ", one.files().keySet()))
         .containsExactly(expected);

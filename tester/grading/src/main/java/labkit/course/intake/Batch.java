@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -26,10 +27,28 @@ import labkit.grader.submissions.Lms;
 import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
 
-/** Divides a batch, such as an LMS's export, among the students who submitted to it. */
-public final class Batches {
+/**
+ * A batch, such as an LMS's export, divided among the students who submitted to it. Their uploads
+ * can be read until it is closed.
+ */
+public final class Batch implements Closeable {
 
-  private Batches() {}
+  final Path source;
+  final SubmissionsFolder export;
+
+  /** Sorted by ID. */
+  final List<Submitter> submitters;
+
+  public Batch(ProjectLayout project, Path source) throws IOException {
+    this.source = source;
+    export = SubmissionsFolder.open(project, source);
+    submitters = submittersIn(export);
+  }
+
+  @Override
+  public void close() throws IOException {
+    export.close();
+  }
 
   /**
    * Reads a course's submissions from a folder or an LMS zip, sorted by id. An error in one does
@@ -39,10 +58,10 @@ public final class Batches {
   public static List<Submission> readAll(ProjectLayout project, Path source, Collection<Lab> labs)
       throws IOException {
     Set<String> packages = Lab.packagesOf(labs);
-    try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
+    try (Batch batch = new Batch(project, source)) {
       Spool spool = new Spool();
       List<Submission> all = new ArrayList<>();
-      for (Submitter submitter : submittersIn(export)) {
+      for (Submitter submitter : batch.submitters) {
         all.add(SubmissionReader.read(submitter, packages).spooledTo(spool));
       }
       return all;
@@ -58,8 +77,7 @@ public final class Batches {
     }
   }
 
-  /** Everyone in an export, sorted by ID. */
-  static List<Submitter> submittersIn(SubmissionsFolder export) {
+  private static List<Submitter> submittersIn(SubmissionsFolder export) {
     SortedMap<String, Submitter> byId = new TreeMap<>();
     for (List<Upload> uploads : groupByAccount(uploadsIn(export))) {
       Submitter submitter = Submitter.of(uploads);
@@ -75,7 +93,7 @@ public final class Batches {
     // Canvas never gives one number to two of a student's files. Names that do so only resemble its
     // pattern, and the student's name is probably at the end: dist_65840_123456_ada.zip.
     Map<String, Set<String>> filesByPrefix =
-        all.stream().collect(groupingBy(Batches::prefix, mapping(Batches::fileStem, toSet())));
+        all.stream().collect(groupingBy(Batch::prefix, mapping(Batch::fileStem, toSet())));
     return all.stream()
         .map(upload ->
             upload.rawName().lms() == Lms.CANVAS
