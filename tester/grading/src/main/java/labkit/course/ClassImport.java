@@ -72,6 +72,7 @@ final class ClassImport {
     if (!Files.exists(source)) {
       throw new UsageException("submissions folder not found: " + source);
     }
+    assignment.results().requireSupportedFormats();
     return assignment;
   }
 

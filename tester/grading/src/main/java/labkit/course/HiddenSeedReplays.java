@@ -114,6 +114,9 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
    */
   int reveal() throws IOException {
     ResultsFolder results = stored.resultsFolder();
+    for (String id : results.ids()) {
+      results.requireSupportedRuns(id);
+    }
     new EditGuard(results).checkReportsAnd(List.of());
     new ClassOutputs(results).hideFromGit(results.ids());
     assignment.retireSeeds();

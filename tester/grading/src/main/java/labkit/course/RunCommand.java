@@ -103,7 +103,6 @@ final class RunCommand extends GraderCommand.Subcommand {
             .map(seconds -> new TimeLimit(Duration.ofSeconds(seconds), machine()));
     Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
-    results.requireSupportedFormats(/* includingJournals= */ false);
     GradingSettings requested = batch.options.createSettings(project(), assignment, machine());
     Imported imported = batch.run(assignment, requested, only, !skipsReports);
     GradingSettings settings = imported.settings();

@@ -88,7 +88,6 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     }
     Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
-    results.requireSupportedFormats(/* includingJournals= */ true);
     for (String script : SCRIPTS) {
       new GraderFiles(results.path())
           .requireUnedited(results.path().resolve(FOLDER).resolve(script));

@@ -84,15 +84,15 @@ public record ResultsFolder(Path path) {
     if (Files.notExists(path.resolve(METADATA))) {
       throw new UsageException(path + " is not a results folder: it does not contain " + METADATA);
     }
-    out.requireSupportedFormats(/* includingJournals= */ true);
+    out.requireSupportedFormats();
     return out;
   }
 
   /**
    * Throws if a stored file has a format that this kit does not support. Commands call this before
-   * changing anything. A journal is a submission's log of finished runs.
+   * changing anything. Journals are never replaced, so they are checked only where they are used.
    */
-  public void requireSupportedFormats(boolean includingJournals) throws IOException {
+  public void requireSupportedFormats() throws IOException {
     JsonFile.requireSupported(planFile());
     // tryRead throws only for an unknown format. Missing or corrupt files are fine here, because
     // they are rewritten, or reported when needed.
@@ -107,9 +107,6 @@ public record ResultsFolder(Path path) {
       JsonFile.tryRead(folder.resolve(AuditFile.NAME), AuditFile.class);
       JsonFile.tryRead(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
       DecisionFile.read(folder);
-      if (includingJournals) {
-        RunJournal.requireSupported(folder);
-      }
     }
   }
 

@@ -144,6 +144,9 @@ class StoredFilesTest {
     Map<String, String> before = files();
 
     for (String[] command : commands()) {
+      if (name.equals("journal") && List.of("export", "diff").contains(command[0])) {
+        continue; // they use only the results
+      }
       assertThat(errorsAndStatus(command))
           .as(command[0])
           .startsWith(file + problem)

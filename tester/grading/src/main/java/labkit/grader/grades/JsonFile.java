@@ -157,11 +157,6 @@ public final class JsonFile {
     }
   }
 
-  /** Replaces invalid UTF-8 instead of throwing, so that one corrupt line spoils no others. */
-  static List<String> readLines(Path file) throws IOException {
-    return TextFile.decodeReplacing(Files.readAllBytes(file), '\uFFFD').lines().toList();
-  }
-
   private static JsonElement parse(Path file, String text) throws BrokenFileException {
     JsonElement json = parseOrJsonNull(text);
     if (json.isJsonNull()) {

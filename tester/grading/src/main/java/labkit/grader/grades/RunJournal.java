@@ -1,8 +1,8 @@
 package labkit.grader.grades;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.TextFile;
 import labkit.events.Plurals;
 import labkit.files.FileTree;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -34,8 +35,6 @@ public final class RunJournal {
   static final String PREFIX = "runs-";
   static final String SUFFIX = ".jsonl";
 
-  private static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
-
   /** Each key has a list, because several files may record the same run. */
   private final Map<RunKey, List<StoredRun>> runs = new HashMap<>();
 
@@ -49,42 +48,22 @@ public final class RunJournal {
   public static RunJournal read(Path folder, GradingIdentity identity, Isolation minIsolation)
       throws IOException {
     RunJournal journal = new RunJournal();
-    for (Path file : files(folder)) {
-      journal.readFile(file, identity, minIsolation);
-    }
-    return journal;
-  }
-
-  /**
-   * Throws if any journal line has an unsupported format. {@link #read} also detects unknown fields
-   * and values, but is slower.
-   */
-  public static void requireSupported(Path folder) throws IOException {
-    for (Path file : files(folder)) {
-      int lineNumber = 0;
-      for (String line : JsonFile.readLines(file)) {
-        lineNumber++;
-        // Most lines are in the original format, which is supported, so they need not be parsed.
-        if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
-          FileFormat.requireSupported(
-              file + ", line " + lineNumber, JsonFile.parseOrJsonNull(line));
-        }
+    for (Path file : FileTree.entries(folder)) {
+      String name = file.getFileName().toString();
+      if (name.startsWith(PREFIX) && name.endsWith(SUFFIX)) {
+        journal.readFile(file, identity, minIsolation);
       }
     }
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    PathMatcher isJournal = folder.getFileSystem().getPathMatcher("glob:" + FILE_GLOB);
-    return FileTree.entries(folder).stream()
-        .filter(it -> isJournal.matches(it.getFileName()))
-        .toList();
+    return journal;
   }
 
   private void readFile(Path file, GradingIdentity identity, Isolation minIsolation)
       throws IOException {
     Map<String, Integer> ignoredByReason = new TreeMap<>();
     int lineNumber = 0;
-    for (String line : JsonFile.readLines(file)) {
+    // Invalid UTF-8 is replaced, so that one corrupt line spoils no others.
+    for (String line :
+        TextFile.decodeReplacing(Files.readAllBytes(file), '\uFFFD').lines().toList()) {
       lineNumber++;
       if (line.isEmpty()) {
         continue;
