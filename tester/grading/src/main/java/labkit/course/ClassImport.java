@@ -112,9 +112,6 @@ final class ClassImport {
     // Another command may have begun to use the folder since the settings were read.
     EarlierGrading.requireSameAssignment(assignment, requested.plan(), requested.testList());
     assignment.openKey();
-    if (batch.rows().isEmpty()) {
-      throw new UsageException("no submissions found in " + source);
-    }
     List<String> ids = selectedIds(only, batch.rows());
     // Only the selected submissions' journals, because a batch system runs many graders at once.
     for (String id : ids) {

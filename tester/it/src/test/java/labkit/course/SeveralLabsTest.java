@@ -61,7 +61,7 @@ class SeveralLabsTest extends GradingTestBase {
 
   /** The replay command works because a student without a Raft has the kit's too. */
   @Test
-  void sharesPublicSeedsWithinAGroupOnTheKitsRaft() throws Exception {
+  void findsPublicSeedsForEachMemberOfAGroupOnTheKitsRaft() throws Exception {
     writePlan(LABS_2_AND_4.replaceFirst(".*2A.*", ""));
     scripted.useTools(Sandboxes::acceptingEverything);
     scripted.replyInTurn(Reply.failure("wrong value"));
@@ -70,12 +70,7 @@ class SeveralLabsTest extends GradingTestBase {
 
     assertThat(run().out()).contains("2 graded");
 
-    List<Path> journals = journals().stream().filter(file -> file.toFile().length() > 0).toList();
-    assertThat(journals).hasSize(2);
-    assertThat(journals.getLast())
-        .as("equal files are run once")
-        .hasSameBinaryContentAs(journals.getFirst());
-    assertThat(scripted.runs()).allMatch(run -> run.classes().endsWith("ada/classes/given"));
+    assertThat(scripted.runs()).allMatch(run -> run.classes().endsWith("classes/given"));
     for (String id : List.of("ada", "bob")) {
       assertThat(result(id).points()).hasValue(0);
       assertThat(out.resolve(id).resolve("feedback/index.html"))

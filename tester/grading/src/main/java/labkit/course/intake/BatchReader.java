@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import labkit.Lab;
+import labkit.UsageException;
 import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
 import labkit.grader.ResultsFolder;
@@ -40,11 +41,14 @@ public final class BatchReader {
   private final SortedMap<String, Submitter> byRow;
   private final List<String> messages = new ArrayList<>();
 
-  /** Finds each student's row in the results, without changing any file. */
+  /** Finds each student's row without changing any file, and throws if the batch is empty. */
   public BatchReader(Batch batch, ResultsFolder results) throws IOException {
     this.results = results;
     source = batch.source;
     byRow = Roster.of(results).assign(batch);
+    if (byRow.isEmpty()) {
+      throw new UsageException("no submissions found in " + source);
+    }
   }
 
   public List<String> rows() {

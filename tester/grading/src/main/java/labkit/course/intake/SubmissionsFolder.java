@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.course.uploads.ArchiveReader;
 import labkit.course.uploads.LmsFileName;
-import labkit.course.uploads.NameHints;
 import labkit.course.uploads.SubmissionContent;
 import labkit.course.uploads.SubmissionEntry;
 import labkit.course.uploads.SubmissionNames;
@@ -52,6 +52,13 @@ record SubmissionsFolder(
 
   private static final Set<String> PROJECT_FILES =
       Set.of("src", "main", "test", "java", "pom.xml", "Makefile");
+
+  /** Names that students give to their work, and which therefore identify nobody. */
+  private static final Pattern GENERIC_NAME =
+      Pattern.compile(
+          "(?i)(?:raft[-_ ]?)?(?:labs?|hw|assignment|project|solution|submission)[-_ ]?\\d{0,2}[a-d]?"
+              + "(?:-\\d| ?\\(\\d+\\))?"
+              + "|src|main|java|code|6\\.?(?:5840|824)");
 
   /** Lists the entries. A source that is itself a solution becomes the only entry. */
   static SubmissionsFolder open(ProjectLayout project, Path source) throws IOException {
@@ -184,7 +191,7 @@ record SubmissionsFolder(
   }
 
   private static boolean isGeneric(SubmissionEntry entry) {
-    return NameHints.isImpersonal(entry.name());
+    return GENERIC_NAME.matcher(entry.nameWithoutArchiveExtension()).matches();
   }
 
   /**
