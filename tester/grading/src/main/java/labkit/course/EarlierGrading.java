@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import labkit.UsageException;
-import labkit.course.intake.Roster.Batch;
 import labkit.events.Plurals;
 import labkit.grader.Assignment;
 import labkit.grader.Assignments;
@@ -21,6 +20,7 @@ import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.TestList;
 
@@ -42,20 +42,21 @@ record EarlierGrading(
       "for a new assignment, move its plan to grading/NAME/plan.json and add --plan NAME";
 
   /** For grading some of a batch's submissions, which leaves all other rows alone. */
-  static EarlierGrading forSome(ResultsFolder resultsFolder, Batch batch, Collection<String> ids)
+  static EarlierGrading forSome(
+      ResultsFolder resultsFolder, Map<String, Owner> batch, Collection<String> ids)
       throws IOException {
-    Map<String, Owner> owners = new TreeMap<>(batch.owners());
+    Map<String, Owner> owners = new TreeMap<>(batch);
     owners.keySet().retainAll(ids);
     List<String> others = resultsFolder.ids().stream().filter(id -> !ids.contains(id)).toList();
     return new EarlierGrading(resultsFolder, owners, others, others.isEmpty());
   }
 
   /** For grading a whole batch, which is taken for late submissions if it lacks most rows. */
-  static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch) throws IOException {
+  static EarlierGrading forAll(ResultsFolder resultsFolder, Map<String, Owner> batch)
+      throws IOException {
     List<String> before = resultsFolder.ids();
-    List<String> missing = before.stream().filter(id -> !batch.owners().containsKey(id)).toList();
-    return new EarlierGrading(
-        resultsFolder, batch.owners(), missing, 2 * missing.size() <= before.size());
+    List<String> missing = before.stream().filter(id -> !batch.containsKey(id)).toList();
+    return new EarlierGrading(resultsFolder, batch, missing, 2 * missing.size() <= before.size());
   }
 
   /**
@@ -121,7 +122,7 @@ record EarlierGrading(
     noteJdkUpdate(current);
     new ClassOutputs(resultsFolder).hideFromGit(owners.keySet());
     storePlan(plan, requested, requestedFile, current, testList);
-    new Enrollment(resultsFolder).enroll(owners);
+    RosterFile.enroll(resultsFolder.path(), owners);
     return plan;
   }
 
@@ -220,7 +221,6 @@ record EarlierGrading(
   }
 
   private String describeOthers() {
-    int more = otherIds.size() - 1;
-    return otherIds.getFirst() + (more == 0 ? "" : " and " + Plurals.of(more, "other", "others"));
+    return Plurals.abbreviate(otherIds, 1);
   }
 }

@@ -92,28 +92,9 @@ final class Grading {
           Audits.expectedTests(settings.plan(), settings.testList()).size(), threads);
       Grading grading = new Grading(settings, threads, limit, progress);
       limit.ifPresent(grading::enforce);
-      DuplicateSubmissions duplicates = new DuplicateSubmissions(settings, submissions);
       boolean completed =
-          Signals.runInterruptibly(grading.pool::stop, () -> grading.gradeAll(duplicates));
+          Signals.runInterruptibly(grading.pool::stop, () -> grading.grade(submissions));
       return completed ? Optional.of(grading.summary) : Optional.empty();
-    }
-  }
-
-  private void gradeAll(DuplicateSubmissions duplicates) throws InterruptedException, IOException {
-    grade(duplicates.originals());
-    if (!pool.isStopped() && !duplicates.copies().isEmpty()) {
-      duplicates.shareRuns(); // identical submissions reuse the original's runs
-      progress.startPhase("duplicate submissions", duplicates.copies().size());
-      grade(duplicates.copies());
-    }
-    for (String id : superseded) { // as late as possible, since another command may finish them
-      SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
-          .ifPresent(summary::add);
-    }
-    String error = fatalError.get();
-    if (error != null) {
-      System.err.println(error + "; completed runs are saved, so rerun the same command to resume");
-      summary.markAborted();
     }
   }
 
@@ -139,7 +120,15 @@ final class Grading {
       }
     }
     progress.clear();
-    settings.resultsFolder().writeManifest();
+    for (String id : superseded) { // as late as possible, since another command may finish them
+      SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
+          .ifPresent(summary::add);
+    }
+    String error = fatalError.get();
+    if (error != null) {
+      System.err.println(error + "; completed runs are saved, so rerun the same command to resume");
+      summary.markAborted();
+    }
   }
 
   private void abort(Exception e) {
@@ -265,7 +254,6 @@ final class Grading {
         reportSuperseded(row);
       }
     }
-    unaudited.clear();
   }
 
   private void finishAudit(SubmissionAudit audit, RowAccess row) throws IOException {

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.files.FileTree;
@@ -15,11 +17,9 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AssignmentFile;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.DecisionFile;
-import labkit.grader.grades.ExportFiles;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
-import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
@@ -41,11 +41,13 @@ import org.jspecify.annotations.Nullable;
 public record ResultsFolder(Path path) {
 
   private static final String METADATA = "grading.json";
-  public static final String MANIFEST = "manifest.jsonl";
   private static final String LOG = "grading.log";
 
   /** In a row's folder: a hash of everything that its {@link IntakeFile} depends on. */
   public static final String INPUTS = "inputs.txt";
+
+  /** In a row's folder: its result in the formats of other programs. */
+  public static final String EXPORTS = "exports";
 
   /**
    * The hashes of the kit and of the seed key (the secret behind the seeds) that produced the runs.
@@ -82,17 +84,16 @@ public record ResultsFolder(Path path) {
     if (Files.notExists(path.resolve(METADATA))) {
       throw new UsageException(path + " is not a results folder: it does not contain " + METADATA);
     }
-    out.requireSupportedFormats(/* includingJournals= */ true);
+    out.requireSupportedFormats();
     return out;
   }
 
   /**
    * Throws if a stored file has a format that this kit does not support. Commands call this before
-   * changing anything. A journal is a submission's log of finished runs.
+   * changing anything. Journals are never replaced, so they are checked only where they are used.
    */
-  public void requireSupportedFormats(boolean includingJournals) throws IOException {
+  public void requireSupportedFormats() throws IOException {
     JsonFile.requireSupported(planFile());
-    JsonFile.requireSupportedLines(path.resolve(MANIFEST));
     // tryRead throws only for an unknown format. Missing or corrupt files are fine here, because
     // they are rewritten, or reported when needed.
     tryReadMetadata();
@@ -106,9 +107,6 @@ public record ResultsFolder(Path path) {
       JsonFile.tryRead(folder.resolve(AuditFile.NAME), AuditFile.class);
       JsonFile.tryRead(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
       DecisionFile.read(folder);
-      if (includingJournals) {
-        RunJournal.requireSupported(folder);
-      }
     }
   }
 
@@ -216,7 +214,7 @@ public record ResultsFolder(Path path) {
     Optional<SubmissionResult> before = SubmissionResult.tryRead(folder);
     if (before.filter(it -> it.withoutCost().equals(result.withoutCost())).isEmpty()
         || ReplaysFile.mayQuoteReference(folder, result)) {
-      ExportFiles.deleteIn(folder);
+      new GraderFiles(folder).deleteUneditedIn(folder.resolve(EXPORTS));
     }
     result.write(folder);
   }
@@ -235,29 +233,19 @@ public record ResultsFolder(Path path) {
         .toList();
   }
 
-  public static List<Path> subfolders(Path parent) throws IOException {
+  /** Every subfolder that is or may become a row, by its ID. */
+  public Map<String, Path> rowFolders() throws IOException {
+    Map<String, Path> rows = new TreeMap<>();
+    subfolders(path).forEach(folder -> rows.put(folder.getFileName().toString(), folder));
+    rows.keySet().removeIf(id -> id.startsWith("."));
+    return rows;
+  }
+
+  private static List<Path> subfolders(Path parent) throws IOException {
     return FileTree.entries(parent).stream().filter(Files::isDirectory).toList();
   }
 
   // ---- Logs
-
-  /** Writes each submission's intake (the outcome of compiling it) as one line of the manifest. */
-  public void writeManifest() throws IOException {
-    locks().run(() -> JsonFile.writeText(path.resolve(MANIFEST), manifest()));
-  }
-
-  private String manifest() throws IOException {
-    StringBuilder lines = new StringBuilder();
-    for (String id : ids()) {
-      try {
-        Path intake = submissionFolder(id).resolve(IntakeFile.NAME);
-        lines.append(JsonFile.readAsOneLine(intake)).append('\n');
-      } catch (BrokenFileException _) {
-        // Leave it out. Regrading the submission rewrites its intake file.
-      }
-    }
-    return lines.toString();
-  }
 
   public void log(String line) throws IOException {
     Files.writeString(

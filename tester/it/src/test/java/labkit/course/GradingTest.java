@@ -87,7 +87,6 @@ class GradingTest extends GradingTestBase {
         .isEqualTo("report: " + out.resolve("report.html"));
     assertThat(out.resolve("report.html")).isNotEmptyFile();
     assertThat(out.resolve("grades.csv")).content().contains("half,");
-    assertThat(Files.readAllLines(out.resolve("manifest.jsonl"))).hasSize(3);
 
     List<String> runs = journalLines();
     Output again = run();
@@ -321,7 +320,7 @@ class GradingTest extends GradingTestBase {
   }
 
   private void assertThatTheSkeletonPassesNothing(Path plan) throws Exception {
-    Output output = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
+    Output output = grade("calibrate", "--plan", plan.toString());
     assertThat(output.out()).contains("skeleton\tgraded\t0 of ").doesNotContain("Test");
     assertThat(output.status()).isZero();
   }

@@ -125,15 +125,13 @@ class StoredFilesTest {
         new String[] {"reveal", all, "--key", key},
         new String[] {"replay", all, "ada", "TestReElection3A", "1", "--key", key},
         new String[] {"run", "--submissions", "" + submissions, "--plan", plan, "--out", all},
-        new String[] {"slurm", "--submissions", "" + submissions, "--plan", plan, "--out", all},
-        new String[] {"calibrate", "--plan", plan, "--out", all});
+        new String[] {"slurm", "--submissions", "" + submissions, "--plan", plan, "--out", all});
   }
 
   @ParameterizedTest
   @CsvSource({
     "plan.json,       ' '",
     "grading.json,    ' '",
-    "manifest.jsonl,  ', line 1 '",
     "ada/intake.json, ' '",
     "ada/result.json, ' '",
     "journal,         ', line 1 '"
@@ -146,6 +144,9 @@ class StoredFilesTest {
     Map<String, String> before = files();
 
     for (String[] command : commands()) {
+      if (name.equals("journal") && List.of("export", "diff").contains(command[0])) {
+        continue; // they use only the results
+      }
       assertThat(errorsAndStatus(command))
           .as(command[0])
           .startsWith(file + problem)
@@ -210,7 +211,6 @@ class StoredFilesTest {
           file(name), Files.readString(file(name)).replaceFirst("\\s*\"format\": ?1,", ""));
     }
     assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
-    assertThat(file("manifest.jsonl")).hasContent(Files.readString(file("ada/intake.json")));
     Map<String, String> before = files();
 
     assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");

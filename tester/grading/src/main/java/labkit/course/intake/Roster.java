@@ -1,26 +1,30 @@
 package labkit.course.intake;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import labkit.ProjectLayout;
 import labkit.course.uploads.NameHints;
 import labkit.course.uploads.SubmissionNames;
 import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
+import labkit.grader.ResultsFolder;
+import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.Lms;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Decides which row of the results each student in an export gets. A row is normally named after
@@ -34,24 +38,32 @@ import labkit.grader.submissions.Lms;
 public record Roster(
     Map<String, Owner> owners, Map<String, Path> folders, Comparator<String> rowOrder) {
 
-  /** One export's students, by row. */
-  public record Batch(SortedMap<String, Owner> owners) {
-
-    public List<String> rows() {
-      return List.copyOf(owners.keySet());
-    }
+  /** Reads whose results a folder holds. */
+  public static Roster of(ResultsFolder results) throws IOException {
+    Comparator<String> order =
+        ignoresCase(results.path()) ? String.CASE_INSENSITIVE_ORDER : Comparator.naturalOrder();
+    return new Roster(RosterFile.read(results.path()).rows(), results.rowFolders(), order);
   }
 
-  /** Assigns the students in a folder or zip to rows, without changing any file. */
-  public Batch assign(ProjectLayout project, Path source) throws IOException {
-    try (SubmissionsFolder export = SubmissionsFolder.open(project, source)) {
-      List<Submitter> everyone = Batches.submittersIn(export);
-      Assignment assignment = new Assignment(everyone, export.labPackages());
-      assignment.restoreRecordedRows();
-      assignment.adoptUnrecordedRows();
-      assignment.createRows();
-      return assignment.batch;
+  /** Probes the nearest existing folder with letters in its name, since OUT may not exist yet. */
+  private static boolean ignoresCase(Path out) throws IOException {
+    for (Path folder = out.toAbsolutePath(); folder != null; folder = folder.getParent()) {
+      String name = Objects.toString(folder.getFileName(), "");
+      if (name.matches("[ -~]*[A-Za-z][ -~]*") && Files.exists(folder)) {
+        Path twin = folder.resolveSibling(StringUtils.swapCase(name));
+        return Files.exists(twin) && Files.isSameFile(folder, twin);
+      }
     }
+    return false;
+  }
+
+  /** Assigns a batch's students to rows, without changing any file. */
+  public SortedMap<String, Submitter> assign(Batch batch) throws IOException {
+    Assignment assignment = new Assignment(batch.submitters, batch.export.labPackages());
+    assignment.restoreRecordedRows();
+    assignment.adoptUnrecordedRows();
+    assignment.createRows();
+    return assignment.rows;
   }
 
   private final class Assignment {
@@ -59,7 +71,7 @@ public record Roster(
     private final List<Submitter> everyone;
     private final Set<String> labPackages;
     private final Map<String, Submitter> unassigned = new TreeMap<>(); // by ID
-    private final Batch batch = new Batch(new TreeMap<>());
+    private final SortedMap<String, Submitter> rows = new TreeMap<>();
 
     Assignment(List<Submitter> everyone, Set<String> labPackages) {
       this.everyone = everyone;
@@ -68,8 +80,8 @@ public record Roster(
     }
 
     private void give(String row, Submitter submitter) {
-      if (!batch.owners.containsKey(row) && unassigned.remove(submitter.id(), submitter)) {
-        batch.owners.put(row, new Owner(submitter.id(), submitter.account()));
+      if (!rows.containsKey(row) && unassigned.remove(submitter.id(), submitter)) {
+        rows.put(row, submitter);
       }
     }
 
@@ -114,7 +126,7 @@ public record Roster(
       Set<String> taken = new TreeSet<>(rowOrder);
       taken.addAll(folders.keySet());
       taken.addAll(owners.keySet());
-      taken.addAll(batch.owners.keySet());
+      taken.addAll(rows.keySet());
       for (Submitter submitter : List.copyOf(unassigned.values())) {
         String row = submitter.id();
         while (!taken.add(row)) {
