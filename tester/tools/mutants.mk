@@ -9,15 +9,10 @@ mechanical-mutants: TABLE := mutants.MechanicalTable
 mechanical-mutants: TABLE_FLAGS = $(if $(SHOW),-show) $(N:%=-sample %) $(MUTANT)
 report-checks: TABLE := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC mutants.ReportCheckTable
 report-checks: TABLE_FLAGS = $(if $(SHOW),-show) $(MUTANT)
-power: TABLE := mutants.PowerTable
-mutant-grades: TABLE := mutants.GradeTable
-scripts-of-mistakes: TABLE := mutants.ReproScriptTable
 correct-variants: TABLE := correct.VariantTable
 correct-variants: TABLE_FLAGS = $(VARIANT)
-hashes: TABLE := mutants.RunHashes
 
-TABLES := mutants mechanical-mutants report-checks power mutant-grades scripts-of-mistakes correct-variants hashes
-TABLE_FLAGS = $(MUTANT)
+TABLES := mutants mechanical-mutants report-checks correct-variants
 .PHONY: $(TABLES)
 $(TABLES): tools
 	@$(TOOL) $(TABLE) -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) $(if $(OF),-of $(OF)) $(SHARD:%=-shard %) \

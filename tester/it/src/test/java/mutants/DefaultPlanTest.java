@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No mutant earns full points under the default plan. {@link GradeTable} measures the grades. */
+/** No mutant earns full points under the default plan. */
 class DefaultPlanTest {
 
   private static final double FAILURE_MULTIPLIER = 0.9;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Only a legal design makes a test skip itself. This is a sample: {@code make correct-variants} and
- * {@code make mutant-grades} count the skipped runs of every variant and mutant.
+ * {@code make mutants} count the skipped runs of every variant and mutant.
  */
 class SkippedRunsTest {
 

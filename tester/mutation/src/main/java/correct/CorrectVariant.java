@@ -88,8 +88,11 @@ record CorrectVariant(PatchedSolution solution, Pattern tests) {
 
   /** Runs the variant on these labs' tests whose names match the filter. */
   LabSweep run(List<String> labs, Pattern testFilter, Seeds seeds) {
-    Predicate<String> chosen = testFilter.asPredicate().and(tests.asPredicate());
-    return LabSweep.runWithExplorations(solution, labs, chosen, seeds);
+    return LabSweep.runWithExplorations(solution, labs, testsMatching(testFilter), seeds);
+  }
+
+  Predicate<String> testsMatching(Pattern filter) {
+    return filter.asPredicate().and(tests.asPredicate());
   }
 
   @Override

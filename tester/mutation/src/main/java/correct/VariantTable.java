@@ -30,7 +30,9 @@ final class VariantTable {
     List<LabSweep> sweeps =
         options.printRows(
             options.select(CorrectVariants.all()),
-            variant -> variant.run(variant.layer().allLabs(), tests, seeds),
+            (it, runner) ->
+                LabSweep.runOn(
+                    runner, it.solution(), it.layer().allLabs(), it.testsMatching(tests), seeds),
             VariantTable::row);
     if (sweeps.stream().allMatch(sweep -> sweep.runs() == 0)) {
       throw new IllegalArgumentException("no test matches " + tests);

@@ -8,12 +8,11 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
 
 /** The default plan of all six labs, exactly as courses get it. Mutants are measured against it. */
-record CoursePlan(Plan plan, TestList testList) {
+record CoursePlan(Plan plan) {
 
   static CoursePlan read() throws IOException {
     TestList testList = TestList.read(ProjectLayout.CURRENT);
-    return new CoursePlan(
-        DefaultPlan.of(testList, List.of("1", "2", "3", "4", "5", "6")), testList);
+    return new CoursePlan(DefaultPlan.of(testList, List.of("1", "2", "3", "4", "5", "6")));
   }
 
   /** How many seeds of a test can cost points; 0 if the test is not graded. */

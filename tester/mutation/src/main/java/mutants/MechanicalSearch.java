@@ -1,21 +1,45 @@
 package mutants;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import labkit.engine.Outcome;
+import labkit.engine.RunRequest;
+import labkit.engine.Runner;
+import labkit.execution.Failure;
+import labkit.files.FileTree;
 import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.TestList;
+import labkit.mutation.MutantSwitch;
+import labkit.verdict.TaskResult;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.SimulationSetup;
+import labkit.workers.Jit;
 import mutants.KnownFailures.TestSeed;
-import mutants.MechanicalRuns.Run;
-import mutants.MechanicalRuns.Verdict;
+import org.apache.commons.lang3.Validate;
 
 /**
  * Looks for a graded run that fails a mechanical mutant. Simulation is deterministic, so a mutant
- * can only fail a run in which the reference triggers it, and no other runs are tried.
+ * can only fail a run in which the reference triggers it, and no other runs are tried. All of a
+ * lab's mutants share one compilation and one warm worker.
+ *
+ * <p>Not thread-safe.
  */
-final class MechanicalSearch {
+final class MechanicalSearch implements AutoCloseable {
+
+  static final Path HOME = Path.of("target", "mechanical-mutants");
+
+  /** The tester fails a thread that runs for five seconds without yielding. */
+  private static final SimulationSetup SIMULATION = SimulationSetup.defaults(Duration.ofSeconds(5));
 
   /** A mutant that spins needs a lot of CPU time to reach a test's deadline in virtual time. */
   private static final Duration CPU_LIMIT = Duration.ofMinutes(3);
@@ -23,109 +47,142 @@ final class MechanicalSearch {
   /** Undecided runs are slow, so after this many the mutant counts as a survivor. */
   private static final int MAX_UNDECIDED = 3;
 
-  /** Catching a mutant of the same method makes a test this many times more promising. */
-  private static final int NEIGHBOR_WEIGHT = 20;
+  
 
-  /** The resolution of the operating system's CPU clock. */
-  private static final int MIN_COST_MS = 10;
+  enum Verdict {
+    PASSED,
+    FAILED,
+    /** The run was cut off, or its worker died, before the test could fail. */
+    UNDECIDED;
+
+    static Verdict of(Outcome outcome) {
+      TaskResult result = outcome.result();
+      return switch (outcome.ending()) {
+        case REPORTED, OUT_OF_MEMORY -> {
+          if (!result.isFailure()) {
+            yield PASSED;
+          }
+          yield result.requireFailure().kind() == Failure.Kind.STOPPED ? UNDECIDED : FAILED;
+        }
+        default -> UNDECIDED;
+      };
+    }
+  }
 
   /** The run that catches a mutant, if any, and how many others were tried. */
   record Result(MechanicalMutant mutant, Optional<Run> failure, int passed, int undecided) {
+
     Optional<TestSeed> caughtBy() {
-      return failure.map(run -> new TestSeed(run.key().test(), run.key().seed()));
+      return failure.map(Run::id);
     }
   }
 
-  /** A test's runs on the reference, and the mutants that it has caught so far. */
-  private record GradedTest(List<Run> references, List<MechanicalMutant> caught) {
+  /** {@code triggered} has the IDs of the mutants that would have made a difference. */
+  record Run(TestSeed id, Verdict verdict, String message, long cpuMs, BitSet triggered) {}
 
-    double costPerCatch(MechanicalMutant mutant) {
-      long costMs = MIN_COST_MS + references.stream().mapToLong(Run::cpuMs).min().orElse(0);
-      long neighbors = caught.stream().filter(other -> other.isIn(mutant.method())).count();
-      return costMs / (1.0 + caught.size() + NEIGHBOR_WEIGHT * neighbors);
-    }
-  }
+  /** A run that triggers a mutant, and how many earlier seeds of its test also do. */
+  private record Attempt(Run reference, int round) {}
 
-  private record Attempt(GradedTest test, Run reference, int round) {}
-
-  private final MechanicalRuns runs;
+  private final Runner runner;
+  private final TestList testList;
   private final List<PlannedTest> plan;
+  private final Path scratch;
+  private final Path classes;
+  private final MutantSwitch mutantSwitch;
+  private final Map<TestSeed, Run> references = new HashMap<>();
 
-  /** Empty until a mutant needs a search. */
-  private final List<GradedTest> tests = new ArrayList<>();
+  
 
-  MechanicalSearch(MechanicalRuns runs, List<PlannedTest> plan) {
-    this.runs = runs;
+  /** Compiles the lab, and makes the runner start workers that obey its switch. */
+  MechanicalSearch(Runner runner, MutatedLab lab, TestList testList, List<PlannedTest> plan)
+      throws IOException {
+    this.runner = runner;
+    this.testList = testList;
     this.plan = List.copyOf(plan);
+    scratch = Files.createTempDirectory(Files.createDirectories(HOME), "solution");
+    classes = lab.compileIn(scratch);
+    Path switchFile = scratch.resolve("switch");
+    mutantSwitch = new MutantSwitch(switchFile);
+    runner.compileWith(Jit.LIGHT);
+    runner.startingWith((_, program, jit) ->
+        SimulationWorker.withMainClass(program, jit, MutantSwitch.class, switchFile.toString())
+            .start());
   }
 
   /** Repeats a run that has caught the mutant before. Empty unless it is graded and still fails. */
-  Optional<Result> confirm(MechanicalMutant mutant, TestSeed known) throws IOException {
+  Optional<Result> confirm(MechanicalMutant mutant, TestSeed known) {
     if (plan.stream()
         .noneMatch(it -> it.name().equals(known.test()) && known.seed() <= it.seeds())) {
       return Optional.empty();
     }
-    Run reference = runs.reference(known.test(), known.seed());
-    Optional<Run> decided =
-        runs.find(reference, mutant).filter(it -> it.verdict() != Verdict.UNDECIDED);
+    Run _ = reference(known);
     // A limit on CPU time would make the result of a known failure depend on the machine.
-    Run run =
-        decided.isPresent()
-            ? decided.get()
-            : runs.repeat(reference, mutant, SimulationWorker.NO_CPU_LIMIT);
-    return run.verdict() == Verdict.FAILED
-        ? Optional.of(new Result(mutant, Optional.of(run), 0, 0))
-        : Optional.empty();
+    return Optional.of(execute(known, mutant.id(), RunRequest.NO_LIMIT))
+        .filter(run -> run.verdict == Verdict.FAILED)
+        .map(run -> new Result(mutant, Optional.of(run), 0, 0));
   }
 
-  /** Runs the tests on the reference, each with as many seeds as the plan gives it. */
-  private void runReference() throws IOException {
-    for (PlannedTest test : plan) {
-      List<Run> references = new ArrayList<>();
-      for (int seed = 1; seed <= test.seeds(); seed++) {
-        references.add(runs.reference(test.name(), seed));
-      }
-      tests.add(new GradedTest(references, new ArrayList<>()));
-    }
-  }
-
-  Result search(MechanicalMutant mutant, int seedsPerTest) throws IOException {
-    if (tests.isEmpty()) {
-      runReference();
-    }
+  Result search(MechanicalMutant mutant, int seedsPerTest) {
     int passed = 0;
     int undecided = 0;
     for (Attempt attempt : attempts(mutant)) {
-      Optional<Run> known = runs.find(attempt.reference, mutant);
-      if (known.isEmpty() && (attempt.round >= seedsPerTest || undecided >= MAX_UNDECIDED)) {
+      if (attempt.round >= seedsPerTest || undecided >= MAX_UNDECIDED) {
         break;
       }
-      Run run = known.isPresent() ? known.get() : runs.repeat(attempt.reference, mutant, CPU_LIMIT);
-      if (run.verdict() == Verdict.FAILED) {
-        attempt.test.caught.add(mutant);
-        return new Result(mutant, Optional.of(run), passed, undecided);
-      } else if (run.verdict() == Verdict.PASSED) {
-        passed++;
-      } else {
-        undecided++;
+      Run run = execute(attempt.reference.id, mutant.id(), CPU_LIMIT);
+      switch (run.verdict) {
+        case PASSED -> passed++;
+        case UNDECIDED -> undecided++;
+        case FAILED -> {
+          
+          return new Result(mutant, Optional.of(run), passed, undecided);
+        }
       }
     }
     return new Result(mutant, Optional.empty(), passed, undecided);
   }
 
-  /** The journaled runs first, and then one seed of each test per round, most promising first. */
+  /** One seed of each test per round, quickest first. */
   private List<Attempt> attempts(MechanicalMutant mutant) {
-    tests.sort(Comparator.comparingDouble(test -> test.costPerCatch(mutant)));
     List<Attempt> attempts = new ArrayList<>();
-    for (GradedTest test : tests) {
-      List<Run> triggering = test.references.stream().filter(run -> run.triggers(mutant)).toList();
-      for (int round = 0; round < triggering.size(); round++) {
-        attempts.add(new Attempt(test, triggering.get(round), round));
+    for (PlannedTest test : plan) {
+      int round = 0;
+      for (int seed = 1; seed <= test.seeds(); seed++) {
+        Run reference = reference(new TestSeed(test.name(), seed));
+        if (reference.triggered.get(mutant.id())) {
+          attempts.add(new Attempt(reference, round++));
+        }
       }
     }
-    attempts.sort(
-        Comparator.comparing((Attempt attempt) -> runs.find(attempt.reference, mutant).isEmpty())
-            .thenComparingInt(Attempt::round));
+    attempts.sort(Comparator.comparingInt(Attempt::round).thenComparingLong(it -> it.reference.cpuMs));
     return attempts;
+  }
+
+
+  /** The run with no mutant selected. If it failed, it would seem to catch every mutant. */
+  private Run reference(TestSeed id) {
+    Run run =
+        references.computeIfAbsent(id, _ -> execute(id, MutantSwitch.NONE, RunRequest.NO_LIMIT));
+    Validate.validState(
+        run.verdict == Verdict.PASSED, "the reference fails %s: %s", id, run.message);
+    return run;
+  }
+
+  private Run execute(TestSeed id, int mutant, Duration cpuLimit) {
+    mutantSwitch.select(mutant);
+    WorkerSetup setup =
+        WorkerSetup.forSweep(testList.lab(id.test()).testClassOf(id.test()), SIMULATION);
+    Outcome outcome =
+        new SimulationWorker(runner, Optional.of(classes), setup)
+            .runWithin(cpuLimit, id.test(), id.seed());
+    String message = outcome.result().isFailure() ? outcome.result().requireFailure().reason() : "";
+    return new Run(
+        id, Verdict.of(outcome), message, outcome.cpu().toMillis(), mutantSwitch.triggered());
+  }
+
+  @Override
+  public void close() throws IOException {
+    runner.discardWorker();
+    FileTree.delete(scratch);
   }
 }

@@ -12,23 +12,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
-import labkit.grader.compilation.KitClasses;
+import labkit.engine.Runner;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.TestList;
-import mutants.KnownFailures.TestSeed;
 import mutants.MechanicalSearch.Result;
 import mutants.Survivors.Category;
 import org.apache.commons.lang3.Validate;
 
 /**
  * {@code make mechanical-mutants}: runs each lab's graded tests on its mechanical mutants, and
- * fails unless the results agree with the list of {@link Survivors}. Reuses earlier runs.
+ * fails unless the results agree with the list of {@link Survivors}.
  */
 final class MechanicalTable {
-
-  private static final Path HOME = Path.of("target", "mechanical-mutants");
 
   private static final String CAUGHT = "caught";
   private static final String UNEXPLAINED = "UNEXPLAINED";
@@ -66,7 +63,8 @@ final class MechanicalTable {
     List<MechanicalMutant> selected = select(all, options);
     List<MechanicalMutant> postponed = postponed(selected, survivors, options, Week.current());
     List<MechanicalMutant> due = selected.stream().filter(it -> !postponed.contains(it)).toList();
-    List<List<Result>> byLab = options.printRows(labs, lab -> search(lab, due), _ -> "");
+    List<List<Result>> byLab =
+        options.printRows(labs, (lab, runner) -> search(runner, lab, due), _ -> "");
 
     System.out.printf("%n| lab | mutants | %s |%n", String.join(" | ", COLUMNS));
     System.out.println("| --- |" + " ---: |".repeat(COLUMNS.size() + 1));
@@ -100,7 +98,8 @@ final class MechanicalTable {
 
   private void offer(KnownFailures updated) throws IOException {
     if (!updated.equals(knownFailures)) {
-      Path file = Files.createDirectories(HOME).resolve(KnownFailures.FILE.getFileName());
+      Path file =
+          Files.createDirectories(MechanicalSearch.HOME).resolve(KnownFailures.FILE.getFileName());
       Files.write(file, updated.lines());
       System.out.printf("note: to save the next search: cp %s %s%n", file, KnownFailures.FILE);
     }
@@ -129,7 +128,7 @@ final class MechanicalTable {
         || options.sampleSize < Integer.MAX_VALUE;
   }
 
-  /** Samples by hash, so that a larger sample includes a smaller one and reuses its runs. */
+  /** Samples by hash, so that a larger sample includes a smaller one. */
   static List<MechanicalMutant> select(List<MechanicalMutant> all, TableOptions options) {
     for (String scope : options.titles) {
       Validate.isTrue(
@@ -148,12 +147,13 @@ final class MechanicalTable {
   }
 
   /** Prints a line for each of these mutants that belongs to the lab. */
-  private List<Result> search(MutatedLab lab, List<MechanicalMutant> due) throws IOException {
+  private List<Result> search(Runner runner, MutatedLab lab, List<MechanicalMutant> due)
+      throws IOException {
     List<MechanicalMutant> mutants = lab.mutants().stream().filter(due::contains).toList();
     if (mutants.isEmpty()) {
       return List.of();
     }
-    String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
+
     Pattern wanted = Pattern.compile(options.tests.orElse(""));
     List<PlannedTest> tests =
         gradedTests(lab).filter(test -> wanted.matcher(test.name()).find()).toList();
@@ -163,8 +163,7 @@ final class MechanicalTable {
     }
     System.out.printf("Lab %s: %d mutants, %d tests%n", lab.number(), mutants.size(), tests.size());
     List<Result> results = new ArrayList<>();
-    try (MechanicalRuns runs = new MechanicalRuns(lab, testList, kitHash, HOME)) {
-      MechanicalSearch search = new MechanicalSearch(runs, tests);
+    try (MechanicalSearch search = new MechanicalSearch(runner, lab, testList, tests)) {
       for (MechanicalMutant mutant : mutants) {
         Result result = confirmOrSearch(search, mutant);
         results.add(result);
@@ -181,16 +180,12 @@ final class MechanicalTable {
     return results;
   }
 
-  private Result confirmOrSearch(MechanicalSearch search, MechanicalMutant mutant)
-      throws IOException {
-    Optional<TestSeed> known = knownFailures.of(mutant);
-    Optional<Result> confirmed =
-        known.isPresent() ? search.confirm(mutant, known.get()) : Optional.empty();
-    if (confirmed.isPresent()) {
-      return confirmed.get();
-    }
-    boolean isListed = survivors.categoryOf(mutant).isPresent();
-    return search.search(mutant, options.lastSeedOr(isListed ? 1 : DefaultPlan.DEFAULT_SEEDS));
+  private Result confirmOrSearch(MechanicalSearch search, MechanicalMutant mutant) {
+    int seeds = survivors.categoryOf(mutant).isPresent() ? 1 : DefaultPlan.DEFAULT_SEEDS;
+    return knownFailures
+        .of(mutant)
+        .flatMap(known -> search.confirm(mutant, known))
+        .orElseGet(() -> search.search(mutant, options.lastSeedOr(seeds)));
   }
 
   /** Lab 3 has one deadline that it leaves to a test of Lab 4. */

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.engine.Program;
 import labkit.mutation.CheckedRun;
 import labkit.mutation.InnocentLayer;
-import labkit.runner.ChildProcess;
 import labkit.verdict.WorkerSetup;
 import labkit.workers.Jit;
 import org.apache.commons.lang3.Validate;
@@ -96,14 +96,11 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
             SolutionSources.sourcesIn(folder).toString(),
             results.toString());
     WorkerSetup setup = WorkerSetup.forSweep(job.testClass(), SimulationWorker.SIMULATION);
-    List<String> command =
-        SimulationWorker.command(
-            SimulationWorker.program(Optional.of(classes), setup),
-            Jit.QUICK,
-            CheckedRun.class,
-            gson.toJson(job));
+    Program program = SimulationWorker.program(Optional.of(classes), setup);
     Process process =
-        ChildProcess.of(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        SimulationWorker.withMainClass(program, Jit.QUICK, CheckedRun.class, gson.toJson(job))
+            .redirectOutput(output.toFile())
+            .start();
     try {
       Validate.validState(process.waitFor() == 0, "%s could not be checked; see %s", this, output);
     } finally {

@@ -3,17 +3,20 @@ package mutants;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import labkit.Lab;
 import labkit.TestName;
+import labkit.engine.Machine;
+import labkit.engine.Runner;
 import labkit.events.Notice;
 import labkit.verdict.ReplayLine;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WantedFiles;
+import labkit.verdict.WorkerSetup;
 import labkit.verdict.WorkerSetup.Minimization;
+import labkit.verdict.WorkerSetup.SimulationSetup;
 import mutants.Detector.Symptom;
 
 /**
@@ -40,17 +43,7 @@ record MutantSearch(
    * @param firstLine the report's first line: the first violation, if there is one
    * @param report empty unless the plan asks for one, and the mutant fails without race detection
    */
-  record Detection(String test, int seed, String firstLine, Optional<StudentReport> report) {
-
-    /** Either "course", "contract" or "torture". */
-    String testKind() {
-      return switch (TestName.of(test).kind()) {
-        case CONTRACT -> "contract";
-        case TORTURE -> "torture";
-        default -> "course";
-      };
-    }
-  }
+  record Detection(String test, int seed, String firstLine, Optional<StudentReport> report) {}
 
   /**
    * Which tests and seeds to try.
@@ -85,27 +78,23 @@ record MutantSearch(
   }
 
   static MutantSearch runFromKnownSeed(PatchedSolution mutant) {
-    return run(mutant, Plan.report(mutant, LAST_SEED, Minimization.NONE));
+    return run(
+        Runner.alone(Machine.LOCAL), mutant, Plan.report(mutant, LAST_SEED, Minimization.NONE));
   }
 
-  static MutantSearch run(PatchedSolution mutant, Plan plan) {
-    return run(mutant, plan, WantedFiles.NO_FILES);
-  }
-
-  static MutantSearch run(PatchedSolution mutant, Plan plan, WantedFiles files) {
+  static MutantSearch run(Runner runner, PatchedSolution mutant, Plan plan) {
     Detector detector = mutant.detector();
     String testClass = detector.lab().testClassOf(detector.test());
     Path classes =
         detector.symptom() == Symptom.RACE ? mutant.compile() : mutant.compileAndVerifyItsLab();
-    Optional<Minimization> effort =
-        plan.reportEffort.filter(_ -> detector.failsWithoutRaceDetection());
-    try (SimulationWorker process =
-        effort.isPresent()
-            ? SimulationWorker.forReports(classes, testClass, effort.get(), files)
-            : new SimulationWorker(
-                Optional.of(classes),
-                testClass,
-                SimulationWorker.SIMULATION.with(detector.races(), "", Minimization.NONE))) {
+    SimulationSetup simulation =
+        SimulationWorker.SIMULATION.with(detector.races(), "", Minimization.NONE);
+    WorkerSetup setup =
+        plan.reportEffort
+            .filter(_ -> detector.failsWithoutRaceDetection())
+            .map(effort -> SimulationWorker.forReports(testClass, effort, WantedFiles.NO_FILES))
+            .orElse(WorkerSetup.forSweep(testClass, simulation));
+    try (SimulationWorker process = new SimulationWorker(runner, Optional.of(classes), setup)) {
       Pattern testFilter = Pattern.compile(plan.tests.orElse("^" + detector.test() + "$"));
       List<String> tests =
           process.tests().stream().filter(test -> testFilter.matcher(test).find()).toList();
@@ -116,9 +105,9 @@ record MutantSearch(
       Optional<Detection> detection = firstDetection(process, tests, detector, plan, skips);
       Duration cpu = process.cpu();
       Optional<Integer> failing =
-          plan.seedsToCount == 0
-              ? Optional.empty()
-              : Optional.of(countFailingSeeds(process, detection, detector, plan, skips));
+          detection
+              .filter(_ -> plan.seedsToCount > 0)
+              .map(first -> countFailingSeeds(process, first, detector, plan.seedsToCount, skips));
       return new MutantSearch(mutant, detection, cpu, failing, skips);
     }
   }
@@ -156,19 +145,11 @@ record MutantSearch(
   }
 
   private static int countFailingSeeds(
-      SimulationWorker process,
-      Optional<Detection> detection,
-      Detector detector,
-      Plan plan,
-      SkipCounts skips) {
-    if (detection.isEmpty() || detection.get().seed() > plan.seedsToCount) {
-      return 0;
-    }
-    String test = detection.get().test();
-    int failing = 1; // the earlier seeds did not catch it
-    for (int seed = detection.get().seed() + 1; seed <= plan.seedsToCount; seed++) {
-      TaskResult result = process.run(test, seed);
-      skips.add(test, result.kind());
+      SimulationWorker process, Detection first, Detector detector, int lastSeed, SkipCounts skips) {
+    int failing = first.seed <= lastSeed ? 1 : 0; // the earlier seeds did not catch it
+    for (int seed = first.seed + 1; seed <= lastSeed; seed++) {
+      TaskResult result = process.run(first.test, seed);
+      skips.add(first.test, result.kind());
       failing += firstLine(result, detector).isPresent() ? 1 : 0;
     }
     return failing;
@@ -196,9 +177,5 @@ record MutantSearch(
 
   Optional<StudentReport> report() {
     return detection.flatMap(Detection::report);
-  }
-
-  static String seconds(Duration duration) {
-    return String.format(Locale.ROOT, "%.1f", duration.toMillis() / 1e3);
   }
 }

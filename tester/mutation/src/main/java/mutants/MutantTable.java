@@ -1,16 +1,14 @@
 package mutants;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.TestName;
+import labkit.engine.Runner;
 import labkit.simulator.rewriting.RewrittenClassCache;
 import labkit.verdict.WorkerSetup.Minimization;
 import mutants.Detector.Label;
@@ -33,6 +31,8 @@ final class MutantTable {
 
   private static final int MIN_REPORTS_TO_JUDGE = 50;
 
+  private static final double DETECTION_PROBABILITY = 0.99;
+
   private MutantTable() {}
 
   public static void main(String[] arguments) throws Exception {
@@ -46,18 +46,21 @@ final class MutantTable {
     List<MutantSearch> searches =
         options.printRows(
             options.selectedMutants(),
-            mutant -> search(mutant, options),
+            (mutant, runner) -> search(runner, mutant, options),
             search -> row(search) + (options.showOutput ? reportOf(search) : ""));
     if (options.tests.isEmpty() && !hasStudentSolutions(options)) {
       searches.forEach(MutantTable::noteStaleSeed);
     }
+    CoursePlan plan = CoursePlan.read();
+    options.seedsToCount.ifPresent(seeds ->
+        searches.forEach(it -> proposeSeeds(it, seeds, plan).ifPresent(System.out::println)));
     System.out.println(summary(searches));
     // Other tests than a mutant's own may rightly report something else.
     int mislabeled =
         reportMislabeled(
             options.tests.isEmpty() ? searches : List.of(),
             it -> hasStudentSolutions(options) ? List.of(it.labels().getFirst()) : it.labels());
-    int ungraded = options.tests.isEmpty() ? reportUngraded(searches, CoursePlan.read()) : 0;
+    int ungraded = options.tests.isEmpty() ? reportUngraded(searches, plan) : 0;
     return NumberUtils.max(
         mislabeled,
         ungraded,
@@ -74,13 +77,14 @@ final class MutantTable {
     return !options.useCompleteSolutions && !options.racesOnly && !isSweep(options);
   }
 
-  private static MutantSearch search(PatchedSolution mutant, TableOptions options) {
+  private static MutantSearch search(Runner runner, PatchedSolution mutant, TableOptions options) {
     int lastSeed = options.lastSeedOr(MutantSearch.LAST_SEED);
     Minimization effort =
         options.minimizeThoroughly ? Minimization.THOROUGH : Minimization.IF_CHEAP;
     boolean isUnfinished =
         hasStudentSolutions(options) && mutant.detector().symptom() != Symptom.RACE;
     return MutantSearch.run(
+        runner,
         isUnfinished ? PartialSolutions.withoutLaterParts(mutant) : mutant,
         isSweep(options)
             ? MutantSearch.Plan.sweep(options.tests, lastSeed, options.seedsToCount.orElse(0))
@@ -160,35 +164,35 @@ final class MutantTable {
                 "note: set SEED=%d for %s in the catalog%n", found.seed(), search.mutant()));
   }
 
+  /**
+   * A note if a course's secret seeds could miss a mutant. It never proposes fewer seeds, because
+   * the tests must also catch bugs that have no mutant.
+   */
+  static Optional<String> proposeSeeds(MutantSearch search, int countedSeeds, CoursePlan plan) {
+    double rate = (search.failingSeeds().orElse(0) + 0.5) / (countedSeeds + 1); // never 0 or 1
+    int needed = (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
+    return search
+        .detection()
+        .filter(_ -> search.mutant().detector().failsWithoutRaceDetection())
+        .map(MutantSearch.Detection::test)
+        .filter(test -> !TestName.of(test).isExploration() && needed > plan.gradedSeeds(test))
+        .map(test ->
+            "note: %s needs %d seeds of %s, and the default plan has %d"
+                .formatted(search.mutant(), needed, test, plan.gradedSeeds(test)));
+  }
+
   private static String summary(List<MutantSearch> searches) {
-    List<Duration> costs =
-        searches.stream()
-            .filter(search -> search.detection().isPresent())
-            .map(MutantSearch::cpu)
-            .sorted()
-            .toList();
-    Duration median = costs.isEmpty() ? Duration.ZERO : costs.get(costs.size() / 2);
     List<StudentReport> reports = searches.stream().flatMap(it -> it.report().stream()).toList();
     return """
-
-    caught %d of %d; by kind of test: %s; median CPU s to the first failure: %s
+    caught: %s
     first lines that name the cause: %s
-    reports that fit on a screen: %s; median rows at 100 columns: %d
+    reports that fit on a screen: %s
     skipped runs: %d\
     """
         .formatted(
-            costs.size(),
-            searches.size(),
-            kinds(searches),
-            MutantSearch.seconds(median),
+            share(searches, it -> it.detection().isPresent()),
             share(searches, it -> it.label().equals(Optional.of(Label.NAMES))),
             share(reports, StudentReport::fitsOnScreen),
-            reports.stream()
-                .mapToInt(it -> it.rowsAt(100))
-                .sorted()
-                .skip(reports.size() / 2)
-                .findFirst()
-                .orElse(0),
             searches.stream().mapToInt(it -> it.skips().total()).sum());
   }
 
@@ -218,7 +222,7 @@ final class MutantTable {
                         .map(it -> it.name().toLowerCase(Locale.ROOT))
                         .orElse("unlabeled"),
                     found.report().map(it -> String.valueOf(it.rows())).orElse(""),
-                    MutantSearch.seconds(search.cpu())))
+                    String.format(Locale.ROOT, "%.1f", search.cpu().toMillis() / 1e3)))
         .orElseGet(() ->
             "| `%s` | not caught | | | %s | | | | |".formatted(mutant, search.skips().describe()));
   }
@@ -229,18 +233,6 @@ final class MutantTable {
       case WARNING -> "a warning in " + test;
       case RACE -> test + " with RACE=1";
     };
-  }
-
-  private static String kinds(List<MutantSearch> searches) {
-    return searches.stream()
-        .flatMap(search -> search.detection().stream())
-        .collect(
-            Collectors.groupingBy(
-                MutantSearch.Detection::testKind, TreeMap::new, Collectors.counting()))
-        .entrySet()
-        .stream()
-        .map(kind -> kind.getKey() + " " + kind.getValue())
-        .collect(Collectors.joining(", "));
   }
 
   private static String reportOf(MutantSearch search) {

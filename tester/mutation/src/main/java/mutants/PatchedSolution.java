@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
-import labkit.grader.grades.ShortHash;
 import labkit.solution.AllowList;
 import labkit.solution.Verifier;
 import org.apache.commons.lang3.function.Failable;
@@ -111,12 +110,6 @@ public record PatchedSolution(
   /** Writes the source files, and returns their paths. */
   public List<Path> write(Path sourceRoot) throws IOException {
     return SolutionSources.write(sources(), sourceRoot);
-  }
-
-  String hash() {
-    ShortHash hash = new ShortHash();
-    sources().forEach((file, text) -> hash.add(file.toString()).add(text));
-    return hash.toString();
   }
 
   /** By its path below the source root, the text of each file. */

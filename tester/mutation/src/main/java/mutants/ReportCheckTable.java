@@ -34,7 +34,7 @@ final class ReportCheckTable {
     List<Row> rows =
         options.printRows(
             options.select(all),
-            solution -> {
+            (solution, _) -> {
               int first =
                   Math.toIntExact(week * SEEDS_PER_WEEK)
                       + all.indexOf(solution) * DEFAULT_SEEDS

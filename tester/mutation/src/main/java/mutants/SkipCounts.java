@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.grader.grades.StoredRun;
 import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.Failable;
@@ -29,17 +28,9 @@ public final class SkipCounts {
   private final SortedMap<String, Integer> skipsByTest = new TreeMap<>();
 
   void add(String test, TaskResult.Kind outcome) {
-    add(test, outcome == TaskResult.Kind.SKIPPED ? 1 : 0);
-  }
-
-  void add(StoredRun run) {
-    add(run.key().test(), run.outcome() == StoredRun.Outcome.SKIPPED ? 1 : 0);
-  }
-
-  private void add(String test, int skips) {
     runsByTest.merge(test, 1, Integer::sum);
-    if (skips > 0) {
-      skipsByTest.merge(test, skips, Integer::sum);
+    if (outcome == TaskResult.Kind.SKIPPED) {
+      skipsByTest.merge(test, 1, Integer::sum);
     }
   }
 

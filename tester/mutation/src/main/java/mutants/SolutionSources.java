@@ -73,13 +73,13 @@ public final class SolutionSources {
   }
 
   /** Compiles and instruments a solution's own files, into the subfolder {@code classes}. */
-  public static void compile(Path sourceRoot, Path into) throws IOException {
+  public static Path compile(Path sourceRoot, Path into) throws IOException {
     List<Path> files =
         FileTree.files(sourceRoot).stream()
             .filter(file -> file.toString().endsWith(".java"))
             .filter(file -> !KitFiles.isContract(sourceRoot.relativize(file)))
             .toList();
-    compileFiles(files, into);
+    return compileFiles(files, into);
   }
 
   /** Makes a copy that is compiled and instrumented as by make, and returns its class folder. */

@@ -11,7 +11,7 @@ import labkit.verdict.TaskResult;
 import labkit.verdict.TaskResult.MinimizedRun;
 
 /** What a student sees after simulating one failing seed, without the line about the timeline. */
-record StudentReport(List<String> lines, int printedByTest) {
+record StudentReport(List<String> lines) {
 
   /** The test's name above the report, the three verdicts below it, and the timeline's path. */
   private static final int OTHER_ROWS = 5;
@@ -31,7 +31,7 @@ record StudentReport(List<String> lines, int printedByTest) {
             .plus(Report.replay(Report.INDENT, replay.forSeed(run.seed(), run.only())))
             .plus(report.only(Role.FILE))
             .text());
-    return new StudentReport(lines, printed.size());
+    return new StudentReport(lines);
   }
 
   int rows() {
@@ -40,13 +40,5 @@ record StudentReport(List<String> lines, int printedByTest) {
 
   boolean fitsOnScreen() {
     return rows() <= Screen.ROWS;
-  }
-
-  /** The rows from the failure to its replay command, in a terminal of this width. */
-  int rowsAt(int columns) {
-    return lines.stream()
-        .skip(printedByTest)
-        .mapToInt(it -> Screen.wrap(it, 2, columns).size())
-        .sum();
   }
 }

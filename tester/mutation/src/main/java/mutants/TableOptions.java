@@ -1,17 +1,23 @@
 package mutants;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import labkit.engine.Machine;
+import labkit.engine.MemoryBudget;
+import labkit.engine.Pool;
+import labkit.engine.Runner;
+import labkit.engine.WorkerJvm.Role;
+import labkit.sandbox.Isolation;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
-import org.apache.commons.lang3.function.FailableFunction;
+import org.apache.commons.lang3.function.Failable;
 import org.apache.commons.lang3.math.NumberUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -83,11 +89,6 @@ public final class TableOptions {
     return 1;
   }
 
-  /** Refuses an empty selection, because a table without rows would pass. */
-  static <S> List<S> requireAny(List<S> selected) {
-    Validate.isTrue(!selected.isEmpty(), "these settings select nothing to run");
-    return selected;
-  }
 
   public int lastSeedOr(int defaultSeed) {
     int seed = lastSeed.orElse(defaultSeed);
@@ -109,7 +110,7 @@ public final class TableOptions {
     return inShard(
         titles.isEmpty()
             ? all
-            : titles.stream().map(it -> PatchedSolution.named(it, all)).toList());
+            : titles.stream().distinct().map(it -> PatchedSolution.named(it, all)).toList());
   }
 
   <S> List<S> inShard(List<S> all) {
@@ -118,11 +119,11 @@ public final class TableOptions {
     if (index < 1 || index > count) {
       throw new IllegalArgumentException("a shard looks like 2/4, not " + shard);
     }
-    return requireAny(
-        IntStream.range(0, all.size())
-            .filter(i -> i % count == index - 1)
-            .mapToObj(all::get)
-            .toList());
+    List<S> selected =
+        IntStream.range(0, all.size()).filter(i -> i % count == index - 1).mapToObj(all::get).toList();
+    // A table without rows would pass.
+    Validate.isTrue(!selected.isEmpty(), "these settings select nothing to run");
+    return selected;
   }
 
   /** The named mutants. If none is named, {@code -race} selects the races or all others. */
@@ -133,31 +134,41 @@ public final class TableOptions {
     return select(racesOnly ? Catalog.raceMutants() : Catalog.nonRaceMutants());
   }
 
-  /** The selected mutants, except those that cause only a warning or a data race. */
-  List<PatchedSolution> selectedFailingMutants() {
-    return requireAny(
-        selectedMutants().stream()
-            .filter(mutant -> mutant.detector().failsWithoutRaceDetection())
-            .toList());
+  /** Makes the runs for one row of a table. */
+  public interface Measurement<S, R> {
+    R measure(S solution, Runner runner) throws IOException, InterruptedException;
   }
 
-  /** Measures the solutions in parallel, and prints their rows in the original order. */
+  /** Measures the solutions on the engine's pool, and prints their rows in the original order. */
   public <S, R> List<R> printRows(
-      List<S> solutions, FailableFunction<S, R, Exception> measurement, Function<R, String> row)
-      throws Exception {
-    List<R> results = new ArrayList<>();
-    try (ExecutorService workers = Executors.newFixedThreadPool(parallelism)) {
-      List<Future<R>> started =
-          solutions.stream()
-              .map(solution -> workers.submit(() -> measurement.apply(solution)))
-              .toList();
-      for (Future<R> each : started) {
-        results.add(each.get());
-        row.apply(results.getLast()).lines().forEach(System.out::println);
-      }
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
+      List<S> solutions, Measurement<S, R> measurement, Function<R, String> row)
+      throws InterruptedException {
+    MemoryBudget memory = MemoryBudget.forOwnCode(Machine.LOCAL.memoryMb(), Role.SWEEP.heapMb());
+    CompletableFuture<Exception> problem = new CompletableFuture<>();
+    Pool pool =
+        new Pool(
+            memory, () -> new Runner(Machine.LOCAL, memory, Isolation.NONE), problem::complete);
+    var _ = problem.thenRun(pool::stop);
+    List<R> printed = new ArrayList<>();
+    Map<S, R> waiting = new IdentityHashMap<>();
+    Function<S, Pool.Job> jobFor =
+        solution ->
+            runner -> {
+              R result = Failable.get(() -> measurement.measure(solution, runner));
+              synchronized (printed) {
+                waiting.put(solution, result);
+                while (!waiting.isEmpty() && waiting.containsKey(solutions.get(printed.size()))) {
+                  printed.add(waiting.remove(solutions.get(printed.size())));
+                  row.apply(printed.getLast()).lines().forEach(System.out::println);
+                }
+              }
+            };
+    pool.run(
+        solutions.stream().map(jobFor).toList(), Math.clamp(parallelism, 1, memory.maxThreads()));
+    if (problem.isDone()) {
+      throw Failable.rethrow(problem.join());
     }
-    return results;
+    Validate.validState(printed.size() == solutions.size(), "a thread of the pool has died");
+    return printed;
   }
 }

@@ -6,7 +6,8 @@
  * with the {@link mutants.Detector} that catches them. {@link mutants.Catalog} lists them all.
  * {@link mutants.MutantSearch} looks for a failing seed on a {@link mutants.SimulationWorker}.
  * {@link mutants.MutantTable} and the other programs that take {@link mutants.TableOptions}
- * implement {@code make mutants} and related targets.
+ * implement {@code make mutants} and related targets, by giving the engine's pool a job for each
+ * solution.
  *
  * <p>{@link mutants.MechanicalTable} runs generated mutants instead of the catalog's. Read {@link
  * mutants.Mutator}, {@link mutants.MechanicalSearch} and {@link mutants.Survivors}.

@@ -5,25 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import labkit.ProjectLayout;
+import labkit.engine.Machine;
+import labkit.engine.Outcome;
+import labkit.engine.Runner;
 import labkit.execution.Failure;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
 import labkit.verdict.TaskResult;
 import mutants.KnownFailures.TestSeed;
-import mutants.MechanicalRuns.Verdict;
 import mutants.MechanicalSearch.Result;
+import mutants.MechanicalSearch.Verdict;
 import mutants.Survivors.Category;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MechanicalMutantsTest {
 
@@ -82,32 +84,26 @@ class MechanicalMutantsTest {
 
   @Tag("long")
   @Test
-  void aKnownFailureCountsOnlyIfItIsGradedAndFailsAgain(@TempDir Path home) throws IOException {
+  void catchesMutantsAndTrustsAKnownFailureOnlyIfItIsGradedAndFailsAgain() throws IOException {
     MutatedLab lab = MutatedLab.of("2", "kvsrv");
     MechanicalMutant put = firstMutant(lab, "kvsrv.KvServer.put");
+    MechanicalMutant unreached = firstMutant(lab, "kvsrv.Lock.release");
     TestSeed graded = new TestSeed("TestReliablePut", 1);
-    try (MechanicalRuns runs =
-        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home)) {
-      MechanicalSearch search = new MechanicalSearch(runs, ONE_RUN);
-
+    try (MechanicalSearch search =
+        new MechanicalSearch(
+            Runner.alone(Machine.LOCAL), lab, TestList.read(ProjectLayout.CURRENT), ONE_RUN)) {
       assertThat(search.confirm(put, graded).flatMap(Result::caughtBy)).contains(graded);
       assertThat(search.confirm(put, new TestSeed(graded.test(), 2))).isEmpty();
-      assertThat(search.confirm(firstMutant(lab, "kvsrv.Lock.release"), graded)).isEmpty();
-    }
+      assertThat(search.confirm(unreached, graded)).isEmpty();
 
-    // A search on a slow machine may have cut that very run off, and would do so again.
-    Path journal = home.resolve("lab2.jsonl");
-    Files.writeString(journal, Files.readString(journal).replace("\"FAILED\"", "\"UNDECIDED\""));
-    try (MechanicalRuns runs =
-        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home) {
-          @Override
-          Run execute(Key key, int id, Duration cpuLimit) throws IOException {
-            return cpuLimit.equals(SimulationWorker.NO_CPU_LIMIT)
-                ? super.execute(key, id, cpuLimit)
-                : new Run(key, Verdict.UNDECIDED, "", 0, "", "");
-          }
-        }) {
-      assertThat(new MechanicalSearch(runs, ONE_RUN).confirm(put, graded)).isPresent();
+      Result caught = search.search(put, 1);
+      assertThat(MechanicalTable.status(caught, Optional.empty())).isEqualTo("caught");
+      assertThat(MechanicalTable.status(caught, Optional.of(Category.ALLOWED)))
+          .isEqualTo("MISLABELED");
+
+      Result survived = search.search(unreached, 1);
+      assertThat(MechanicalTable.status(survived, Optional.empty())).isEqualTo("UNEXPLAINED");
+      assertThat(survived.passed()).as("runs that could not trigger it").isZero();
     }
   }
 
@@ -125,10 +121,12 @@ class MechanicalMutantsTest {
         .withMessageContaining(":4:");
   }
 
-  @Test
-  void aRunThatIsCutOffCatchesNothing() {
-    assertThat(Verdict.of(TaskResult.workerExited(1, Failure.of(Failure.Kind.STOPPED, "cut off"))))
-        .isEqualTo(Verdict.UNDECIDED);
+  @ParameterizedTest
+  @EnumSource(names = {"REPORTED", "TOO_LONG", "DIED"})
+  void aRunThatIsCutOffCatchesNothing(Outcome.Ending ending) {
+    TaskResult result = TaskResult.workerExited(1, Failure.of(Failure.Kind.STOPPED, "cut off"));
+
+    assertThat(Verdict.of(new Outcome(result, ending, Duration.ZERO))).isEqualTo(Verdict.UNDECIDED);
   }
 
   @Test
@@ -144,32 +142,6 @@ class MechanicalMutantsTest {
       shards.addAll(MechanicalTable.select(all, options));
     }
     assertThat(shards).hasSize(5).hasSameElementsAs(sample).allMatch(it -> it.isIn("kvsrv.Lock"));
-  }
-
-  @Tag("long")
-  @Test
-  void catchesMutantsAndResumesFromATornJournal(@TempDir Path home) throws IOException {
-    Result caught = search(home, "kvsrv.KvServer.put");
-    assertThat(MechanicalTable.status(caught, Optional.empty())).isEqualTo("caught");
-    assertThat(MechanicalTable.status(caught, Optional.of(Category.ALLOWED)))
-        .isEqualTo("MISLABELED");
-
-    Path journal =
-        Files.writeString(home.resolve("lab2.jsonl"), "\n{\"key\":", StandardOpenOption.APPEND);
-    long size = Files.size(journal);
-    assertThat(search(home, "kvsrv.KvServer.put")).isEqualTo(caught);
-    Result unreached = search(home, "kvsrv.Lock.release");
-    assertThat(MechanicalTable.status(unreached, Optional.empty())).isEqualTo("UNEXPLAINED");
-    assertThat(journal).as("nothing more was run").hasSize(size);
-  }
-
-  /** Runs one test on the first mutant of a method. */
-  private static Result search(Path home, String method) throws IOException {
-    MutatedLab lab = MutatedLab.of("2", "kvsrv");
-    try (MechanicalRuns runs =
-        new MechanicalRuns(lab, TestList.read(ProjectLayout.CURRENT), "", home)) {
-      return new MechanicalSearch(runs, ONE_RUN).search(firstMutant(lab, method), 1);
-    }
   }
 
   private static MechanicalMutant firstMutant(MutatedLab lab, String method) {

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -18,7 +17,6 @@ import labkit.report.Screen;
 import labkit.verdict.TaskResult;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
-import mutants.PowerTable.Power;
 import mutants.RunHashes.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,14 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A program that prints a table fails if a row is wrong, or if it has nothing to check. */
 class TablesTest {
 
-  @ParameterizedTest
-  @EnumSource
-  void hashesFailUnlessEveryRunPasses(TaskResult.Kind kind) {
-    List<Run> runs =
-        List.of(new Run("a.Test", "A", 1, kind, "1"), new Run("a.Test", "B", 1, PASSED, "2"));
-
-    assertThat(RunHashes.exitStatus(runs)).isEqualTo(kind == PASSED ? 0 : 1);
-  }
 
   @Test
   @Tag("long")
@@ -92,16 +82,33 @@ class TablesTest {
         .isEqualTo(exitStatus);
   }
 
-  @Test
-  void measurementsOnlyProposeMoreSeeds() {
-    PatchedSolution mutant = Catalog.mutant("local-get");
-    Power common = new Power(mutant, 20, 20, 6, Optional.empty());
-    Power rare = new Power(mutant, 7, 20, 6, Optional.empty());
-    Power scripted = new Power(mutant, 1, 20, 6, Optional.of("TestScriptStaleRead4B"));
+  @ParameterizedTest
+  @CsvSource({"20, ''", "7, needs 11 seeds"})
+  void measurementsOnlyProposeMoreSeeds(int failingSeeds, String note) throws Exception {
+    MutantSearch search =
+        new MutantSearch(
+            Catalog.mutant("local-get"),
+            Optional.of(new MutantSearch.Detection("TestBasic4A", 1, "", Optional.empty())),
+            Duration.ZERO,
+            Optional.of(failingSeeds),
+            new SkipCounts());
 
-    assertThat(PowerTable.proposals(List.of(common, scripted))).isEmpty();
-    assertThat(PowerTable.proposals(List.of(common, rare, scripted)))
-        .containsOnly(Map.entry(mutant.detector().test(), 11));
+    Optional<String> proposal = MutantTable.proposeSeeds(search, 20, CoursePlan.read());
+
+    assertThat(proposal.isEmpty()).isEqualTo(note.isEmpty());
+    assertThat(proposal.orElse("")).contains(note);
+  }
+
+  @Test
+  void printsRowsInOrderAndStopsAtAnError() throws Exception {
+    TableOptions options = new TableOptions();
+    options.parallelism = 2;
+    List<String> solutions = List.of("a", "b", "c");
+
+    assertThat(options.printRows(solutions, (it, _) -> it + "!", _ -> ""))
+        .containsExactly("a!", "b!", "c!");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> options.printRows(solutions, (it, _) -> Catalog.mutant(it), _ -> ""));
   }
 
   @Test
@@ -133,7 +140,7 @@ class TablesTest {
     List<MutantSearch> searches =
         IntStream.range(0, 50)
             .mapToObj(i -> Collections.nCopies(i < longReports ? Screen.ROWS : 1, "a line"))
-            .map(lines -> Optional.of(new StudentReport(lines, 0)))
+            .map(lines -> Optional.of(new StudentReport(lines)))
             .map(report ->
                 new MutantSearch(
                     Catalog.nonRaceMutants().getFirst(),
@@ -149,21 +156,16 @@ class TablesTest {
   @Test
   @Tag("long")
   void refusesSettingsThatWouldCheckNothing() throws Exception {
-    String race = Catalog.raceMutants().getFirst().title();
 
-    assertThatIllegalArgumentException().isThrownBy(() -> RunHashes.exitStatus(List.of()));
-    assertThat(exitStatus(RunHashes::print, "-seeds", "0")).isEqualTo(2);
+    
+    
     assertThat(exitStatus(MutantTable::print, "-seeds", "0")).isEqualTo(2);
     assertThat(exitStatus(MutantTable::print, "-shard", "2/2", "local-get")).isEqualTo(2);
-    assertThat(exitStatus(PowerTable::measure, "-of", "0")).isEqualTo(2);
-    assertThat(exitStatus(ReproScriptTable::print, race)).isEqualTo(2);
-    assertThat(exitStatus(GradeTable::print, "-tests", "4b", "reference")).isEqualTo(2);
   }
 
   @Test
   @MoreOf("MutantsTest.catchesTheMutantAndNamesTheCause")
-  void mutantsAndScriptsPassForAMutantThatIsCaught() throws Exception {
+  void mutantsPassForAMutantThatIsCaught() throws Exception {
     assertThat(exitStatus(MutantTable::print, "local-get")).isZero();
-    assertThat(exitStatus(ReproScriptTable::print, "local-get")).isZero();
   }
 }

@@ -26,7 +26,7 @@ import labkit.sandbox.Isolation;
  * a plan has every test, with equal points.
  *
  * <p>No whole part, such as 3B, depends on another, because a bug in one part should not cost the
- * next. {@code make mutant-grades} prints the grade that each mutant earns.
+ * next.
  */
 public final class DefaultPlan {
 
