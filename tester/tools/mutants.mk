@@ -6,7 +6,7 @@
 mutants: TABLE := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC mutants.MutantTable
 mutants: TABLE_FLAGS = $(if $(SHOW),-show) $(if $(filter-out 0,$(RACE)),-race) $(MUTANT)
 mechanical-mutants: TABLE := mutants.MechanicalTable
-mechanical-mutants: TABLE_FLAGS = $(if $(SHOW),-show) $(N:%=-sample %) $(MUTANT)
+mechanical-mutants: TABLE_FLAGS = $(if $(SHOW),-show) $(MUTANT)
 report-checks: TABLE := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC mutants.ReportCheckTable
 report-checks: TABLE_FLAGS = $(if $(SHOW),-show) $(MUTANT)
 correct-variants: TABLE := correct.VariantTable
@@ -16,7 +16,7 @@ TABLES := mutants mechanical-mutants report-checks correct-variants
 .PHONY: $(TABLES)
 $(TABLES): tools
 	@$(TOOL) $(TABLE) -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) $(if $(OF),-of $(OF)) $(SHARD:%=-shard %) \
-	  $(if $(WITH),-tests '$(WITH)') $(if $(WHY),-why) $(if $(FINISHED),-finished) $(TABLE_FLAGS)
+	  $(if $(WITH),-tests '$(WITH)') $(if $(FINISHED),-finished) $(TABLE_FLAGS)
 
 # ---- A correct solution whose design is drawn from the seed of each run.
 

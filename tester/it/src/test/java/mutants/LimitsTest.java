@@ -67,9 +67,9 @@ class LimitsTest {
   @Test
   void everyLimitHasASolutionWhosePatchesApply() throws IOException {
     for (Limit limit : limits().toList()) {
-      assertThat(using(limit, INSIDE).hash())
+      assertThat(using(limit, INSIDE).sources())
           .as("%s", limit)
-          .isNotEqualTo(using(limit, OUTSIDE).hash());
+          .isNotEqualTo(using(limit, OUTSIDE).sources());
     }
   }
 

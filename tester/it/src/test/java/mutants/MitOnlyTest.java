@@ -78,7 +78,7 @@ class MitOnlyTest {
                 .filter(it -> it.origin() == Requirement.Origin.KIT)
                 .map(Requirement::name)
                 .toList());
-    assertThat(DAGGERS).allSatisfy(it -> assertThat(solutionFor(it).hash()).isNotEmpty());
+    assertThat(DAGGERS).allSatisfy(it -> assertThat(solutionFor(it).sources()).isNotEmpty());
   }
 
   @ParameterizedTest

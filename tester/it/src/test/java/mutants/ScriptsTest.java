@@ -1,17 +1,5 @@
 package mutants;
 
-import labkit.verdict.WantedFiles.TimelinePolicy;
-import labkit.verdict.WorkerSetup;
-import labkit.engine.Runner;
-import labkit.engine.Machine;
-import labkit.verdict.WorkerSetup.Minimization;
-import labkit.verdict.WantedFiles;
-import labkit.verdict.TaskResult;
-import labkit.verdict.ReplayLine;
-import labkit.script.ScriptException;
-import labkit.script.ScriptCommand;
-import labkit.execution.Failure;
-import labkit.events.MessageDetail;
 import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,10 +12,20 @@ import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.MoreOf;
 import labkit.Sampled;
+import labkit.engine.Machine;
+import labkit.engine.Runner;
+import labkit.events.MessageDetail;
+import labkit.execution.Failure;
 import labkit.grader.grades.TestList;
 import labkit.runner.ShellCommand;
+import labkit.script.ScriptCommand;
 import labkit.script.ScriptFile;
 import labkit.simulator.choices.InjectionList;
+import labkit.verdict.ReplayLine;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WantedFiles.TimelinePolicy;
+import labkit.verdict.WorkerSetup;
+import labkit.verdict.WorkerSetup.Minimization;
 import org.apache.commons.text.CaseUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,20 +159,24 @@ class ScriptsTest {
     Detector detector = mutant.detector();
     Optional<Path> classes = Optional.of(mutant.compile());
     WantedFiles files =
-        new WantedFiles(TimelinePolicy.FAILED, folder.resolve("run.html").toString(), MessageDetail.SHORT);
+        new WantedFiles(
+            TimelinePolicy.FAILED, folder.resolve("run.html").toString(), MessageDetail.SHORT);
     WorkerSetup setup =
-        SimulationWorker.forReports(detector.lab().testClassOf(detector.test()), Minimization.IF_CHEAP, files);
+        SimulationWorker.forReports(
+            detector.lab().testClassOf(detector.test()), Minimization.IF_CHEAP, files);
     ReplayLine replay =
         new ReplayLine("make", List.of(), List.of(), null, "", new ScriptCommand("make", "", ""));
     String labPackage = detector.lab().testPackage();
 
     try (var test = new SimulationWorker(Runner.alone(Machine.LOCAL), classes, setup);
         var onMutant = SimulationWorker.forScripts(classes, labPackage, InjectionList.NONE);
-        var onReference = SimulationWorker.forScripts(Optional.empty(), labPackage, InjectionList.NONE)) {
+        var onReference =
+            SimulationWorker.forScripts(Optional.empty(), labPackage, InjectionList.NONE)) {
       Failure failure = test.run(detector.test(), detector.seed(), replay).requireFailure();
       ScriptFile script = ScriptFile.of(folder.resolve("run" + ScriptFile.EXTENSION));
 
-      assertThat(onMutant.run(script, 1).requireFailure().groupingKey()).isEqualTo(failure.groupingKey());
+      assertThat(onMutant.run(script, 1).requireFailure().groupingKey())
+          .isEqualTo(failure.groupingKey());
       assertThat(onReference.run(script, 1).failure()).isNull();
     }
   }

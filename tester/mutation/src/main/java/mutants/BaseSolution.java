@@ -1,9 +1,7 @@
 package mutants;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.Lab;
 import labkit.files.FileTree;
 import labkit.solution.KitFiles;
 import org.apache.commons.lang3.function.Failable;
@@ -35,13 +33,6 @@ enum BaseSolution {
 
   Path root() {
     return root;
-  }
-
-  /** Whether this solution has code for a lab. Lab 6 has a solution of its own. */
-  boolean solves(Lab lab) {
-    return this == SKELETON
-        || ((this == PRODUCTION) == lab.isSolvedSeparately()
-            && Files.isDirectory(root.resolve(lab.testPackage())));
   }
 
   /** The files that a student would have written, relative to the root. */

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import labkit.engine.Outcome;
 import labkit.engine.RunRequest;
 import labkit.engine.Runner;
@@ -46,8 +45,6 @@ final class MechanicalSearch implements AutoCloseable {
 
   /** Undecided runs are slow, so after this many the mutant counts as a survivor. */
   private static final int MAX_UNDECIDED = 3;
-
-  
 
   enum Verdict {
     PASSED,
@@ -91,8 +88,6 @@ final class MechanicalSearch implements AutoCloseable {
   private final MutantSwitch mutantSwitch;
   private final Map<TestSeed, Run> references = new HashMap<>();
 
-  
-
   /** Compiles the lab, and makes the runner start workers that obey its switch. */
   MechanicalSearch(Runner runner, MutatedLab lab, TestList testList, List<PlannedTest> plan)
       throws IOException {
@@ -134,7 +129,6 @@ final class MechanicalSearch implements AutoCloseable {
         case PASSED -> passed++;
         case UNDECIDED -> undecided++;
         case FAILED -> {
-          
           return new Result(mutant, Optional.of(run), passed, undecided);
         }
       }
@@ -154,10 +148,10 @@ final class MechanicalSearch implements AutoCloseable {
         }
       }
     }
-    attempts.sort(Comparator.comparingInt(Attempt::round).thenComparingLong(it -> it.reference.cpuMs));
+    attempts.sort(
+        Comparator.comparingInt(Attempt::round).thenComparingLong(it -> it.reference.cpuMs));
     return attempts;
   }
-
 
   /** The run with no mutant selected. If it failed, it would seem to catch every mutant. */
   private Run reference(TestSeed id) {

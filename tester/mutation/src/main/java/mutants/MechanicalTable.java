@@ -122,13 +122,10 @@ final class MechanicalTable {
   }
 
   private static boolean isSpecific(TableOptions options) {
-    return !options.titles.isEmpty()
-        || options.tests.isPresent()
-        || options.lastSeed.isPresent()
-        || options.sampleSize < Integer.MAX_VALUE;
+    return !options.titles.isEmpty() || options.tests.isPresent() || options.lastSeed.isPresent();
   }
 
-  /** Samples by hash, so that a larger sample includes a smaller one. */
+  /** Shuffles by hash, so that a shard is a fair sample. */
   static List<MechanicalMutant> select(List<MechanicalMutant> all, TableOptions options) {
     for (String scope : options.titles) {
       Validate.isTrue(
@@ -136,13 +133,12 @@ final class MechanicalTable {
           "no mutants in %s; name a package, class or method, such as raft.Log.merge",
           scope);
     }
-    Validate.isTrue(options.sampleSize >= 1, "a sample needs at least one mutant");
+
     return options.inShard(
         all.stream()
             .filter(mutant ->
                 options.titles.isEmpty() || options.titles.stream().anyMatch(mutant::isIn))
             .sorted(Comparator.comparing(mutant -> ShortHash.of(mutant.name())))
-            .limit(options.sampleSize)
             .toList());
   }
 

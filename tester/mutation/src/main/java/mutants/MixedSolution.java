@@ -20,7 +20,6 @@ import org.apache.commons.lang3.Validate;
 
 /** A mutant whose other layer comes from a correct design, and the test to run it with. */
 record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test) {
-  static final String DRAWN = "drawn";
 
   private static final Path CATALOG = Path.of("tester/mutation/catalog");
 

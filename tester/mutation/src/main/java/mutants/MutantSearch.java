@@ -41,7 +41,7 @@ record MutantSearch(
    * The run that caught a mutant.
    *
    * @param firstLine the report's first line: the first violation, if there is one
-   * @param report empty unless the plan asks for one, and the mutant fails without race detection
+   * @param report what a student would see; empty unless the plan asks for one
    */
   record Detection(String test, int seed, String firstLine, Optional<StudentReport> report) {}
 
@@ -134,9 +134,7 @@ record MutantSearch(
         Optional<String> line = firstLine(result, detector);
         if (line.isPresent()) {
           Optional<StudentReport> report =
-              plan.reportEffort
-                  .filter(_ -> detector.failsWithoutRaceDetection())
-                  .map(_ -> StudentReport.of(process.printed(), result, seed, replay));
+              plan.reportEffort.map(_ -> StudentReport.of(process.printed(), result, seed, replay));
           return Optional.of(new Detection(test, seed, line.get(), report));
         }
       }
@@ -145,7 +143,11 @@ record MutantSearch(
   }
 
   private static int countFailingSeeds(
-      SimulationWorker process, Detection first, Detector detector, int lastSeed, SkipCounts skips) {
+      SimulationWorker process,
+      Detection first,
+      Detector detector,
+      int lastSeed,
+      SkipCounts skips) {
     int failing = first.seed <= lastSeed ? 1 : 0; // the earlier seeds did not catch it
     for (int seed = first.seed + 1; seed <= lastSeed; seed++) {
       TaskResult result = process.run(first.test, seed);
@@ -175,7 +177,10 @@ record MutantSearch(
     return detection.flatMap(found -> mutant.detector().labelOf(found.firstLine));
   }
 
+  /** Empty for a warning or a data race, whose run is not explained in full. */
   Optional<StudentReport> report() {
-    return detection.flatMap(Detection::report);
+    return detection
+        .flatMap(Detection::report)
+        .filter(_ -> mutant.detector().failsWithoutRaceDetection());
   }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import labkit.Lab;
 import labkit.TestName;
 import labkit.engine.Runner;
 import labkit.simulator.rewriting.RewrittenClassCache;
@@ -79,8 +78,7 @@ final class MutantTable {
 
   private static MutantSearch search(Runner runner, PatchedSolution mutant, TableOptions options) {
     int lastSeed = options.lastSeedOr(MutantSearch.LAST_SEED);
-    Minimization effort =
-        options.minimizeThoroughly ? Minimization.THOROUGH : Minimization.IF_CHEAP;
+
     boolean isUnfinished =
         hasStudentSolutions(options) && mutant.detector().symptom() != Symptom.RACE;
     return MutantSearch.run(
@@ -88,7 +86,7 @@ final class MutantTable {
         isUnfinished ? PartialSolutions.withoutLaterParts(mutant) : mutant,
         isSweep(options)
             ? MutantSearch.Plan.sweep(options.tests, lastSeed, options.seedsToCount.orElse(0))
-            : MutantSearch.Plan.report(mutant, lastSeed, effort));
+            : MutantSearch.Plan.report(mutant, lastSeed, Minimization.IF_CHEAP));
   }
 
   /** It is a regression if more than one report in ten is longer than a screen. */
@@ -221,7 +219,7 @@ final class MutantTable {
                         .label()
                         .map(it -> it.name().toLowerCase(Locale.ROOT))
                         .orElse("unlabeled"),
-                    found.report().map(it -> String.valueOf(it.rows())).orElse(""),
+                    search.report().map(it -> String.valueOf(it.rows())).orElse(""),
                     String.format(Locale.ROOT, "%.1f", search.cpu().toMillis() / 1e3)))
         .orElseGet(() ->
             "| `%s` | not caught | | | %s | | | | |".formatted(mutant, search.skips().describe()));
@@ -238,24 +236,9 @@ final class MutantTable {
   private static String reportOf(MutantSearch search) {
     return search
         .detection()
-        .map(found ->
-            found
-                .report()
-                .map(StudentReport::lines)
-                .orElseGet(() -> replay(search.mutant(), found)))
+        .flatMap(MutantSearch.Detection::report)
+        .map(StudentReport::lines)
         .map(lines -> "\n\n```\n" + String.join("\n", lines) + "\n```\n\n")
         .orElse("");
-  }
-
-  private static List<String> replay(PatchedSolution mutant, MutantSearch.Detection found) {
-    Lab lab = mutant.detector().lab();
-    boolean isExploration = TestName.of(found.test()).isExploration();
-    return LabRunner.run(
-        Optional.of(mutant.compile()),
-        isExploration ? lab.withScriptTestClass().orElseThrow() : lab,
-        "^" + found.test() + "$",
-        isExploration ? "-explore" : "-seed=" + found.seed(),
-        "-sim",
-        mutant.detector().symptom() == Symptom.RACE ? "-race" : "-race=false");
   }
 }

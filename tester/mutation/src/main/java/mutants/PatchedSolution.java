@@ -99,12 +99,8 @@ public record PatchedSolution(
         SolutionSources.compileForLab(
             sources(),
             detector.lab(),
-            folderOfItsLab(),
+            COPIES.resolve(detector.lab().name()).resolve(title),
             classes -> Verifier.verify(AllowList.read(ProjectLayout.CURRENT), classes)));
-  }
-
-  Path folderOfItsLab() {
-    return COPIES.resolve(detector.lab().name()).resolve(title);
   }
 
   /** Writes the source files, and returns their paths. */

@@ -74,20 +74,8 @@ final class ReportCheckTable {
   private static void printSummary(List<Row> rows, long week) {
     List<CheckedRun> runs = rows.stream().flatMap(it -> it.runs.stream()).toList();
     long failing = runs.stream().filter(CheckedRun::hasFailed).count();
-    long designs =
-        rows.stream()
-            .flatMap(row ->
-                row.runs.stream()
-                    .filter(CheckedRun::hasFailed)
-                    .map(run ->
-                        row.solution.design().equals(MixedSolution.DRAWN)
-                            ? "seed " + run.seed()
-                            : row.solution.design()))
-            .distinct()
-            .count();
     System.out.printf(
-        "%nWEEK=%d: %d failing runs on %d designs, and %d other runs%n",
-        week, failing, designs, runs.size() - failing);
+        "%nWEEK=%d: %d failing runs and %d other runs%n", week, failing, runs.size() - failing);
     for (Claim.Check check : Claim.Check.values()) {
       List<Claim.Verdict> verdicts =
           runs.stream()

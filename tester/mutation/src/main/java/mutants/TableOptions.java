@@ -41,9 +41,6 @@ public final class TableOptions {
   @Option(names = "-tests", description = "run these tests instead of the usual ones")
   Optional<String> tests = Optional.empty();
 
-  @Option(names = "-why", description = "spend longer on minimizing each failure")
-  boolean minimizeThoroughly;
-
   @Option(names = "-finished", description = "keep the later parts of each lab")
   boolean useCompleteSolutions;
 
@@ -55,9 +52,6 @@ public final class TableOptions {
 
   @Option(names = "-shard", description = "I/N: run every Nth solution, starting with the Ith")
   String shard = "1/1";
-
-  @Option(names = "-sample", description = "run only this many of the mechanical mutants")
-  int sampleSize = Integer.MAX_VALUE;
 
   /** A program's body, which returns its exit status. */
   public interface Program {
@@ -89,7 +83,6 @@ public final class TableOptions {
     return 1;
   }
 
-
   public int lastSeedOr(int defaultSeed) {
     int seed = lastSeed.orElse(defaultSeed);
     Validate.isTrue(seed >= 1, "LAST_SEED must be at least 1, not %d", seed);
@@ -120,7 +113,10 @@ public final class TableOptions {
       throw new IllegalArgumentException("a shard looks like 2/4, not " + shard);
     }
     List<S> selected =
-        IntStream.range(0, all.size()).filter(i -> i % count == index - 1).mapToObj(all::get).toList();
+        IntStream.range(0, all.size())
+            .filter(i -> i % count == index - 1)
+            .mapToObj(all::get)
+            .toList();
     // A table without rows would pass.
     Validate.isTrue(!selected.isEmpty(), "these settings select nothing to run");
     return selected;

@@ -130,18 +130,21 @@ class MechanicalMutantsTest {
   }
 
   @Test
-  void shardsPartitionASample() throws IOException {
+  void shardsPartitionASelection() throws IOException {
     List<MechanicalMutant> all = MutatedLab.of("2", "kvsrv").mutants();
     TableOptions options = new TableOptions();
     options.titles = List.of("kvsrv.Lock");
-    options.sampleSize = 5;
-    List<MechanicalMutant> sample = MechanicalTable.select(all, options);
+
+    List<MechanicalMutant> selected = MechanicalTable.select(all, options);
     List<MechanicalMutant> shards = new ArrayList<>();
     for (String shard : List.of("1/2", "2/2")) {
       options.shard = shard;
       shards.addAll(MechanicalTable.select(all, options));
     }
-    assertThat(shards).hasSize(5).hasSameElementsAs(sample).allMatch(it -> it.isIn("kvsrv.Lock"));
+    assertThat(shards)
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(selected)
+        .allMatch(it -> it.isIn("kvsrv.Lock"));
   }
 
   private static MechanicalMutant firstMutant(MutatedLab lab, String method) {

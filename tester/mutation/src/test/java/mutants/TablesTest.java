@@ -22,11 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A program that prints a table fails if a row is wrong, or if it has nothing to check. */
 class TablesTest {
-
 
   @Test
   @Tag("long")
@@ -156,9 +154,6 @@ class TablesTest {
   @Test
   @Tag("long")
   void refusesSettingsThatWouldCheckNothing() throws Exception {
-
-    
-    
     assertThat(exitStatus(MutantTable::print, "-seeds", "0")).isEqualTo(2);
     assertThat(exitStatus(MutantTable::print, "-shard", "2/2", "local-get")).isEqualTo(2);
   }
