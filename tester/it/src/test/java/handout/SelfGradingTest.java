@@ -303,7 +303,7 @@ class SelfGradingTest {
   void aWatchOutlivesAMissingFolderAndLeavesNoProcessBehind() throws Exception {
     Path home = original.copy("self-grading-watch").withSource("rsm/Rsm.java", "oops").folder();
     Path out = folder.resolve("watch.out");
-    ProcessBuilder builder = ChildProcess.of(List.of("sh", "lab", "AOT=yes", "WATCH=1", "grade"));
+    ProcessBuilder builder = ChildProcess.of(List.of("sh", "lab", "AOT=", "WATCH=1", "grade"));
     Process watch =
         builder
             .directory(home.toFile())
@@ -324,9 +324,8 @@ class SelfGradingTest {
     }
 
     assertThat(out).content().containsSubsequence("Rsm.java:1", "no such folder", "Rsm.java:1");
-    // Recording the JVM caches would take much longer. An orphan may stay a zombie.
+    // An orphan may stay a zombie.
     await().until(() -> started.stream().allMatch(it -> it.info().command().isEmpty()));
-    assertThat(home.resolve("target/recording")).doesNotExist();
   }
 
   private static void awaitRounds(Path out, int rounds) {

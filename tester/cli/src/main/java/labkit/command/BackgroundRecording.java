@@ -53,7 +53,7 @@ record BackgroundRecording(ProjectLayout project) {
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx64m"),
             Jvm.classPath(KitJar.classPath()),
             BackgroundRecording.class);
-    command.add(Files.readString(lockFile()));
+    command.add(Files.readString(new JvmCaches(project).lockOwnerFile()));
     return command;
   }
 
@@ -106,7 +106,7 @@ record BackgroundRecording(ProjectLayout project) {
   }
 
   private boolean holdsLock(String lockOwner) {
-    return CacheFolder.read(lockFile()).equals(Optional.of(lockOwner));
+    return CacheFolder.read(new JvmCaches(project).lockOwnerFile()).equals(Optional.of(lockOwner));
   }
 
   /** A {@code git pull} may have replaced the kit, and a JVM would load the old one's classes. */
@@ -154,9 +154,5 @@ record BackgroundRecording(ProjectLayout project) {
 
   private Path folder() {
     return new JvmCaches(project).recordingFolder();
-  }
-
-  private Path lockFile() {
-    return project.target().resolve(CleanCommand.RECORDER_FILE);
   }
 }

@@ -1,7 +1,6 @@
 package labkit.command;
 
 import static java.nio.file.StandardOpenOption.READ;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,7 +10,6 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
@@ -28,10 +26,6 @@ public final class CleanCommand {
   private static final int MAX_LISTED = 5;
 
   private static final int MAX_ATTEMPTS = 5;
-  private static final Duration RECORDER_TIMEOUT = Duration.ofSeconds(10);
-
-  /** Below {@code target}, it identifies the process that is recording the JVM caches. */
-  public static final String RECORDER_FILE = "recording/process";
 
   private CleanCommand() {}
 
@@ -42,7 +36,6 @@ public final class CleanCommand {
   /** Returns the exit status. */
   public static int run(ProjectLayout project, PrintStream messages) {
     try {
-      stopRecorder(project.target().resolve(RECORDER_FILE));
       List<Path> work = new TargetFolder(project).work();
       for (Path data : work) {
         if (hasRunningReplica(data)) { // it loads its classes from target, too
@@ -59,30 +52,6 @@ public final class CleanCommand {
     } catch (IOException e) {
       messages.println("Cannot clean " + project.target() + ": " + e);
       return EXIT_REFUSED;
-    }
-  }
-
-  /** Has the start time, because the system reuses a process's number. */
-  public static String identify(ProcessHandle process) {
-    return process.pid() + " " + process.info().startInstant();
-  }
-
-  /** It would otherwise keep writing into the folder, during the cleaning and afterward. */
-  private static void stopRecorder(Path file) {
-    try {
-      String identity = Files.readString(file);
-      ProcessHandle.of(Long.parseLong(identity.split(" ", 2)[0]))
-          .filter(it -> identify(it).equals(identity))
-          .ifPresent(CleanCommand::stop);
-    } catch (IOException | NumberFormatException _) {
-      // Nothing is being recorded.
-    }
-  }
-
-  /** Ends a recorder, and gives it time to clean up. */
-  static void stop(ProcessHandle recorder) {
-    if (recorder.destroy()) {
-      recorder.onExit().completeOnTimeout(recorder, RECORDER_TIMEOUT.toSeconds(), SECONDS).join();
     }
   }
 

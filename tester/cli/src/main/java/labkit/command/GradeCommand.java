@@ -73,7 +73,7 @@ record GradeCommand(ProjectLayout project, Variables variables, UserShell shell)
       return HandoutGrader.load().handIn(target, request);
     }
     if (request.isWatching()) {
-      JvmCaches.recordWhileRunning(variables);
+      new JvmCaches(project).recordInBackground(variables, shell);
       HandoutGrader.load().watch(request, new WatchScreen("your code", notes)); // never returns
     }
     int status = HandoutGrader.load().grade(request);

@@ -6,18 +6,18 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.ProcessTree;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.files.CacheFolder;
@@ -57,6 +57,11 @@ record JvmCaches(ProjectLayout project) {
   /** A temporary folder that doubles as a lock, which is stale unless it is renewed in time. */
   Path recordingFolder() {
     return project.target().resolve("recording");
+  }
+
+  /** Tells a recording whether the lock is still the one that it was started with. */
+  Path lockOwnerFile() {
+    return recordingFolder().resolve("owner");
   }
 
   /** The command that starts another {@link LabCommand}, using its AOT cache if there is one. */
@@ -102,7 +107,8 @@ record JvmCaches(ProjectLayout project) {
    */
   void recordInBackground(Variables variables, UserShell shell) {
     try {
-      if (needRecording(variables)
+      if (!variables.values().getOrDefault("AOT", "yes").isBlank()
+          && !areUpToDate()
           && tryLock()
           && startWithLowPriority(new BackgroundRecording(project).prepare()).isPresent()
           && shell.isTerminal()) {
@@ -112,22 +118,6 @@ record JvmCaches(ProjectLayout project) {
     } catch (IOException _) {
       // Runs just start more slowly.
     }
-  }
-
-  /**
-   * The same for a command that runs until it is interrupted, which then ends the recording too.
-   */
-  static void recordWhileRunning(Variables variables) {
-    if (needRecording(variables)) {
-      startWithLowPriority(recordingCommand())
-          .map(recorder ->
-              Thread.ofPlatform().unstarted(() -> CleanCommand.stop(recorder.toHandle())))
-          .ifPresent(Runtime.getRuntime()::addShutdownHook);
-    }
-  }
-
-  private static boolean needRecording(Variables variables) {
-    return !variables.values().getOrDefault("AOT", "yes").isBlank() && !areUpToDate();
   }
 
   /** The command that calls {@link #recordAll} in its working directory. */
@@ -177,26 +167,18 @@ record JvmCaches(ProjectLayout project) {
 
   /** Records all caches, unless they are up to date or another process is recording them. */
   void recordAll() throws IOException, InterruptedException {
-    if (areUpToDate()) {
+    if (areUpToDate() || !tryLock()) {
       return;
     }
-    // A JVM that gets a signal would still spend many seconds on writing its cache.
-    ChildProcesses children = new ChildProcesses();
-    AtomicBoolean hasLock = new AtomicBoolean();
-    Thread hook =
-        Thread.ofPlatform()
-            .unstarted(() -> {
-              children.stop();
-              discardRecording(hasLock);
-            });
-    Runtime.getRuntime().addShutdownHook(hook); // an ordinary exit halts, and so skips it
-    synchronized (this) { // a signal at any moment must not leave the lock behind
-      if (children.isStopped() || !tryLock()) {
-        return;
-      }
-      hasLock.set(true);
-    }
-    Thread renewer = Thread.ofPlatform().daemon().start(this::keepRenewingLock);
+    // A JVM that gets a signal would still spend many seconds on writing its cache. An ordinary
+    // exit
+    // halts, and so skips this hook.
+    Runnable abandon =
+        () -> {
+          ProcessTree.killDescendants(ProcessHandle.current());
+          CacheFolder.discard(recordingFolder());
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(abandon));
     try {
       // "train" calls runTrainingWorkload(), whose test worker records the RUN cache.
       List<String> train = labCommand(recordingOptions(temporaryFile(Cache.LAB)), List.of("train"));
@@ -204,32 +186,17 @@ record JvmCaches(ProjectLayout project) {
           Jvm.command(withLauncherOptions(List.of()), kitClassPath(), NodeCommand.class);
       // NodeCommand starts a sample server process, with these arguments as its JVM options.
       nodeCommand.addAll(recordingOptions(temporaryFile(Cache.NODE)));
-      if (children.run(logged(train))
-          && children.run(logged(nodeCommand))
-          && recordSimulationArchive(children)) {
-        installRecordings();
+      runLogged(train);
+      runLogged(nodeCommand);
+      // The list is missing if the worker did not start, as on a JDK that the simulator rejects.
+      if (Files.exists(classList())) {
+        SimulationArchive.completeClassList(classList());
+        runLogged(SimulationArchive.dumpCommand(classList(), temporaryFile(Cache.SIM)));
       }
+      installRecordings();
     } finally {
-      renewer.interrupt();
-      discardRecording(hasLock);
-    }
-  }
-
-  /** The JVM halts once the shutdown hook returns, so the hook must wait for the main thread. */
-  private synchronized void discardRecording(AtomicBoolean hasLock) {
-    if (hasLock.getAndSet(false)) {
       CacheFolder.discard(recordingFolder());
     }
-  }
-
-  private boolean recordSimulationArchive(ChildProcesses children)
-      throws IOException, InterruptedException {
-    if (!Files.exists(classList())) {
-      return true; // the worker did not start, as on a JDK that the simulator rejects
-    }
-    SimulationArchive.completeClassList(classList());
-    return children.run(
-        logged(SimulationArchive.dumpCommand(classList(), temporaryFile(Cache.SIM))));
   }
 
   private Path classList() {
@@ -255,31 +222,19 @@ record JvmCaches(ProjectLayout project) {
     }
     try {
       Files.createDirectory(lock);
-      Files.writeString(
-          project.target().resolve(CleanCommand.RECORDER_FILE),
-          CleanCommand.identify(ProcessHandle.current()));
+      Files.writeString(lockOwnerFile(), UUID.randomUUID().toString());
       return true;
     } catch (FileAlreadyExistsException _) {
       return false;
     }
   }
 
-  /** A busy machine can hold up a recording for any length of time. Ends when interrupted. */
-  private void keepRenewingLock() {
-    try {
-      while (true) {
-        Thread.sleep(LOCK_TIMEOUT.dividedBy(10));
-        Files.setLastModifiedTime(recordingFolder(), FileTime.from(Instant.now()));
-      }
-    } catch (IOException | InterruptedException _) {
-      // The recording is over, or its folder is gone.
-    }
-  }
-
-  private ProcessBuilder logged(List<String> command) {
-    return new ProcessBuilder(command)
+  private void runLogged(List<String> command) throws IOException, InterruptedException {
+    new ProcessBuilder(command)
         .redirectErrorStream(true)
-        .redirectOutput(project.target().resolve("aot.log").toFile());
+        .redirectOutput(project.target().resolve("aot.log").toFile())
+        .start()
+        .waitFor();
   }
 
   /**

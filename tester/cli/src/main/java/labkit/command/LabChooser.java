@@ -13,8 +13,6 @@ record LabChooser(ProjectLayout project, List<Lab> labs, Variables variables) {
 
   private static final String DEFAULT_PLAYGROUND_LAB = "raft1";
 
-  // The targets for the torture tests (harsher fault injection) of Labs 3 and 4.
-
   Lab defaultForPlayground() {
     return find(DEFAULT_PLAYGROUND_LAB)
         .or(() -> labsWithScripts().findFirst())

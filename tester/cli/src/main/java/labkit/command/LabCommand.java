@@ -216,7 +216,7 @@ public final class LabCommand {
       return printClassPath(targets.subList(1, targets.size()));
     }
     if (targets.equals(List.of(ServeCommand.NAME))) {
-      return new ServeCommand(chooser, variables, shell).run(args.flags(), System.getenv());
+      return new ServeCommand(chooser, variables, shell).run(System.getenv());
     }
     ServeCommand.requireNoneOfItsVariables(variables);
     if (targets.size() > 1 || runsAllLabs(targets.getFirst())) {

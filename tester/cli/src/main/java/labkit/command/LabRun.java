@@ -137,9 +137,7 @@ record LabRun(
 
   /** The flags for watch mode and the playground, which always simulate and choose their seeds. */
   Flags simulatedFlags(SolutionBuild build) {
-    if (variables.get(FOLDER_VARIABLE).isPresent()) {
-      throw realTimeOnlyError();
-    }
+
     Map<String, String> values = new HashMap<>(variables.values());
     values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS", "FIELD", "STOP", "COVER"));
     values.put("SIM", "1");
@@ -151,7 +149,7 @@ record LabRun(
                 shell.program(),
                 classPath(build),
                 /* isTerminal= */ false,
-                /* isRealTimeOnly= */ false,
+                /* isRealTimeOnly= */ folder().isPresent(),
                 /* debugPort= */ 0,
                 /* workerOptions= */ List.of(),
                 Machine.LOCAL));
@@ -192,9 +190,7 @@ record LabRun(
     if (folder.isEmpty()) {
       return Optional.empty();
     }
-    if (variables.isOn("SIM") || variables.get("SEEDS").isPresent() || minimizesThoroughly) {
-      throw realTimeOnlyError();
-    }
+
     Path path = Path.of(folder.get());
     if (!Files.isDirectory(path)) {
       throw new UsageException(
@@ -206,11 +202,6 @@ record LabRun(
       throw new UsageException("FOLDER: you do not have permission to read " + path);
     }
     return Optional.of(path);
-  }
-
-  private static UsageException realTimeOnlyError() {
-    return new UsageException(
-        "FOLDER works only in real time, so leave out SIM, SEEDS, WATCH and 'why'");
   }
 
   /** The debugger's port, or 0 if DEBUG is off. */

@@ -49,9 +49,9 @@ final class Playground {
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
       openBrowser(server.address());
       while (true) {
-        WatchedFiles files = WatchedFiles.start(labRun.inputs());
+        Thread poller = WatchedFiles.startPoller(labRun.inputs());
         compile();
-        files.awaitChange();
+        poller.join();
         solution.publishVersion(CurrentSolution.COMPILING); // withdraws the page's verdict
       }
     }

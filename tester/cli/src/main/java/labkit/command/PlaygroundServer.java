@@ -1,42 +1,38 @@
 package labkit.command;
 
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
-import labkit.RequestOrigin;
 import labkit.Resources;
 import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
 import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptFile;
 import labkit.viewer.PlaygroundPage;
-import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.FailableFunction;
 
-/**
- * Serves the {@link Playground} on the IPv4 loopback address. A secret in the URL keeps out the
- * other users of this machine, and {@link RequestOrigin} keeps out other web sites.
- */
+/** Serves the {@link Playground}'s files, and answers its requests. */
 final class PlaygroundServer implements AutoCloseable {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
-  private static final int SECRET_CHARACTERS = 24;
-  private static final String LOOPBACK = "127.0.0.1";
+
   private static final long LONG_POLL_MILLIS = 20_000;
   private static final Pattern VERSION_NUMBER = Pattern.compile("[0-9]{1,9}");
 
@@ -48,19 +44,10 @@ final class PlaygroundServer implements AutoCloseable {
 
   private static final String DEFAULT_CSP = "default-src 'none'; " + HTML_CSP;
 
-  private static final int OK = 200;
-  private static final int BAD_REQUEST = 400;
-  private static final int FORBIDDEN = 403;
-  private static final int NOT_FOUND = 404;
-  private static final int METHOD_NOT_ALLOWED = 405;
-  private static final int CONTENT_TOO_LARGE = 413;
-  private static final int INTERNAL_ERROR = 500;
-
   private final CurrentSolution solution;
   private final ScriptFolder scripts;
   private final Drafts drafts;
-  private final HttpServer server;
-  private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
+  private final LocalServer server;
 
   private record Reply(int status, String type, String text) {}
 
@@ -70,21 +57,17 @@ final class PlaygroundServer implements AutoCloseable {
     this.solution = solution;
     this.scripts = scripts;
     this.drafts = drafts;
-    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0), 0);
-    server.createContext("/", this::handle);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.start();
+    server = new LocalServer(this::handle);
   }
 
   /** The playground's URL, including the secret. */
   URI address() {
-    return URI.create(
-        "http://%s:%d/%s/".formatted(LOOPBACK, server.getAddress().getPort(), secret));
+    return server.address();
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 
   // ---- HTTP
@@ -93,15 +76,13 @@ final class PlaygroundServer implements AutoCloseable {
     try (exchange) {
       Reply reply = reply(exchange);
       // Drain the body, or a browser that is still sending would report a broken connection.
-      if (reply.status == CONTENT_TOO_LARGE) {
+      if (reply.status == HTTP_ENTITY_TOO_LARGE) {
         exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
       }
       byte[] bytes = reply.text.getBytes(UTF_8);
       Headers headers = exchange.getResponseHeaders();
       headers.set("Content-Type", reply.type + "; charset=utf-8");
-      headers.set("Cache-Control", "no-store");
       headers.set("X-Content-Type-Options", "nosniff");
-      headers.set("Referrer-Policy", "no-referrer");
       headers.set(
           "Content-Security-Policy", reply.type.equals("text/html") ? HTML_CSP : DEFAULT_CSP);
       exchange.sendResponseHeaders(reply.status, bytes.length);
@@ -113,27 +94,20 @@ final class PlaygroundServer implements AutoCloseable {
 
   private Reply reply(HttpExchange exchange) throws InterruptedException {
     String path = exchange.getRequestURI().getPath();
-    String prefix = "/" + secret + "/";
-    if (!RequestOrigin.isLocal(exchange.getRequestHeaders()::getFirst)
-        || !path.startsWith(prefix)) {
-      return error(
-          FORBIDDEN,
-          "Access denied. Open the full URL that the play command printed, including the"
-              + " part after the port.");
-    }
+
     try {
-      return route(path.substring(prefix.length()), exchange);
+      return route(path.substring(exchange.getHttpContext().getPath().length()), exchange);
     } catch (IOException | RuntimeException e) {
       // Without a reply, the web page would report that the server has stopped.
-      return error(INTERNAL_ERROR, "The request failed: " + e);
+      return error(HTTP_INTERNAL_ERROR, "The request failed: " + e);
     }
   }
 
   /** {@code name} is the part of the path after the secret. */
   private Reply route(String name, HttpExchange request) throws IOException, InterruptedException {
     return switch (name) {
-      case "" -> new Reply(OK, "text/html", PlaygroundPage.html(resource("play.html")));
-      case "play.css" -> new Reply(OK, "text/css", resource(name));
+      case "" -> new Reply(HTTP_OK, "text/html", PlaygroundPage.html(resource("play.html")));
+      case "play.css" -> new Reply(HTTP_OK, "text/css", resource(name));
       case "play.js",
           "edit.js",
           "drafts.js",
@@ -143,7 +117,7 @@ final class PlaygroundServer implements AutoCloseable {
           "run.js",
           "server.js",
           "elements.js" ->
-          new Reply(OK, "text/javascript", resource(name));
+          new Reply(HTTP_OK, "text/javascript", resource(name));
       // The available scripts, and the kinds of line that this lab's scripts may use.
       case "lesson" -> json(scripts.catalog(solution.syntax()));
       case "solution" -> awaitSolution(request);
@@ -151,7 +125,7 @@ final class PlaygroundServer implements AutoCloseable {
       case "draft" -> handlePost(request, Drafts.MAX_BYTES, script -> storeDraft(request, script));
       case "run" -> handlePost(request, ScriptFile.MAX_BYTES, this::run);
       case "save" -> handlePost(request, ScriptFile.MAX_BYTES, script -> save(request, script));
-      default -> error(NOT_FOUND, "Page not found.");
+      default -> error(HTTP_NOT_FOUND, "Page not found.");
     };
   }
 
@@ -161,12 +135,12 @@ final class PlaygroundServer implements AutoCloseable {
       throws IOException {
     if (!request.getRequestMethod().equals("POST")) {
       request.getResponseHeaders().set("Allow", "POST");
-      return error(METHOD_NOT_ALLOWED, "Send the script with POST.");
+      return error(HTTP_BAD_METHOD, "Send the script with POST.");
     }
     byte[] body = request.getRequestBody().readNBytes(maxBytes + 1);
     if (body.length > maxBytes) {
       return error(
-          CONTENT_TOO_LARGE,
+          HTTP_ENTITY_TOO_LARGE,
           "The script is too large: the limit is %,d bytes.".formatted(maxBytes));
     }
     return handler.apply(new String(body, UTF_8));
@@ -177,7 +151,7 @@ final class PlaygroundServer implements AutoCloseable {
   }
 
   private static Reply json(Object value) {
-    return new Reply(OK, "application/json", GSON.toJson(value));
+    return new Reply(HTTP_OK, "application/json", GSON.toJson(value));
   }
 
   private static String query(HttpExchange request) {
@@ -194,7 +168,7 @@ final class PlaygroundServer implements AutoCloseable {
     String id = query(request);
     if (!Drafts.isId(id)) {
       return error(
-          BAD_REQUEST, "A draft ID may contain only lowercase letters, digits and hyphens.");
+          HTTP_BAD_REQUEST, "A draft ID may contain only lowercase letters, digits and hyphens.");
     }
     drafts.store(new Drafts.Draft(id, script));
     return json(id);
@@ -205,7 +179,7 @@ final class PlaygroundServer implements AutoCloseable {
     String version = query(request);
     return VERSION_NUMBER.matcher(version).matches()
         ? json(solution.awaitNewVersion(Integer.parseInt(version), LONG_POLL_MILLIS))
-        : error(BAD_REQUEST, "The request must include a version number.");
+        : error(HTTP_BAD_REQUEST, "The request must include a version number.");
   }
 
   /**
@@ -237,6 +211,7 @@ final class PlaygroundServer implements AutoCloseable {
         GSON.toJson(new RunReply(played.version(), result.failureLines(), result.printed()));
     String data = result.timelineJson().isEmpty() ? "null" : result.timelineJson();
     // The timeline data is already JSON, so splice it in before the closing brace.
-    return new Reply(OK, "application/json", StringUtils.chop(fields) + ",\"data\":" + data + "}");
+    return new Reply(
+        HTTP_OK, "application/json", StringUtils.chop(fields) + ",\"data\":" + data + "}");
   }
 }

@@ -56,9 +56,9 @@ record ServeCommand(LabChooser chooser, Variables variables, UserShell shell) {
   }
 
   /** Returns the exit status. */
-  int run(List<String> flags, Map<String, String> environment)
+  int run(Map<String, String> environment)
       throws IOException, InterruptedException, SolutionRejectedException {
-    requireNoTestSettings(flags);
+    requireNoTestSettings();
     Lab lab =
         chooser
             .find(LAB)
@@ -90,10 +90,7 @@ record ServeCommand(LabChooser chooser, Variables variables, UserShell shell) {
     }
   }
 
-  private void requireNoTestSettings(List<String> flags) {
-    if (!flags.isEmpty()) {
-      throw new UsageException("serve takes no flags, so remove " + flags.getFirst());
-    }
+  private void requireNoTestSettings() {
     for (Variable variable : FOR_TESTS) {
       if (variables.isOn(variable.name())) {
         throw new UsageException(variable + " applies only to tests, not to the serve target");

@@ -3,11 +3,14 @@ package labkit.command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import labkit.ProjectLayout;
 import labkit.runner.WatchScreen;
 import labkit.solution.InputFiles;
 
 /** Watch mode: starts a round after each save. A save also cancels the round in progress. */
 public abstract class WatchLoop {
+
+  private static final int JOIN_INTERVAL_MS = 20;
 
   /** Work that has a thread of its own. Any thread may cancel it. */
   public record Round(Runnable work, Runnable cancel) {}
@@ -34,24 +37,27 @@ public abstract class WatchLoop {
   /** Runs until the user ends the process. */
   public final void run() throws InterruptedException {
     while (true) {
-      WatchedFiles files = WatchedFiles.start(inputs());
+      new BackgroundRecording(ProjectLayout.CURRENT).installIfDone();
+      Thread poller = WatchedFiles.startPoller(inputs());
       screen.beginRound();
       try {
         Optional<Round> round = begin();
         if (round.isPresent()) {
-          runUntilChange(round.get(), files);
+          runUntilChange(round.get(), poller);
           afterRound();
         }
       } catch (IOException | UncheckedIOException e) {
         show(e);
       }
-      files.awaitChange();
+      poller.join();
     }
   }
 
-  private void runUntilChange(Round round, WatchedFiles files) throws InterruptedException {
+  private void runUntilChange(Round round, Thread poller) throws InterruptedException {
     Thread thread = Thread.ofPlatform().name("watch-round").start(round.work);
-    files.awaitChangeOrThreadEnd(thread);
+    while (thread.isAlive() && poller.isAlive()) {
+      thread.join(JOIN_INTERVAL_MS);
+    }
     if (thread.isAlive()) {
       round.cancel.run();
       thread.join();

@@ -7,28 +7,22 @@ import org.apache.commons.lang3.ThreadUtils;
 /**
  * Waits for a change to some {@link InputFiles}. It polls, because change notifications are late or
  * missing on some file systems. A change counts even if it is undone, since a round may have read
- * the files in between. Not thread-safe.
+ * the files in between.
  */
-public final class WatchedFiles {
+final class WatchedFiles {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration JOIN_INTERVAL = Duration.ofMillis(20);
 
   /** Keeps polling from taking more than a tenth of a core, or of a slow disk's time. */
   private static final int PAUSE_PER_SCAN = 10;
 
-  private final Thread poller; // ends at the first change
+  private WatchedFiles() {}
 
-  private WatchedFiles(Thread poller) {
-    this.poller = poller;
-  }
-
-  /** Starts watching for the next change. Call this before reading the files. */
-  public static WatchedFiles start(InputFiles files) {
+  /** Starts a thread that ends at the next change. Call this before reading the files. */
+  static Thread startPoller(InputFiles files) {
     InputFiles.Fingerprint before = files.fingerprint();
-    return new WatchedFiles(
-        Thread.ofPlatform().daemon().name("watch-files").start(() -> poll(files, before)));
+    return Thread.ofPlatform().daemon().name("watch-files").start(() -> poll(files, before));
   }
 
   private static void poll(InputFiles files, InputFiles.Fingerprint before) {
@@ -43,16 +37,6 @@ public final class WatchedFiles {
       pause =
           Duration.ofNanos(
               Math.clamp(wantedNanos, POLL_INTERVAL.toNanos(), MAX_POLL_INTERVAL.toNanos()));
-    }
-  }
-
-  public void awaitChange() throws InterruptedException {
-    poller.join();
-  }
-
-  public void awaitChangeOrThreadEnd(Thread thread) throws InterruptedException {
-    while (thread.isAlive() && poller.isAlive()) {
-      thread.join(JOIN_INTERVAL.toMillis());
     }
   }
 }

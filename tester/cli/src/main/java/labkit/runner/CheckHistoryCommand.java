@@ -28,20 +28,16 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
   private static final int EXIT_CANNOT_CHECK = 2;
   private static final int MAX_ERROR_LENGTH = 400;
 
-  public static void main(String... arguments) {
-    Runtime.getRuntime().halt(run(arguments));
-  }
-
-  public static int run(String... arguments) {
+  public static int run(String fileName) {
     Locale.setDefault(Locale.US);
-    return new CheckHistoryCommand(System.out, System.err).checkFile(arguments);
+    return new CheckHistoryCommand(System.out, System.err).checkFile(fileName);
   }
 
-  int checkFile(String... arguments) {
-    if (arguments.length != 1 || arguments[0].isBlank()) {
+  int checkFile(String fileName) {
+    if (fileName.isBlank()) {
       return reportCannotCheck("no history file given; run make check HISTORY=file.jsonl");
     }
-    Path file = Path.of(arguments[0]);
+    Path file = Path.of(fileName);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       return reportCannotCheck(file + ": the file does not exist or is not readable");
     }

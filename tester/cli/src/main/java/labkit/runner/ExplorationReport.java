@@ -92,6 +92,6 @@ final class ExplorationReport extends PerTestReport {
     return Optional.of(
             "No bug was found in the combinations of scripts/%s/choices.txt. That is not a proof."
                 .formatted(flags.packageName()))
-        .filter(_ -> hasPassedRun);
+        .filter(_ -> outcomes.contains(TaskResult.Kind.PASSED));
   }
 }

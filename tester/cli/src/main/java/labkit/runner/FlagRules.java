@@ -41,8 +41,11 @@ record FlagRules(Flags flags) {
             .formatted(File.pathSeparator, workingDirectory));
     rejectIf(
         flags.launch.isRealTimeOnly()
-            && (flags.sim || flags.simulation.race || !flags.simulation.faults.isEmpty()),
-        "FOLDER works only in real time, so leave out -sim, -seeds, RACE and FAULTS");
+            && (flags.sim
+                || flags.simulation.why
+                || flags.simulation.race
+                || !flags.simulation.faults.isEmpty()),
+        "FOLDER works only in real time, so leave out SIM, SEEDS, RACE, FAULTS, WATCH and 'why'");
     rejectIf(
         flags.sim && flags.processes != Which.NONE,
         "-process cannot be used in simulation, which runs all servers in one process");

@@ -1,6 +1,5 @@
 package labkit.runner;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,6 @@ final class ParallelRuns extends CommandRuns {
   // Guarded by this. Lock order: the pool, this, the reporter.
   private final OrderedOutput output;
   private final MachineLoad load;
-  private final TestTimes times;
   private StartOrder order;
 
   /** In the order in which they started. */
@@ -39,23 +37,20 @@ final class ParallelRuns extends CommandRuns {
     super(reporter);
     output = new OrderedOutput(reporter);
     load = new MachineLoad(flags.workers().maxCount(), flags.workers().realTimeCapacity());
-    Path timesFile = flags.launch.project().target().resolve("test-times.properties");
-    times = new TestTimes(timesFile, flags.packageName());
-    order = new StartOrder(new RunList(List.of(), 0), List.of(), times);
+    order = new StartOrder(new RunList(List.of(), 0), List.of(), flags.packageName());
   }
 
   @Override
   void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
     synchronized (this) {
-      order = new StartOrder(runs, suite.selected(), times);
+      order = new StartOrder(runs, suite.selected(), flags.packageName());
     }
     Thread sampler = Thread.ofPlatform().daemon().name("load").start(() -> sampleLoad(runs.size()));
     pool.add(this, _ -> {});
     pool.run(List.of(), flags.workers().maxCount());
     sampler.interrupt();
     sampler.join();
-    times.save();
   }
 
   /** Runs until it is interrupted. */
@@ -113,9 +108,6 @@ final class ParallelRuns extends CommandRuns {
     }
     finishedRuns++;
     failedRuns += result.isFailure() ? 1 : 0;
-    if (result.kind() == TaskResult.Kind.PASSED) {
-      times.record(test.pending.run.test(), result.time());
-    }
     output.ended(test.pending, result, wasOverloaded && result.details().mayBeCausedByLoad());
     // The reporter may not have seen this failure yet, because output is held back.
     if (reporter.shouldStopAfter(result) || (flags.failfast && result.isFailure())) {

@@ -188,23 +188,23 @@ final class PerRunReport extends Reporter {
     double seconds =
         ranToCompletion ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
     totalRunSeconds += seconds;
+    boolean isDisabled = disabledTests.contains(endedRun.test());
+    if (!isDisabled) {
+      outcomes.add(result.kind());
+    }
     String verdict =
         switch (result.kind()) {
           case PASSED -> {
-            hasPassedRun = true;
             show(result.report());
             yield "PASS";
           }
           case UNDECIDED -> {
-            hasUndecidedRun = true;
             String why = "undecided: " + result.whyUndecided().orElseThrow();
             show(Report.of(Role.NOTE, Report.INDENT, why).plus(result.report()));
             yield "UNDECIDED";
           }
           case SKIPPED -> {
-            boolean isInapplicable = !disabledTests.contains(endedRun.test());
-            hasInapplicableRun |= isInapplicable;
-            if (isInapplicable) {
+            if (!isDisabled) {
               String test = flags.verbose ? "" : endedRun.test() + " ";
               console.println("    %sdoes not apply: %s".formatted(test, result.skipReason()));
             } else if (flags.verbose && !StringUtils.isEmpty(result.skipReason())) {
@@ -267,7 +267,7 @@ final class PerRunReport extends Reporter {
 
   @Override
   synchronized void commandEnded() {
-    if (!hasPassedRun && !hasUndecidedRun && !hasInapplicableRun && !hasFailed) {
+    if (outcomes.isEmpty() && !hasFailed) {
       hasFailed = true;
       console.println("testing: warning: all tests were skipped, so none passed");
     }

@@ -73,9 +73,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     }
     tally(run).addResult(run.seed(), result);
     long start = Objects.requireNonNull(runStartNanos.remove(run), "it had not started");
-    hasPassedRun |= result.kind() == TaskResult.Kind.PASSED;
-    hasUndecidedRun |= result.kind() == TaskResult.Kind.UNDECIDED;
-    hasInapplicableRun |= result.kind() == TaskResult.Kind.SKIPPED; // disabled tests get no runs
+    outcomes.add(result.kind());
     hasFailed |= result.isFailure();
     onResult(run, result, secondsSince(start));
     reportCompletedTests();
@@ -151,7 +149,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
   synchronized void commandEnded() {
     isFinished = true;
     // A test that never ran did not pass.
-    hasFailed |= !unreported.isEmpty() || !(hasPassedRun || hasUndecidedRun || hasInapplicableRun);
+    hasFailed |= !unreported.isEmpty() || outcomes.isEmpty();
     reportRemaining();
     Screen.wrap(closingNote().stream().toList(), columns()).forEach(this::println);
     printResult(secondsSince(startNanos));

@@ -1,5 +1,6 @@
 package labkit.runner;
 
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,12 +25,10 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   // Guarded by this.
   long startNanos = System.nanoTime();
   boolean hasFailed;
-  boolean hasPassedRun;
-  boolean hasUndecidedRun;
   private final Set<String> slowTests = new HashSet<>();
 
-  /** Whether a test skipped itself because it does not apply to this solution. */
-  boolean hasInapplicableRun;
+  /** How runs have ended. A disabled test does not count as skipped. */
+  final Set<TaskResult.Kind> outcomes = EnumSet.noneOf(TaskResult.Kind.class);
 
   Reporter(Flags flags, Console console) {
     this.flags = flags;
@@ -113,10 +112,10 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     if (hasFailed) {
       return Console.Result.FAIL;
     }
-    if (hasUndecidedRun) {
+    if (outcomes.contains(TaskResult.Kind.UNDECIDED)) {
       return Console.Result.UNDECIDED;
     }
-    return hasPassedRun ? Console.Result.PASS : Console.Result.SKIP;
+    return outcomes.contains(TaskResult.Kind.PASSED) ? Console.Result.PASS : Console.Result.SKIP;
   }
 
   /** Shows what the command is doing, on a terminal only. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.engine.Program;
+import labkit.engine.RunRequest;
 import labkit.engine.Runner;
 import labkit.execution.Failure;
 import labkit.execution.ScriptSupport;
@@ -57,7 +58,6 @@ public final class ScriptPlayer implements AutoCloseable {
 
   private final Flags flags;
   private final Path timelineFile;
-  private final List<String> printed = new ArrayList<>();
   private final Runner runner;
   private final Program program;
   private final Requests requests;
@@ -110,39 +110,29 @@ public final class ScriptPlayer implements AutoCloseable {
     } catch (ScriptException e) {
       return Result.notRun(List.of(String.valueOf(e.getMessage())));
     }
-    runner.tests(
-        program, Worker.Listener.NONE); // first, so that a new worker's startup output is discarded
-    synchronized (printed) {
-      printed.clear();
-    }
+    // A new worker starts here, so that its startup output is discarded.
+    runner.tests(program, Worker.Listener.NONE);
     Files.deleteIfExists(timelineFile);
-    Failure failure =
-        runner
-            .runOnce(requests.of(program, new Run(script.testName(), 1), script), new Output())
-            .result()
-            .failure();
-    synchronized (printed) {
-      return new Result(
-          failure == null ? List.of() : failure.lines(),
-          printed,
-          Files.exists(timelineFile) ? Files.readString(timelineFile) : "");
-    }
+    List<String> printed = new ArrayList<>();
+    Worker.Listener output =
+        new Worker.Listener() {
+          @Override
+          public void printed(String line) {
+            if (printed.size() < MAX_OUTPUT_LINES) {
+              printed.add(line);
+            }
+          }
+        };
+    RunRequest request = requests.of(program, new Run(script.testName(), 1), script);
+    Failure failure = runner.runOnce(request, output).result().failure();
+    return new Result(
+        failure == null ? List.of() : failure.lines(),
+        printed,
+        Files.exists(timelineFile) ? Files.readString(timelineFile) : "");
   }
 
   @Override
   public void close() {
     IOUtils.closeQuietly(runner); // it has no files to delete
-  }
-
-  private final class Output implements Worker.Listener {
-
-    @Override
-    public void printed(String line) {
-      synchronized (printed) {
-        if (printed.size() < MAX_OUTPUT_LINES) {
-          printed.add(line);
-        }
-      }
-    }
   }
 }

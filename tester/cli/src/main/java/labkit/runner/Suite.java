@@ -18,7 +18,6 @@ import labkit.execution.TestMethod;
 import labkit.files.WithheldTests;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
  * A class's tests in run order, and the ones that the flags select.
@@ -29,8 +28,6 @@ record Suite(
     String testClass, List<TestMethod> all, List<TestMethod> selected, List<String> notes) {
 
   private static final String NO_TESTS = "testing: warning: no tests to run";
-
-  private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
   Suite {
     all = List.copyOf(all);
@@ -152,12 +149,8 @@ record Suite(
     }
     // Reduces the pattern to a plain name, without its seed or regex syntax.
     String wanted = flags.runFilter.toString().replaceAll("/.*|\\W", "");
-    int maxTypos = wanted.length() / 4;
     Optional<String> similar =
-        all.stream()
-            .map(TestMethod::name)
-            .filter(name -> DISTANCE.apply(wanted, name) <= maxTypos)
-            .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
+        Typos.closest(wanted, all.stream().map(TestMethod::name).toList(), wanted.length() / 4)
             .map(name -> "; did you mean " + name + "?");
     return NO_TESTS
         + caseHint(flags)

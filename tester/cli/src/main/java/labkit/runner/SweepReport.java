@@ -49,7 +49,7 @@ final class SweepReport extends PerTestReport {
   private Report failures(TestTally tally) {
     failedTests += tally.failedSeeds > 0 ? 1 : 0;
     if (flags.json || failedTests <= MAX_FULL_REPORTS || !tally.hasSeveralFailureKinds()) {
-      return tally.failureReport(commands);
+      return tally.failureReport(commands, TestTally.MAX_KINDS_SHOWN);
     }
     abbreviatedTests++;
     return tally.failureReport(commands, 1);

@@ -28,7 +28,7 @@ final class TestTally {
   /** Limits the number of groups; failures of further kinds are only counted. */
   private static final int MAX_KINDS = 100;
 
-  private static final int MAX_KINDS_SHOWN = 5;
+  static final int MAX_KINDS_SHOWN = 5;
   private static final int MAX_SEEDS_SHOWN = 5;
   private static final int MAX_MESSAGES_SHOWN = 3;
 
@@ -199,10 +199,6 @@ final class TestTally {
   }
 
   /** The first few kinds of failure, each with a replay command, ordered by earliest seed. */
-  Report failureReport(SuggestedCommands commands) {
-    return failureReport(commands, MAX_KINDS_SHOWN);
-  }
-
   Report failureReport(SuggestedCommands commands, int maxKinds) {
     List<Group> shown =
         failures.values().stream()

@@ -21,12 +21,16 @@ public final class Typos {
 
   /** The known name that is closest to the word, ignoring case, if any is close. */
   public static Optional<String> closest(String word, Collection<String> known) {
+    return closest(word, known, MAX_EDIT_DISTANCE);
+  }
+
+  static Optional<String> closest(String word, Collection<String> known, int maxEdits) {
     ToIntFunction<String> distance =
         name ->
             LevenshteinDistance.getDefaultInstance()
                 .apply(word.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
     return known.stream()
-        .filter(name -> distance.applyAsInt(name) <= Math.min(MAX_EDIT_DISTANCE, name.length() / 2))
+        .filter(name -> distance.applyAsInt(name) <= Math.min(maxEdits, name.length() / 2))
         .min(Comparator.comparingInt(distance));
   }
 

@@ -21,7 +21,6 @@ import labkit.events.Plurals;
 public final class WatchScreen {
 
   private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
-  private static final String CLEAR_LINE = "\r\033[K";
   private static final int DEFAULT_HEIGHT = 40;
   private static final int MAX_FAILED_NAMES = 3;
   private static final Duration NON_TERMINAL_PROGRESS_INTERVAL = Duration.ofSeconds(30);
@@ -33,12 +32,12 @@ public final class WatchScreen {
   private final List<String> notes;
   private final boolean isTerminal;
   private final PrintStream out;
+  private final ProgressLine progress;
   private final List<String> failedTests = new ArrayList<>();
   private int noteLines;
   private long startNanos;
   private int finishedRuns;
   private int totalRuns;
-  private long lastPrintNanos;
 
   /** {@code notes} have already been printed, and are repeated whenever the screen is cleared. */
   public WatchScreen(String lab, List<String> notes) {
@@ -54,6 +53,9 @@ public final class WatchScreen {
     this.notes = List.copyOf(notes);
     this.isTerminal = isTerminal;
     this.out = out;
+    progress =
+        new ProgressLine(
+            out, isTerminal, isTerminal ? Duration.ZERO : NON_TERMINAL_PROGRESS_INTERVAL);
   }
 
   public void beginRound() {
@@ -75,26 +77,23 @@ public final class WatchScreen {
   }
 
   synchronized void showSlowRun(List<String> note) {
-    showStatus("");
     showNotes(String.join("\n", note) + "\n");
   }
 
   public void showCompileErrors(String problems) {
     show(problems.lines().toList(), Optional.empty());
-    showStatus("Compilation failed. Waiting for the next save.\n");
+    print("Compilation failed. Waiting for the next save.\n");
   }
 
   /** Records a failed test, and prints its report if it is the round's first failure. */
   synchronized void showFailure(String test, List<String> lines, String replayLine) {
     if (failedTests.isEmpty()) {
-      showStatus("");
       show(lines, Optional.of(replayLine));
     }
     failedTests.add(test);
   }
 
   synchronized void showError(String message) {
-    showStatus("");
     show(message.lines().toList(), Optional.empty());
     print("Waiting for the next save.\n");
   }
@@ -122,15 +121,11 @@ public final class WatchScreen {
     String done =
         totalRuns == 0 ? "" : "%d of %d runs%s".formatted(finishedRuns, totalRuns, failedSuffix());
     String separator = done.isEmpty() || activity.isEmpty() ? "" : "; ";
-    if (isTerminal) {
-      showStatus(done + separator + activity);
-    } else if (System.nanoTime() - lastPrintNanos > NON_TERMINAL_PROGRESS_INTERVAL.toNanos()) {
-      print(done + separator + activity + "\n");
-    }
+    progress.show(done + separator + activity);
   }
 
   public synchronized void showRestart() {
-    showStatus("A file changed; restarting.\n");
+    print("A file changed; restarting.\n");
   }
 
   synchronized void showSummary(int passedCount) {
@@ -143,17 +138,13 @@ public final class WatchScreen {
     String summary =
         String.format(
             Locale.ROOT, "%s: %d tests passed%s (%.1f s)", verdict, passedCount, failures, seconds);
-    showStatus(summary + ". Waiting for the next save.\n");
+    print(summary + ". Waiting for the next save.\n");
   }
 
   private String failedSuffix() {
     return failedTests.isEmpty()
         ? ""
         : "; failed: " + Plurals.abbreviate(failedTests, MAX_FAILED_NAMES);
-  }
-
-  private void showStatus(String text) {
-    print((isTerminal ? CLEAR_LINE : "") + text);
   }
 
   /** Asks {@code stty} each time, because Java has no API for it and the window can be resized. */
@@ -170,7 +161,7 @@ public final class WatchScreen {
   }
 
   private void print(String text) {
-    lastPrintNanos = System.nanoTime();
+    progress.clear();
     out.print(text);
     out.flush();
   }

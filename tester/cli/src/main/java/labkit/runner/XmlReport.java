@@ -1,7 +1,8 @@
 package labkit.runner;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -13,15 +14,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamWriter;
 import labkit.execution.Failure;
 import labkit.files.AtomicFile;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.SystemUtils;
+import org.apache.commons.text.StringEscapeUtils;
 
 /**
  * Writes the results as JUnit XML. The file is replaced atomically whenever a test starts or ends,
@@ -29,8 +28,6 @@ import org.apache.commons.lang3.SystemUtils;
  * aborted ({@code error}).
  */
 final class XmlReport {
-
-  private static final String SUITE = "JUnit Jupiter";
 
   private static final List<String> PROPERTIES =
       List.of("java.vendor", "java.version", "os.arch", "os.name", "os.version");
@@ -106,51 +103,32 @@ final class XmlReport {
   }
 
   private String toXml() {
-    StringWriter text = new StringWriter();
-    try {
-      XMLStreamWriter out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
-      out.writeStartDocument("UTF-8", "1.0");
-      out.writeCharacters("\n");
-      writeSuite(out);
-      out.writeEndDocument();
-      out.close();
-    } catch (XMLStreamException e) {
-      throw new IllegalStateException("cannot write XML to a string", e);
-    }
-    return text.toString();
+    return """
+    <?xml version="1.0" encoding="UTF-8"?>
+    <testsuite name="JUnit Jupiter" tests="%s" skipped="%s" failures="%s" errors="%s" time="%s" \
+    hostname="%s" timestamp="%s">
+    <properties>%s%s</properties>
+    %s</testsuite>\
+    """
+        .formatted(
+            results.size(),
+            count("skipped"),
+            count("failure"),
+            count("error"),
+            seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()),
+            escape(hostName),
+            DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime),
+            PROPERTIES.stream()
+                .map(it -> property(it, System.getProperty(it, "")))
+                .collect(joining()),
+            property("lab.seed", Long.toString(seed)),
+            results.entrySet().stream()
+                .map(it -> testCase(it.getKey(), it.getValue()))
+                .collect(joining()));
   }
 
-  private void writeSuite(XMLStreamWriter out) throws XMLStreamException {
-    out.writeStartElement("testsuite");
-    writeAttribute(out, "name", SUITE);
-    writeAttribute(out, "tests", results.size());
-    writeAttribute(out, "skipped", count("skipped"));
-    writeAttribute(out, "failures", count("failure"));
-    writeAttribute(out, "errors", count("error"));
-    writeAttribute(
-        out, "time", seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()));
-    writeAttribute(out, "hostname", hostName);
-    writeAttribute(out, "timestamp", DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime));
-    out.writeCharacters("\n");
-    out.writeStartElement("properties");
-    for (String name : PROPERTIES) {
-      writeProperty(out, name, System.getProperty(name, ""));
-    }
-    writeProperty(out, "lab.seed", seed);
-    out.writeEndElement();
-    out.writeCharacters("\n");
-    for (Map.Entry<String, TaskResult> test : results.entrySet()) {
-      writeTestCase(out, test.getKey(), test.getValue());
-      out.writeCharacters("\n");
-    }
-    out.writeEndElement();
-  }
-
-  private static void writeProperty(XMLStreamWriter out, String name, Object value)
-      throws XMLStreamException {
-    out.writeEmptyElement("property");
-    writeAttribute(out, "name", name);
-    writeAttribute(out, "value", value);
+  private static String property(String name, String value) {
+    return "<property name=\"%s\" value=\"%s\"/>".formatted(name, escape(value));
   }
 
   private long count(String element) {
@@ -161,28 +139,26 @@ final class XmlReport {
     return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
   }
 
-  private void writeTestCase(XMLStreamWriter out, String name, TaskResult result)
-      throws XMLStreamException {
-    out.writeStartElement("testcase");
-    writeAttribute(out, "name", name + "()");
-    writeAttribute(out, "classname", suite.testClass());
-    writeAttribute(out, "time", seconds(result.nanos()));
-    if (result.kind() != TaskResult.Kind.PASSED) {
-      out.writeStartElement(element(result));
-      if (result.isFailure()) {
-        Failure failure = result.requireFailure();
-        writeAttribute(out, "message", failure.summary());
-        writeAttribute(out, "type", failure.kind().name().toLowerCase(Locale.ROOT));
-        out.writeCharacters(sanitize(String.join("\n", failure.lines())));
-      } else {
-        String reason =
-            result.whyUndecided().orElse(StringUtils.defaultString(result.skipReason()));
-        writeAttribute(out, "message", reason);
-        out.writeCharacters(sanitize(reason));
-      }
-      out.writeEndElement();
+  private String testCase(String name, TaskResult result) {
+    return "<testcase name=\"%s()\" classname=\"%s\" time=\"%s\">%s</testcase>\n"
+        .formatted(
+            escape(name), escape(suite.testClass()), seconds(result.nanos()), problem(result));
+  }
+
+  private static String problem(TaskResult result) {
+    if (result.isFailure()) {
+      Failure failure = result.requireFailure();
+      return "<%1$s message=\"%2$s\" type=\"%3$s\">%4$s</%1$s>"
+          .formatted(
+              element(result),
+              escape(failure.summary()),
+              failure.kind().name().toLowerCase(Locale.ROOT),
+              escape(String.join("\n", failure.lines())));
     }
-    out.writeEndElement();
+    String reason = result.whyUndecided().orElse(StringUtils.defaultString(result.skipReason()));
+    return result.kind() == TaskResult.Kind.PASSED
+        ? ""
+        : "<skipped message=\"%1$s\">%1$s</skipped>".formatted(escape(reason));
   }
 
   /** The JUnit XML element for a result; empty for a test that has passed. */
@@ -196,13 +172,8 @@ final class XmlReport {
     };
   }
 
-  private static void writeAttribute(XMLStreamWriter out, String name, Object value)
-      throws XMLStreamException {
-    out.writeAttribute(name, sanitize(value.toString()));
-  }
-
-  // Replaces most control characters, because XML 1.0 cannot represent them even when escaped.
-  private static String sanitize(String text) {
-    return text.replaceAll("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]", "\uFFFD");
+  /** Drops most control characters, because XML 1.0 cannot represent them even when escaped. */
+  private static String escape(String text) {
+    return StringEscapeUtils.escapeXml10(text);
   }
 }

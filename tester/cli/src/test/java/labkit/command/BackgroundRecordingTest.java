@@ -25,7 +25,8 @@ class BackgroundRecordingTest {
   @BeforeEach
   void lockAndPrepare() throws IOException {
     Path target = root.resolve("target");
-    Files.writeString(FileTree.withParents(target.resolve(CleanCommand.RECORDER_FILE)), "owner");
+    Files.writeString(
+        FileTree.withParents(new JvmCaches(new ProjectLayout(root)).lockOwnerFile()), "owner");
     Files.writeString(target.resolve("kit.jar"), "kit");
     recording = new BackgroundRecording(new ProjectLayout(root));
     assertThat(recording.prepare()).endsWith("owner");

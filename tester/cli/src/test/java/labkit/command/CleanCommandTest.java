@@ -76,25 +76,6 @@ class CleanCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void stopsTheRecorderOfTheJvmCachesButNoProcessThatHasInheritedItsNumber(boolean isRecorder)
-      throws IOException {
-    Process process = new ProcessBuilder("cat").start();
-    try {
-      String identity = CleanCommand.identify(process.toHandle());
-      write(
-          "target/" + CleanCommand.RECORDER_FILE,
-          isRecorder ? identity : process.pid() + " long ago");
-
-      assertThat(clean()).isZero();
-      assertThat(process.toHandle().isAlive()).isEqualTo(!isRecorder);
-      assertThat(root.resolve("target")).doesNotExist();
-    } finally {
-      process.destroy();
-    }
-  }
-
-  @ParameterizedTest
   @ValueSource(
       strings = {
         "notes.txt",

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 /** How the command reads FOLDER=. */
 class FolderVariableTest {
 
-  private static Optional<Path> folder(String folder, String sim) throws IOException {
+  private static Optional<Path> folder(String folder) throws IOException {
     Lab lab =
         Lab.all(ProjectLayout.CURRENT).stream()
             .filter(it -> it.name().equals("mr"))
             .findFirst()
             .orElseThrow();
-    Variables variables = Variables.of(Map.of("FOLDER", folder, "SIM", sim), Map.of());
+    Variables variables = Variables.of(Map.of("FOLDER", folder), Map.of());
     return new LabRun(lab, variables, List.of(), UserShell.of(Map.of()), false).folder();
   }
 
@@ -33,20 +33,19 @@ class FolderVariableTest {
   }
 
   @Test
-  void simZeroMeansRealTime() throws IOException {
-    assertThat(folder("docs", "0")).contains(Path.of("docs"));
+  void acceptsAFolder() throws IOException {
+    assertThat(folder("docs")).contains(Path.of("docs"));
   }
 
   @Tag("golden")
   @Test
-  void rejectsSimulationAFileAndAMissingFolder() {
+  void rejectsAFileAndAMissingFolder() {
     GoldenFile.assertMatches(
-        "folder-errors",
-        String.join("\n", error("docs", "1"), error("Makefile", "0"), error("no/such", "0")));
+        "folder-errors", String.join("\n", error("Makefile"), error("no/such")));
   }
 
-  private static String error(String folder, String sim) {
-    return assertThatThrownBy(() -> folder(folder, sim))
+  private static String error(String folder) {
+    return assertThatThrownBy(() -> folder(folder))
         .isInstanceOf(UsageException.class)
         .message()
         .actual();

@@ -65,7 +65,7 @@ class TimelineServerTest {
       String folder = server.address().getPath();
       for (String path : new String[] {"/", "/run.html", folder + "../outside", folder + "link"}) {
         assertThat(get(server, "localhost", path))
-            .startsWith("HTTP/1.1 404")
+            .startsWith(path.startsWith(folder) ? "HTTP/1.1 404" : "HTTP/1.1 403")
             .doesNotContain("private");
       }
       assertThat(get(server, "example.org", folder + "run.html")).startsWith("HTTP/1.1 403");

@@ -19,13 +19,14 @@ class WatchedFilesTest {
   void aChangeCountsEvenIfItIsUndone(@TempDir Path folder) throws Exception {
     Path root = folder.resolve("src");
     Files.writeString(FileTree.withParents(root.resolve("rsm/Rsm.java")), "");
-    WatchedFiles files =
-        WatchedFiles.start(new InputFiles(new ProjectLayout(folder), List.of(root), List.of()));
+    Thread poller =
+        WatchedFiles.startPoller(
+            new InputFiles(new ProjectLayout(folder), List.of(root), List.of()));
 
     Path away = Files.move(root, folder.resolve("away"));
-    files.awaitChange();
+    poller.join();
     Files.move(away, root);
 
-    assertThatCode(files::awaitChange).doesNotThrowAnyException();
+    assertThatCode(poller::join).doesNotThrowAnyException();
   }
 }

@@ -2,16 +2,11 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import labkit.execution.TestMethod;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class StartOrderTest {
 
@@ -21,8 +16,6 @@ class StartOrderTest {
           new TestMethod("raft", "TestB", null),
           new TestMethod("raft", "TestFigure83C", null),
           new TestMethod("raft", "TestSpeed", null, true, null));
-
-  @TempDir private Path folder;
 
   @Test
   void eachRepetitionStartsWithSpeedTestsAndThenTheLongest() {
@@ -38,31 +31,10 @@ class StartOrderTest {
             "5 TestB 8");
   }
 
-  @Test
-  void measuredTimesOverrideTheTypicalOnes() {
-    TestTimes times = times();
-    times.record("TestB", Duration.ofSeconds(9));
-    times.record("TestFigure83C", Duration.ofSeconds(3));
-    times.save();
-
-    assertThat(order("-skip=Speed")).containsExactly("1 TestB 7", "2 TestFigure83C 7", "0 TestA 7");
-  }
-
-  @Test
-  void ignoresADamagedFileOfTimes() throws IOException {
-    Files.writeString(folder.resolve("times"), "raft.TestB=99\nraft.TestA=\\uZZ");
-
-    assertThat(order("-skip=Speed")).containsExactly("2 TestFigure83C 7", "0 TestA 7", "1 TestB 7");
-  }
-
-  private TestTimes times() {
-    return new TestTimes(folder.resolve("times"), "raft");
-  }
-
   private List<String> order(String flag) {
     Flags flags = Flags.parse("raft.RaftTest", "-seed=7", flag);
     Suite suite = Suite.of(flags, TESTS, Set.of());
-    StartOrder order = new StartOrder(RunList.of(flags, suite), suite.selected(), times());
+    StartOrder order = new StartOrder(RunList.of(flags, suite), suite.selected(), "raft");
     List<String> entries = new ArrayList<>();
     while (order.hasNext()) {
       StartOrder.Entry next = order.next();

@@ -30,7 +30,7 @@ class TestTallyTest {
     fail(4, "12 of 7");
     fail(5, "none");
 
-    assertThat(tally.failureReport(COMMANDS).text())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text())
         .containsExactly(
             "    seed 4 (and 1 more: 9): Fatal: 12 of 7",
             "      replay: labkit.runner.Main some.Tests -sim -seed 4 -run '^TestX$'",
@@ -43,7 +43,7 @@ class TestTallyTest {
     fail(4, "wrong answer to Put(\"k\", \"{\"id\":0}\", version 0) of client 0");
     fail(5, "wrong answer to Put(\"1\", \"13\", version 2) of client 3");
 
-    assertThat(tally.failureReport(COMMANDS).text())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text())
         .first()
         .asString()
         .contains("seed 4 (and 1 more: 5)");
@@ -55,7 +55,7 @@ class TestTallyTest {
     fail(4, "none", "term 4 has two leaders");
     fail(5, "none");
 
-    assertThat(tally.failureReport(COMMANDS).text())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text())
         .containsExactly(
             "    seed 4 (and 1 more: 9): first wrong: term 4 has two leaders",
             "      Fatal: none",
@@ -79,7 +79,7 @@ class TestTallyTest {
       fail(seed, "none");
     }
 
-    assertThat(tally.failureReport(COMMANDS).text().getFirst())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text().getFirst())
         .isEqualTo("    seed 1 (and 8 more: 2, 3, 4, 5, ...): Fatal: none");
   }
 
@@ -89,12 +89,12 @@ class TestTallyTest {
       fail(seed, "x".repeat(seed));
     }
 
-    assertThat(tally.failureReport(COMMANDS).text())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text())
         .hasSize(11)
         .last()
         .asString()
         .contains(" 295 ");
-    assertThat(tally.failureReport(COMMANDS).text())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text())
         .allSatisfy(line -> assertThat(line).hasSizeLessThan(250));
   }
 
@@ -102,7 +102,8 @@ class TestTallyTest {
   void keepsTheAdviceAtTheEndOfALongMessage() {
     fail(1, "something went wrong; ".repeat(12) + "do this instead");
 
-    assertThat(tally.failureReport(COMMANDS).text().getFirst()).endsWith("do this instead");
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text().getFirst())
+        .endsWith("do this instead");
   }
 
   @Test
@@ -148,7 +149,7 @@ class TestTallyTest {
     ended(2, none, Notice.note("Bad.lock cannot travel"));
     pass(3);
 
-    assertThat(tally.failureReport(COMMANDS).text())
+    assertThat(tally.failureReport(COMMANDS, TestTally.MAX_KINDS_SHOWN).text())
         .hasSize(3)
         .last()
         .asString()

@@ -58,7 +58,7 @@ class CheckHistoryCommandTest {
     history.call(1, new Put("k", "a", 0)).returned(new Stored());
     history.call(2, new Get("k")).returned(new NoKey());
 
-    Child.startMain(CheckHistoryCommand.class.getName(), writeHistory().toString())
+    Child.startMain("labkit.command.LabCommand", "check", "HISTORY=" + writeHistory())
         .assertFails()
         .startsWith("history is not linearizable\n")
         .contains("\"k\"", "ErrNoKey");

@@ -84,7 +84,7 @@ class ParallelRunTest {
   @Test
   void everyTestWithATypicalTimeExists() throws IOException {
     Properties times = new Properties();
-    try (InputStream in = TestTimes.class.getResourceAsStream("long-tests.properties")) {
+    try (InputStream in = StartOrder.class.getResourceAsStream("long-tests.properties")) {
       times.load(in);
     }
     assertThat(times.stringPropertyNames())
