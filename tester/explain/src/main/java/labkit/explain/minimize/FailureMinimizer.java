@@ -1,7 +1,6 @@
 package labkit.explain.minimize;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,8 +8,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import labkit.explain.minimize.MinimalInjections.Kind;
 import labkit.simulator.UntimedWork;
 import labkit.simulator.choices.AllowedInjections;
 import labkit.simulator.choices.ChoiceKind;
@@ -96,11 +93,8 @@ public final class FailureMinimizer {
       "a quick search was inconclusive; to search longer, add why to"
           + " the replay command (make why ...)";
 
-  /** With more kinds than this, comparing them across seeds is uninformative. */
-  private static final int MAX_KINDS = 3;
-
   private static final int MAX_NEARBY_SEEDS = 20;
-  private static final int COMPARED_SEEDS = 20;
+
   private static final Duration NO_LIMIT = Duration.ofHours(1);
 
   /** Attempts to reproduce are cut off at this multiple of the original failure's virtual time. */
@@ -130,14 +124,13 @@ public final class FailureMinimizer {
   public static MinimalInjections minimize(TestRerun test, long seed, Budget budget) {
     Result original = test.run(seed, AllowedInjections.ALL, InjectionRecordingLevel.IDS, NO_LIMIT);
     return original.failureKey().isEmpty()
-        ? MinimalInjections.of(
-            Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed)
+        ? MinimalInjections.of("the failure did not recur when the seed was rerun", seed)
         : new FailureMinimizer(test, seed, budget, original).explain();
   }
 
   private MinimalInjections explain() {
     if (original.modelChecks().isOverBudget()) {
-      return MinimalInjections.of(Kind.INCONCLUSIVE, UNDECIDED_VERDICT, seed);
+      return MinimalInjections.of(UNDECIDED_VERDICT, seed);
     }
     if (reproduce(seed, AllowedInjections.NONE).isPresent()) {
       return explainNothingInjected(seed);
@@ -151,12 +144,12 @@ public final class FailureMinimizer {
       return explainNothingInjected(from.seed);
     }
     if (budget.equals(Budget.QUICK) && !canAfford(minRunsNeeded(from.result))) {
-      return MinimalInjections.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed);
+      return MinimalInjections.of(INCONCLUSIVE_VERDICT, seed);
     }
     List<Injection> smallest = reduce(from);
     boolean isUnfinished = isBudgetSpent() && smallest.size() > MAX_LISTED;
     return isUnfinished && budget.equals(Budget.QUICK)
-        ? MinimalInjections.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed)
+        ? MinimalInjections.of(INCONCLUSIVE_VERDICT, seed)
         : explainInjections(from.seed, smallest);
   }
 
@@ -208,30 +201,8 @@ public final class FailureMinimizer {
   private MinimalInjections explainNothingInjected(long runSeed) {
     String suffix = runSeed == seed ? "" : ", as seed " + runSeed + " shows";
     String verdict = "the failure needs no faults or delays beyond the test's fixed steps" + suffix;
-    List<String> comparisons =
-        budget.equals(Budget.THOROUGH) ? compareOtherSeeds(runSeed) : List.of();
-    return new MinimalInjections(
-        Kind.NOTHING_INJECTED, verdict, List.of(), comparisons, runSeed, InjectionList.NONE);
-  }
 
-  /** Counts the seeds that fail with nothing injected. They differ in the solution's randomness. */
-  private List<String> compareOtherSeeds(long runSeed) {
-    long failing =
-        LongStream.range(runSeed, runSeed + COMPARED_SEEDS)
-            .takeWhile(_ -> !isBudgetSpent())
-            .mapToObj(
-                next -> run(next, AllowedInjections.NONE, InjectionRecordingLevel.IDS, NO_LIMIT))
-            .filter(result -> result.failureKey().isPresent())
-            .count();
-    if (isBudgetSpent()) {
-      return List.of();
-    }
-    String suffix =
-        failing < COMPARED_SEEDS
-            ? ", so the failure depends on random values such as election timeouts"
-            : "";
-    return List.of(
-        "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, suffix));
+    return new MinimalInjections(verdict, List.of(), runSeed, InjectionList.NONE);
   }
 
   private MinimalInjections explainInjections(long runSeed, List<Injection> smallest) {
@@ -240,11 +211,10 @@ public final class FailureMinimizer {
     if (described.isEmpty()) {
       String verdict =
           "not deterministic: the same faults and delays caused a failure once, but not on a rerun";
-      return MinimalInjections.of(Kind.NONDETERMINISTIC, verdict, seed);
+      return MinimalInjections.of(verdict, seed);
     }
     List<Injection> injections = described.get().injected();
-    List<String> comparisons =
-        budget.equals(Budget.THOROUGH) ? compareKinds(runSeed, described.get().kinds()) : List.of();
+
     String count =
         String.format(
             Locale.ROOT, "%,d of %,d events", injections.size(), original.injected().size());
@@ -252,48 +222,11 @@ public final class FailureMinimizer {
     if (injections.size() > maxListed) {
       String verdict =
           "the failure probably depends on precise timing (the search kept " + count + ")";
-      return new MinimalInjections(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
+      return MinimalInjections.of(verdict, seed);
     }
     String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";
     String verdict = "the failure needs only " + count + suffix;
-    return new MinimalInjections(
-        Kind.FEW_INJECTIONS,
-        verdict,
-        injections,
-        comparisons,
-        runSeed,
-        InjectionList.format(injections));
-  }
-
-  /**
-   * Counts the failing seeds with everything injected, with only one kind, and without that kind.
-   * This often reveals a pattern when no single injection does.
-   */
-  private List<String> compareKinds(long firstSeed, Set<ChoiceKind> kinds) {
-    List<String> lines = new ArrayList<>();
-    if (kinds.isEmpty() || kinds.size() > MAX_KINDS) {
-      return lines;
-    }
-    long all = countFailingSeeds(firstSeed, AllowedInjections.ALL);
-    for (ChoiceKind kind : kinds) {
-      long withOnly = countFailingSeeds(firstSeed, new AllowedInjections.Kinds(Set.of(kind)));
-      Set<ChoiceKind> others = EnumSet.complementOf(EnumSet.of(kind));
-      long without = countFailingSeeds(firstSeed, new AllowedInjections.Kinds(others));
-      if (isBudgetSpent()) {
-        return lines;
-      }
-      lines.add(
-          "%d of %d seeds fail (%d with only %s injected, %d with everything else)"
-              .formatted(all, COMPARED_SEEDS, withOnly, InjectionText.of(kind).plural(), without));
-    }
-    return lines;
-  }
-
-  private long countFailingSeeds(long firstSeed, AllowedInjections allowed) {
-    return LongStream.range(firstSeed, firstSeed + COMPARED_SEEDS)
-        .takeWhile(_ -> !isBudgetSpent())
-        .filter(next -> reproduce(next, allowed).isPresent())
-        .count();
+    return new MinimalInjections(verdict, injections, runSeed, InjectionList.format(injections));
   }
 
   // ---- Runs within the budget
@@ -307,16 +240,10 @@ public final class FailureMinimizer {
       long runSeed, AllowedInjections allowed, InjectionRecordingLevel recording) {
     long nanos =
         Math.max(MIN_TIME_LIMIT.toNanos(), (long) (original.time().toNanos() * TIME_LIMIT_FACTOR));
-    return Optional.of(run(runSeed, allowed, recording, Duration.ofNanos(nanos)))
-        .filter(it -> it.failureKey().equals(original.failureKey()));
-  }
-
-  private Result run(
-      long runSeed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration limit) {
-    Result result = test.run(runSeed, allowed, recording, limit);
+    Result result = test.run(runSeed, allowed, recording, Duration.ofNanos(nanos));
     runs++;
     switches += result.cost();
-    return result;
+    return Optional.of(result).filter(it -> it.failureKey().equals(original.failureKey()));
   }
 
   private boolean isBudgetSpent() {

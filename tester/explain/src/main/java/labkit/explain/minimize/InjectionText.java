@@ -5,76 +5,48 @@ import java.util.function.UnaryOperator;
 import labkit.simulator.choices.ChoiceKind;
 import labkit.simulator.choices.Injection;
 
-/**
- * Describes an injected fault or delay to students.
- *
- * @param affectsMessage whether it happens to a message rather than a thread or server
- * @param template may contain {ns}, {ms} or {%} for the injected value, named after that value's
- *     unit; times are always shown in ms
- * @param plural the name for several of this kind, such as "lost replies"
- */
-record InjectionText(boolean affectsMessage, String template, String plural) {
-
-  private static final double NANOS_PER_S = 1e9;
-  private static final double NANOS_PER_MS = 1e6;
-
-  private static final InjectionText SPURIOUS_WAKEUP =
-      ofThread("wakes up spuriously, so it must wait in a loop", "spurious wakeups");
-
-  static InjectionText of(ChoiceKind kind) {
-    return switch (kind) {
-      case ORDER -> ofThread("is scheduled ahead of other runnable threads", "thread reorderings");
-      case PRIORITY -> ofThread("has its scheduling priority changed", "priority changes");
-      case YIELD -> ofThread("is preempted", "preemptions");
-      case ABSENCE -> ofThread("is preempted for {ns}", "long preemptions");
-      case WAKE ->
-          ofThread("wakes a thread other than the longest-waiting one", "out-of-order wakeups");
-      case DISK_TIME -> ofThread("takes {ns} to write to disk", "disk latencies");
-      case SLOW_WRITE -> ofThread("takes {ms} to write to disk", "slow writes");
-      case PAUSE -> ofThread("is paused for {ms}", "paused servers");
-      case SKEW -> ofThread("has a clock running at {%} of normal speed", "skewed clocks");
-      case ONE_WAY ->
-          ofThread("receives nothing from one of its peers for {ms}", "one-way partitions");
-      case CRASH -> ofThread("crashes", "crashes");
-      case MESSAGE_TIME -> ofMessage("a message takes {ns}", "message latencies");
-      case REQUEST_DELAY -> ofMessage("a request is delayed for {ms}", "delayed requests");
-      case LOST_REQUEST -> ofMessage("a request is lost", "lost requests");
-      case LOST_REPLY -> ofMessage("a reply is lost", "lost replies");
-      case HELD_REPLY -> ofMessage("a reply is delayed for {ms}", "delayed replies");
-      case DUPLICATE -> ofMessage("a request arrives twice", "duplicated requests");
-      case UNREACHABLE ->
-          ofMessage("a call to an unreachable server times out after {ms}", "RPC timeouts");
-    };
-  }
-
-  private static InjectionText ofThread(String text, String plural) {
-    return new InjectionText(false, text, plural);
-  }
-
-  private static InjectionText ofMessage(String text, String plural) {
-    return new InjectionText(true, text, plural);
-  }
+/** Describes an injected fault or delay to students. */
+final class InjectionText {
+  private InjectionText() {}
 
   /** One line with the time, effect and subject. The chooser is the affected thread or server. */
   static String describe(Injection injection, UnaryOperator<String> describeRpc) {
-    boolean isSpurious =
-        injection.kind() == ChoiceKind.WAKE && injection.value() == ChoiceKind.SPURIOUS;
-    InjectionText text = isSpurious ? SPURIOUS_WAKEUP : of(injection.kind());
-    String effect =
-        text.template
-            .replace("{ns}", formatMillis(injection.value() / NANOS_PER_MS))
-            .replace("{ms}", formatMillis((double) injection.value()))
-            .replace("{%}", injection.value() + " %");
-    String line;
-    if (text.affectsMessage) {
-      String rpc =
-          injection.rpc().isEmpty() ? injection.chooserName() : describeRpc.apply(injection.rpc());
-      line = effect + ": " + rpc;
-    } else {
-      String place = injection.place().isEmpty() ? "" : " at " + injection.place();
-      line = injection.chooserName() + " " + effect + place;
-    }
-    return String.format(Locale.ROOT, "%.6f s  %s", injection.nanos() / NANOS_PER_S, line);
+    // The value's unit depends on the kind.
+    String ns = formatMillis(injection.value() / 1e6);
+    String ms = formatMillis((double) injection.value());
+    String thread = injection.chooserName() + " ";
+    String at = injection.place().isEmpty() ? "" : " at " + injection.place();
+    String rpc =
+        ": "
+            + (injection.rpc().isEmpty()
+                ? injection.chooserName()
+                : describeRpc.apply(injection.rpc()));
+    String line =
+        switch (injection.kind()) {
+          case ORDER -> thread + "is scheduled ahead of other runnable threads" + at;
+          case PRIORITY -> thread + "has its scheduling priority changed" + at;
+          case YIELD -> thread + "is preempted" + at;
+          case ABSENCE -> thread + "is preempted for " + ns + at;
+          case WAKE ->
+              injection.value() == ChoiceKind.SPURIOUS
+                  ? thread + "wakes up spuriously, so it must wait in a loop" + at
+                  : thread + "wakes a thread other than the longest-waiting one" + at;
+          case DISK_TIME -> thread + "takes " + ns + " to write to disk" + at;
+          case SLOW_WRITE -> thread + "takes " + ms + " to write to disk" + at;
+          case PAUSE -> thread + "is paused for " + ms + at;
+          case SKEW ->
+              thread + "has a clock running at " + injection.value() + " % of normal speed" + at;
+          case ONE_WAY -> thread + "receives nothing from one of its peers for " + ms + at;
+          case CRASH -> thread + "crashes" + at;
+          case MESSAGE_TIME -> "a message takes " + ns + rpc;
+          case REQUEST_DELAY -> "a request is delayed for " + ms + rpc;
+          case LOST_REQUEST -> "a request is lost" + rpc;
+          case LOST_REPLY -> "a reply is lost" + rpc;
+          case HELD_REPLY -> "a reply is delayed for " + ms + rpc;
+          case DUPLICATE -> "a request arrives twice" + rpc;
+          case UNREACHABLE -> "a call to an unreachable server times out after " + ms + rpc;
+        };
+    return String.format(Locale.ROOT, "%.6f s  %s", injection.nanos() / 1e9, line);
   }
 
   private static String formatMillis(double ms) {

@@ -13,36 +13,15 @@ import labkit.simulator.choices.InjectionList;
  * @param verdict the finding, as a sentence for the user
  * @param injections the faults and delays that the failure needs; empty if none, or too many to
  *     list
- * @param comparisons lines that compare failure rates across seeds
  * @param seed the seed of the run to show: the original, or a simpler run that also fails
  * @param only the only faults and delays to inject in that run, in {@link InjectionList} syntax;
  *     empty for all
  */
 public record MinimalInjections(
-    Kind kind,
-    String verdict,
-    List<Injection> injections,
-    List<String> comparisons,
-    long seed,
-    String only) {
+    String verdict, List<Injection> injections, long seed, String only) {
 
-  enum Kind {
-    /** The failure happens with no fault or delay injected. */
-    NOTHING_INJECTED,
-    /** A few faults or delays trigger the failure, and they are listed. */
-    FEW_INJECTIONS,
-    /** The failure needs too many faults or delays to list. */
-    PRECISE_TIMING,
-    /** The search ran out of budget. */
-    INCONCLUSIVE,
-    /** Rerunning the seed did not reproduce the failure. */
-    NOT_REPRODUCED,
-    /** The same faults and delays gave different results. */
-    NONDETERMINISTIC
-  }
-
-  static MinimalInjections of(Kind kind, String verdict, long seed) {
-    return new MinimalInjections(kind, verdict, List.of(), List.of(), seed, "");
+  static MinimalInjections of(String verdict, long seed) {
+    return new MinimalInjections(verdict, List.of(), seed, "");
   }
 
   /** The lines to print. {@code describeRpc} turns an RPC's name into a description. */
@@ -50,7 +29,7 @@ public record MinimalInjections(
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
     injections.forEach(
         injection -> lines.add("  " + InjectionText.describe(injection, describeRpc)));
-    comparisons.forEach(line -> lines.add("  " + line));
+
     return lines;
   }
 }

@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,7 +13,6 @@ import labkit.GoldenFile;
 import labkit.explain.minimize.FailureMinimizer.Budget;
 import labkit.explain.minimize.FailureMinimizer.Result;
 import labkit.explain.minimize.FailureMinimizer.TestRerun;
-import labkit.explain.minimize.MinimalInjections.Kind;
 import labkit.simulator.UntimedWork;
 import labkit.simulator.choices.ChoiceKind;
 import labkit.simulator.choices.Injection;
@@ -34,7 +31,7 @@ class FailureMinimizerTest {
   @Test
   void doesNotMinimizeARunWithAnUndecidedHistory() {
     FakeFailingTest test = new FakeFailingTest(50, _ -> true).withUndecidedHistory(_ -> true);
-    assertThat(explain(test).kind()).isEqualTo(Kind.INCONCLUSIVE);
+    assertThat(explain(test).verdict()).startsWith("not minimized");
     assertThat(test.runs).isEqualTo(1);
   }
 
@@ -42,8 +39,8 @@ class FailureMinimizerTest {
   void undecidedRerunsSoonSpendTheBudget() {
     FakeFailingTest test =
         new FakeFailingTest(50, it -> it.size() == 50).withUndecidedHistory(it -> it.size() < 50);
-    assertThat(FailureMinimizer.minimize(test, SEED, Budget.QUICK).kind())
-        .isEqualTo(Kind.INCONCLUSIVE);
+    assertThat(FailureMinimizer.minimize(test, SEED, Budget.QUICK).verdict())
+        .contains("inconclusive");
     assertThat(test.runs).isEqualTo(3);
   }
 
@@ -53,7 +50,7 @@ class FailureMinimizerTest {
 
     MinimalInjections why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
-    assertThat(why.kind()).isEqualTo(Kind.NOTHING_INJECTED);
+    assertThat(why.verdict()).contains("needs no faults");
     assertThat(why.only()).isEqualTo("none");
     assertThat(test.runs).isEqualTo(2);
   }
@@ -65,7 +62,7 @@ class FailureMinimizerTest {
         explain(new FakeFailingTest(5000, injected -> injected.contains(choice)));
 
     assertThat(ids(why)).containsExactly(FakeFailingTest.id(choice));
-    assertThat(why.kind()).isEqualTo(Kind.FEW_INJECTIONS);
+    assertThat(why.verdict()).contains("needs only");
   }
 
   @Test
@@ -126,7 +123,7 @@ class FailureMinimizerTest {
     MinimalInjections why =
         explain(new FakeFailingTest(2000, injected -> injected.containsAll(needed)));
 
-    assertThat(why.kind()).isEqualTo(Kind.PRECISE_TIMING);
+    assertThat(why.verdict()).contains("precise timing");
     assertThat(why.verdict()).contains("40 of 2,000");
     assertThat(why.injections()).isEmpty();
     assertThat(why.only()).isEmpty();
@@ -148,7 +145,7 @@ class FailureMinimizerTest {
 
   @Test
   void reportsFailureThatDoesNotReproduce() {
-    assertThat(explain(new FakeFailingTest(10, _ -> false)).kind()).isEqualTo(Kind.NOT_REPRODUCED);
+    assertThat(explain(new FakeFailingTest(10, _ -> false)).verdict()).contains("did not recur");
   }
 
   /** A rerun that fails in a different way counts as passing. */
@@ -171,14 +168,6 @@ class FailureMinimizerTest {
         .containsExactly(FakeFailingTest.id(66));
   }
 
-  @Test
-  void comparesKindsOfChoicesAcrossSeeds() {
-    MinimalInjections why = explain(new FakeFailingTest(90, injected -> injected.contains(31)));
-
-    // Of 20 seeds, all fail; all fail with only that kind of choice, and none without it.
-    assertThat(numbersIn(why.comparisons())).containsExactly("20", "20", "20", "0");
-  }
-
   @Tag("long")
   @Test
   void aSearchEndsWithItsBudget() {
@@ -187,7 +176,7 @@ class FailureMinimizerTest {
     MinimalInjections why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
     assertThat(test.runs).isLessThanOrEqualTo(Budget.QUICK.runs() + 2);
-    assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
+    assertThat(why.verdict()).contains("inconclusive");
   }
 
   @Test
@@ -198,7 +187,7 @@ class FailureMinimizerTest {
     MinimalInjections why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
     assertThat(test.runs).isEqualTo(2);
-    assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
+    assertThat(why.verdict()).contains("inconclusive");
     assertThat(why.only()).isEmpty();
   }
 
@@ -212,13 +201,7 @@ class FailureMinimizerTest {
     MinimalInjections why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
     assertThat(test.runs).isLessThan(10);
-    assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
-  }
-
-  @Test
-  void countsTheSeedsThatFailWithNothingInjected() {
-    assertThat(numbersIn(explain(failingInAllSeeds()).comparisons())).containsExactly("20", "20");
-    assertThat(numbersIn(explain(failingInTwoSeeds()).comparisons())).containsExactly("2", "20");
+    assertThat(why.verdict()).contains("inconclusive");
   }
 
   @Tag("golden")
@@ -233,7 +216,6 @@ class FailureMinimizerTest {
     String text =
         Stream.of(
                 explain(failingInAllSeeds()),
-                explain(failingInTwoSeeds()),
                 explain(new FakeFailingTest(90, injected -> injected.contains(31))),
                 explain(simplerNearby),
                 explain(timing),
@@ -251,12 +233,7 @@ class FailureMinimizerTest {
     StringBuilder text = new StringBuilder();
     for (ChoiceKind kind : ChoiceKind.values()) {
       Injection choice = new Injection(1, kind, 110, 1_500_000_000, "S1", "", "");
-      text.append(
-          "%s: %s\n  %s\n"
-              .formatted(
-                  kind,
-                  InjectionText.of(kind).plural(),
-                  InjectionText.describe(choice, name -> name)));
+      text.append("%s: %s\n".formatted(kind, InjectionText.describe(choice, name -> name)));
     }
 
     GoldenFile.assertMatches("faults-and-delays", text.toString());
@@ -264,20 +241,6 @@ class FailureMinimizerTest {
 
   private static FakeFailingTest failingInAllSeeds() {
     return new FakeFailingTest(10, _ -> true);
-  }
-
-  private static FakeFailingTest failingInTwoSeeds() {
-    return new FakeFailingTest(10, _ -> false)
-        .withSeed(SEED, _ -> true)
-        .withSeed(SEED + 5, _ -> true);
-  }
-
-  private static List<String> numbersIn(List<String> lines) {
-    return Pattern.compile("\\d+")
-        .matcher(String.join("\n", lines))
-        .results()
-        .map(MatchResult::group)
-        .toList();
   }
 
   private static MinimalInjections explain(FakeFailingTest test) {
