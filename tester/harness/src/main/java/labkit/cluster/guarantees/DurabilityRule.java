@@ -13,6 +13,7 @@ import labkit.cluster.TestRun;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.guarantees.ObservedGroup.Server;
 import labkit.events.Plurals;
+import labkit.events.Subject;
 import labkit.script.ScriptFile;
 import labkit.simulator.SimulatedHost;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +143,7 @@ final class DurabilityRule {
    * A leader commits its log only along with an entry of its own. The suspect command serves as
    * that entry, because it is the one command that this solution is known to accept.
    */
-  private static StartResult start(Suspicion suspect, Server leader, RaftPeer raft) {
+  private StartResult start(Suspicion suspect, Server leader, RaftPeer raft) {
     StartResult result = raft.start(suspect.command);
     if (result.isLeader() && result.index() <= suspect.index) {
       throw fail(
@@ -168,7 +169,9 @@ final class DurabilityRule {
     Runnable _ = SimulatedHost.suspendCurrentHost();
   }
 
-  private static CheckFailedError fail(Suspicion suspect, String outcome) {
+  private CheckFailedError fail(Suspicion suspect, String outcome) {
+    Subject entry = new Subject(List.of(suspect.server), List.of(suspect.index));
+    group.cluster.run().events().diagnosis().subjects().blame(entry);
     return CheckFailedError.unsafe(
         "at %s, S%d applied %s at index %d before a majority had persisted it: if every server"
             + " crashes at that moment and %s restart%s, %s",
